@@ -16,6 +16,7 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.LocalSearch;
 import org.actornas.deploy.run.RunDirectory;
+import org.actornas.deploy.run.RunningSearch;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchParts.JavaParts;
 import org.actornas.deploy.run.SearchRequest;
@@ -143,15 +144,29 @@ public final class SearchBuilder {
                       own.map(strategy -> new StrategyCalls(strategy, space)))));
       if (isNew) {
         WarmStart.require(config.settings());
-      } else {
-        run.write(config); // a resumed search can have more epochs
       }
-      return Search.of(run.path(), new LocalSearch().start(request), lock, events);
+      RunningSearch running = new LocalSearch().start(request);
+      Search search = Search.of(run.path(), running, lock, events);
+      if (!isNew) {
+        writeConfig(run, config, search);
+      }
+      return search;
     } catch (SearchFailedException | IOException | RuntimeException e) {
       lock.close();
       if (isNew) {
         run.discard();
       }
+      throw e;
+    }
+  }
+
+  /** Saves the configuration of a resumed search, which can have more epochs than before. */
+  private static void writeConfig(RunDirectory run, ResolvedConfig config, Search search)
+      throws IOException {
+    try {
+      run.write(config);
+    } catch (IOException e) {
+      search.close();
       throw e;
     }
   }

@@ -131,6 +131,10 @@ class SearchTest {
               });
     }
     assertThat(stopped.isComplete()).isFalse();
+    String config = Files.readString(runs.resolve("run/config.conf"));
+    assertThatThrownBy(() -> builder("run", SearchTest::units).set("run.seed", 99).start())
+        .hasMessageContaining("nas.run.seed has changed");
+    assertThat(runs.resolve("run/config.conf")).hasContent(config);
 
     try (Search search = builder("run", SearchTest::units).epochs(4, 5).start()) {
       assertThat(search.await().isComplete()).isTrue();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
@@ -67,6 +68,7 @@ public final class HistoryFile {
    *
    * @param failure only in the line of a program that failed
    * @param stopped only in the line of a program that was stopped early
+   * @param promotions only in the line of a program that has passed a rung
    */
   private record ProgramLine(
       String stage,
@@ -80,7 +82,8 @@ public final class HistoryFile {
       long policyVersion,
       String time,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String failure,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stopped) {}
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stopped,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int promotions) {}
 
   /** The line of an architecture, with its line feed. */
   static byte[] line(EvaluatedArchitecture evaluated, SearchSpace space, Instant now) {
@@ -99,7 +102,8 @@ public final class HistoryFile {
                 evaluated.policyVersion(),
                 time,
                 evaluated.report().get().failure(),
-                evaluated.report().get().stopped())
+                evaluated.report().get().stopped(),
+                evaluated.report().get().promotions())
             : new CellLine(
                 evaluated.stage().label(),
                 evaluated.epoch(),
@@ -140,7 +144,8 @@ public final class HistoryFile {
             .map(number -> new NamedNumber(number.getKey(), number.getValue()))
             .toList(),
         line.failure,
-        line.stopped);
+        line.stopped,
+        line.promotions);
   }
 
   /**
@@ -172,6 +177,7 @@ public final class HistoryFile {
       }
       line.putIfAbsent("failure", TextNode.valueOf("")); // missing in most lines
       line.putIfAbsent("stopped", BooleanNode.FALSE);
+      line.putIfAbsent("promotions", IntNode.valueOf(0));
       return JSON.treeToValue(line, type);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e.getOriginalMessage(), e);

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
@@ -30,6 +32,7 @@ public final class RunStorage implements AutoCloseable {
   public static final String EVALUATIONS = "evaluations";
 
   private static final String CHECKPOINTS = "checkpoints";
+  private static final Pattern COPY = Pattern.compile("(\\d{1,18})\\D.*");
 
   private final Identity identity;
   private final Fence fence;
@@ -200,23 +203,26 @@ public final class RunStorage implements AutoCloseable {
     fence.require();
     SavedSearch all = new SavedSearch(search, policy, buffer, weights, files.force());
     SavedParts parts = checkpoints.save(SavedSearchFormat.parts(identity, all), fence);
-    deleteCopies(search);
+
     if (isLast) {
       new PolicyFile(fence.run())
           .write(policy.version(), parts.hash(SavedSearchFormat.POLICY), fence);
     }
+    deleteCopies(search);
     return parts.manifest();
   }
 
   /** Deletes the copies of folders that no worker will need. */
-  private void deleteCopies(SearchSnapshot search) throws IOException {
-    Path copies = copies(fence.run());
-    if (Files.exists(copies)) {
-      for (Path copy : Disk.list(copies)) {
-        if (search.isEvaluated(Long.parseLong(copy.getFileName().toString().split("\\D")[0]))) {
+  private void deleteCopies(SearchSnapshot search) {
+    try {
+      for (Path copy : Disk.list(copies(fence.run()))) {
+        Matcher name = COPY.matcher(copy.getFileName().toString());
+        if (name.matches() && search.isEvaluated(Long.parseLong(name.group(1)))) {
           Files.deleteIfExists(copy);
         }
       }
+    } catch (IOException e) {
+      // Most runs have no copies. Otherwise the next checkpoint tries again.
     }
   }
 

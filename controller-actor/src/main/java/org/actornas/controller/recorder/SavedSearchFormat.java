@@ -37,7 +37,7 @@ import org.actornas.protocol.work.Outcome;
  */
 final class SavedSearchFormat {
   /** The version of the format. Checkpoints of other versions are rejected. */
-  static final int VERSION = 8;
+  static final int VERSION = 9;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";

@@ -112,6 +112,7 @@ class RunStorageTest {
     Path copies = Files.createDirectories(RunStorage.copies(run));
     Path copy = Files.createFile(copies.resolve("0.zip"));
     Path later = Files.createFile(copies.resolve("999-1.zip"));
+    Path foreign = Files.createFile(copies.resolve(".nfs0001"));
 
     try (RunStorage storage = open()) {
       save(storage, none);
@@ -119,6 +120,7 @@ class RunStorageTest {
       save(storage, all);
       assertThat(copy).doesNotExist();
       assertThat(later).exists();
+      assertThat(foreign).exists();
     }
   }
 

@@ -36,7 +36,8 @@ final class CorpusChecks {
    * @throws CommandException with {@link ExitCode#CORPUS} if a file cannot be read
    */
   static void requireFiles(ResolvedConfig config) throws CommandException {
-    if (config.settings().corpus().isGlosses() || config.settings().evaluation().isByProgram()) {
+    if (config.settings().corpus().isGlosses()
+        || !config.settings().evaluation().kind().hasCorpus()) {
       return;
     }
     try {

@@ -32,9 +32,9 @@ final class DoctorCommand implements Callable<Integer> {
     // checked last, because TensorFlow takes seconds to load, and a minute the first time
     List<Check> tensorFlow =
         Machine.tensorFlow(
-            resolved.settings().evaluation().isByProgram()
-                ? List.of() // a program may use GPUs that this build of TensorFlow can't use
-                : resolved.settings().workers().devices());
+            resolved.settings().evaluation().kind().hasCorpus()
+                ? resolved.settings().workers().devices()
+                : List.of()); // a program may use GPUs that this build of TensorFlow can't use
     show(tensorFlow);
     checks.addAll(tensorFlow);
     if (json) {

@@ -12,6 +12,7 @@ import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.terminal.FailureText;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.tensorflow.Device;
@@ -44,6 +45,8 @@ final class Machine {
     checks.add(cores(runtime.availableProcessors(), settings.workers().count()));
     if (settings.evaluation().isByProgram()) {
       checks.add(program(settings));
+    }
+    if (!settings.evaluation().kind().hasCorpus()) {
       checks.add(disk("run folder", settings.run().directory(), GIB));
       return checks;
     }
@@ -63,19 +66,21 @@ final class Machine {
     } catch (CommandException | SearchFailedException e) {
       checks.add(Check.bad("corpus", String.valueOf(e.getMessage())));
     }
-    checks.add(
-        memory(
-            system.getTotalMemorySize(),
-            system.getFreeMemorySize(),
-            MemoryEstimate.bytes(settings, words, tokens)));
+    if (!settings.evaluation().isByProgram()) {
+      checks.add(
+          memory(
+              system.getTotalMemorySize(),
+              system.getFreeMemorySize(),
+              MemoryEstimate.bytes(settings, words, tokens)));
+    }
     checks.add(disk("run folder", settings.run().directory(), GIB));
     return checks;
   }
 
   private static Check program(SearchConfig settings) {
     try {
-      ConfiguredCorpus.requireProgram(settings);
-      return Check.ok("program", String.join(" ", settings.evaluation().program().command()));
+      SearchProgram.require(settings);
+      return Check.ok("program", settings.evaluation().programText());
     } catch (SearchFailedException e) {
       return Check.bad("program", String.valueOf(e.getMessage()));
     }

@@ -15,6 +15,7 @@ import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.deploy.evidence.Note;
 import org.actornas.deploy.evidence.RecordedRun;
 import org.actornas.deploy.evidence.RunRecord;
@@ -148,7 +149,7 @@ final class ShowCommand implements Callable<Integer> {
 
   /** Returns the folder with the output of the program. An evaluator in Java has no such folder. */
   private static String output(RunRecord record, EvaluatedArchitecture line) {
-    return record.config().evaluation().program().command().isEmpty()
+    return record.config().evaluation().kind() == EvaluationKind.JAVA
         ? "-"
         : "evaluations/" + line.step();
   }

@@ -124,7 +124,8 @@ final class StudyCommand implements Callable<Integer> {
     if (complete.isEmpty()) {
       return stopped(end, study, "its searches");
     }
-    int trained = corpus.isPresent() && !noTraining ? trainBest(complete, study) : 0;
+    int trained =
+        settings.evaluation().isByProgram() || noTraining ? 0 : trainBest(complete, study);
     if (trained != ExitCode.OK.code()) {
       return stopped(trained, study, "the training of the best cell");
     }

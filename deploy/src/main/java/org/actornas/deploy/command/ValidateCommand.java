@@ -5,8 +5,8 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
-import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.run.SearchProgram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,7 +30,7 @@ final class ValidateCommand implements Callable<Integer> {
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
     ResolvedConfig resolved = config.sources().resolve();
     CorpusChecks.requireFiles(resolved);
-    ConfiguredCorpus.requireProgram(resolved.settings());
+    SearchProgram.require(resolved.settings());
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       out.println(resolved.merged().root().render(ConfigRenderOptions.concise()));

@@ -23,7 +23,7 @@ public record ResolvedConfig(SearchConfig settings, Config merged) {
    * @param cores number of cores of this machine
    */
   public ResolvedConfig on(int cores) {
-    SearchConfig.Threads threads = settings.threads().chosen(settings.model().hidden(), cores);
+    SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
     return with("nas.tensorflow.intra-op-threads", threads.intraOp())
         .with("nas.tensorflow.inter-op-threads", threads.interOp())
         .absolute();

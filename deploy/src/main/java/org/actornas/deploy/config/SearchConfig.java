@@ -2,11 +2,10 @@ package org.actornas.deploy.config;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
@@ -73,16 +72,22 @@ public record SearchConfig(
   private static final List<String> RETRAINING =
       List.of("nas.from-scratch", "nas.study.retrain-epochs");
 
-  /**
-   * The keys that say when a search or a training ends. A resumed search or training may have other
-   * values for them.
-   */
-  private static final List<String> LIMITS =
+  /** The keys that determine the rewards of a program of the user. */
+  private static final List<String> PROGRAM_REWARD =
+      List.of("nas.evaluation.kind", "nas.evaluation.command");
+
+  /** The keys that determine the rewards of cells that are trained from scratch. */
+  private static final List<String> SCRATCH_REWARD =
       List.of(
-          "nas.search.epochs",
-          "nas.from-scratch.epochs",
-          "nas.from-scratch.patience",
-          "nas.from-scratch.time-budget");
+          "nas.evaluation.kind", "nas.corpus.vocabulary", "nas.search-space", "nas.from-scratch");
+
+  /** The key that says when a search ends. A resumed search may have another value for it. */
+  private static final String SEARCH_LIMIT = "nas.search.epochs";
+
+  /** The keys that say when a training ends. A resumed training may have other values for them. */
+  private static final List<String> TRAINING_LIMITS =
+      List.of(
+          "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
 
   /** The settings of the short training from scratch by which a study compares candidates. */
   public ScratchSettings retraining() {
@@ -160,10 +165,17 @@ public record SearchConfig(
   public enum EvaluationKind {
     /** As cells of a language model whose weights all cells share. */
     SHARED,
+    /** As cells of a language model. Each cell is trained from scratch. */
+    SCRATCH,
     /** By a program of the user, which a worker starts. */
     COMMAND,
     /** By a Java program of the user, which starts the search. */
-    JAVA
+    JAVA;
+
+    /** Whether the architectures are cells that learn from the corpus. */
+    public boolean hasCorpus() {
+      return this == SHARED || this == SCRATCH;
+    }
   }
 
   /**
@@ -185,6 +197,11 @@ public record SearchConfig(
     /** Whether a program evaluates the architectures. */
     public boolean isByProgram() {
       return kind != EvaluationKind.SHARED;
+    }
+
+    /** Names the program that evaluates the architectures. */
+    public String programText() {
+      return kind == EvaluationKind.SCRATCH ? "nas train" : String.join(" ", program.command());
     }
   }
 
@@ -254,7 +271,7 @@ public record SearchConfig(
             workers.recovery()),
         checkpoints,
         stalenessExponent,
-        node.threads().chosen(model.hidden(), cores),
+        node.threads().chosen(trainedHidden(), cores),
         node.log(),
         node.cluster(),
         values);
@@ -265,33 +282,51 @@ public record SearchConfig(
    * resume its run.
    */
   public Identity searchOf(String corpusHash) {
-    List<String> keys = new ArrayList<>(SEARCH);
+    Map<String, String> settings = searchSettings();
+    settings.remove(SEARCH_LIMIT);
     if (search.candidates().retrained() > 0) {
-      keys.addAll(RETRAINING);
+      Map<String, String> retraining = settings(RETRAINING);
+      retraining.keySet().removeAll(TRAINING_LIMITS);
+      settings.putAll(retraining);
     }
-    return identity(corpusHash, keys);
+    return new Identity(corpusHash, settings);
   }
 
   /** Returns the identity of a training from scratch with these settings. */
   public Identity trainingOf(String corpusHash) {
-    return identity(corpusHash, TRAINING);
-  }
-
-  private Identity identity(String corpusHash, List<String> groups) {
-    Map<String, String> settings = settings(groups);
-    settings.keySet().removeAll(LIMITS);
+    Map<String, String> settings = trainingSettings();
+    settings.keySet().removeAll(TRAINING_LIMITS);
     return new Identity(corpusHash, settings);
   }
 
   /** The settings that determine the course and the end of a search, by key. */
   public Map<String, String> searchSettings() {
-    return settings(SEARCH);
+    Map<String, String> settings = settings(SEARCH);
+    if (evaluation.kind() == EvaluationKind.SCRATCH) {
+      settings.putAll(trainingSettings());
+    }
+    return settings;
+  }
+
+  /** The settings that determine the course and the end of a training from scratch, by key. */
+  public Map<String, String> trainingSettings() {
+    return settings(TRAINING);
   }
 
   private Map<String, String> settings(List<String> groups) {
-    Map<String, String> settings = new HashMap<>(values);
+    Map<String, String> settings = new TreeMap<>(values);
     settings.keySet().removeIf(key -> !Key.isIn(groups, key));
     return settings;
+  }
+
+  /** The settings that determine which reward a program gives to an architecture, by key. */
+  public Map<String, String> rewardSettings() {
+    return settings(evaluation.kind() == EvaluationKind.SCRATCH ? SCRATCH_REWARD : PROGRAM_REWARD);
+  }
+
+  /** H of the model that the workers of a search train. */
+  int trainedHidden() {
+    return evaluation.kind() == EvaluationKind.SCRATCH ? scratch.hidden() : model.hidden();
   }
 
   /** The sizes of the shared weights for a vocabulary of V words. */

@@ -335,13 +335,12 @@ final class SearchKeys {
         "evaluation.kind",
         (List<String> command, EvaluationKind kind) ->
             command.isEmpty() == (kind != EvaluationKind.COMMAND),
-        "does not fit nas.evaluation.kind = %s: only the kind command has a program, and it needs one");
+        "does not fit nas.evaluation.kind = %s: only the kind command has a program of yours, and it needs one");
     keys.compare(
         "search-space.decisions",
         "evaluation.kind",
-        (List<Decision> decisions, EvaluationKind kind) ->
-            decisions.isEmpty() || kind != EvaluationKind.SHARED,
-        "does not fit nas.evaluation.kind = %s: shared weights are for recurrent cells. Set it to command, with a program that evaluates these decisions");
+        (List<Decision> decisions, EvaluationKind kind) -> decisions.isEmpty() || !kind.hasCorpus(),
+        "does not fit nas.evaluation.kind = %s, which is for recurrent cells. Set it to command, with a program that evaluates these decisions");
     keys.compare(
         "run.strategy",
         "evaluation.kind",
@@ -359,6 +358,13 @@ final class SearchKeys {
         "policy.architectures-per-step",
         (Integer from, Integer architectures) -> from == 0 || architectures == 1,
         "expected 0 with nas.policy.architectures-per-step = %s: architectures can be stopped early only if each controller step has one");
+    if (keys.has("evaluation.kind", EvaluationKind.SCRATCH)) {
+      keys.compare(
+          "from-scratch.time-budget",
+          "evaluation.timeout",
+          (Duration budget, Duration timeout) -> budget.compareTo(timeout) < 0,
+          "expected less than nas.evaluation.timeout, which is %s: the timeout would kill each training run");
+    }
     if (keys.has("search.schedule", Schedule.OVERLAPPED)) {
       keys.compare(
           "policy.max-lag",

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchEvidence;
+import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.CorpusFacts;
 import org.actornas.deploy.run.RunFacts;
 
@@ -53,7 +54,7 @@ final class ComparedRuns {
     List<String> evaluations = new ArrayList<>();
     for (Path run : runs) {
       evaluations.add(
-          RunFacts.exist(run) && facts(run).corpus().isEmpty() ? "a program" : "shared weights");
+          EvidenceReader.config(run).evaluation().isByProgram() ? "a program" : "shared weights");
     }
     requireSame("evaluations", runs, evaluations);
     return evaluations.contains("a program");
@@ -62,7 +63,8 @@ final class ComparedRuns {
   /**
    * Reads runs in which a program evaluated the architectures.
    *
-   * @throws IncomparableRunsException if they have different programs or search spaces
+   * @throws IncomparableRunsException if they have different programs, search spaces, corpora or
+   *     settings of training
    */
   static List<ProgramEvidence> programs(List<Path> runs, EvidenceReader reader)
       throws UnreadableRunException, IncomparableRunsException {
@@ -72,6 +74,17 @@ final class ComparedRuns {
     }
     requireSame("programs", runs, texts(evidence, run -> run.provenance().corpus()));
     requireSame("search spaces", runs, texts(evidence, run -> run.space().decisions().toString()));
+    requireSameCorpus(runs);
+    List<SearchConfig> configs = new ArrayList<>();
+    for (Path run : runs) {
+      configs.add(EvidenceReader.config(run));
+    }
+    for (String key : configs.get(0).rewardSettings().keySet()) {
+      requireSame(
+          "values of " + key,
+          runs,
+          texts(configs, config -> config.values().getOrDefault(key, "")));
+    }
     return named(runs, evidence, ProgramEvidence::named);
   }
 
@@ -83,12 +96,10 @@ final class ComparedRuns {
   static List<RunEvidence> cells(List<Path> runs, EvidenceReader reader)
       throws UnreadableRunException, IncomparableRunsException {
     List<RunEvidence> evidence = new ArrayList<>();
-    List<String> corpora = new ArrayList<>();
     for (Path run : runs) {
       evidence.add(reader.read(run));
-      corpora.add(facts(run).corpus().map(CorpusFacts::hash).orElse(""));
     }
-    requireSame("corpora", runs, corpora);
+    requireSameCorpus(runs);
     requireSame(
         "numbers of nodes",
         runs,
@@ -96,6 +107,15 @@ final class ComparedRuns {
             evidence,
             run -> Integer.toString(run.cell(run.candidates().get(0).architecture()).nodes())));
     return named(runs, evidence, RunEvidence::named);
+  }
+
+  private static void requireSameCorpus(List<Path> runs)
+      throws UnreadableRunException, IncomparableRunsException {
+    List<String> corpora = new ArrayList<>();
+    for (Path run : runs) {
+      corpora.add(facts(run).corpus().map(CorpusFacts::hash).orElse(""));
+    }
+    requireSame("corpora", runs, corpora);
   }
 
   private static <R extends SearchEvidence> List<R> named(

@@ -85,6 +85,7 @@ public final class EvidenceReader {
                 config,
                 facts
                     .corpus()
+                    .filter(text -> !config.evaluation().isByProgram())
                     .orElseThrow(
                         () ->
                             new UnreadableRunException(
@@ -98,6 +99,11 @@ public final class EvidenceReader {
    */
   public ProgramEvidence readByProgram(Path directory) throws UnreadableRunException {
     return read(directory, (facts, config) -> byProgram(directory, facts, config));
+  }
+
+  /** Reads the configuration of a finished run. */
+  static SearchConfig config(Path directory) throws UnreadableRunException {
+    return read(directory, (facts, config) -> config);
   }
 
   private static <R> R read(Path directory, Reading<R> reading) throws UnreadableRunException {
@@ -165,7 +171,10 @@ public final class EvidenceReader {
             .toList(),
         epochs(directory),
         provenance(
-            "program " + String.join(" ", config.evaluation().program().command()),
+            facts
+                .corpus()
+                .map(text -> "training from scratch on " + corpusText(text))
+                .orElse("program " + config.evaluation().programText()),
             Map.of(),
             directory,
             facts));

@@ -18,6 +18,7 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.OutOfMemoryEnd;
 import org.actornas.deploy.run.RunDirectory;
@@ -25,6 +26,7 @@ import org.actornas.deploy.run.SearchCore;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.deploy.run.SearchParts;
+import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.WarmStart;
 import org.actornas.deploy.run.WorkerCrew;
 import org.actornas.deploy.terminal.FailureText;
@@ -278,7 +280,7 @@ final class SubmittedRuns {
     requireProgram(own.config());
     own.corpus().ifPresent(ConfiguredCorpus::log);
     TransferSettings transfer = transfer(own);
-    boolean isShared = Files.exists(directory(search.run()).resolve(RunDirectory.CONFIG));
+    boolean isShared = Files.exists(directory(search.run()).resolve(RunDirectory.CLUSTER_SEARCH));
     SearchParts parts = isShared ? own : own.copying(new FolderCopier(search.weights(), transfer));
     NativeResources natives = new NativeResources(OutOfMemoryEnd.ofThisProcess());
     LoadMeter meter = new LoadMeter();
@@ -302,13 +304,13 @@ final class SubmittedRuns {
   }
 
   private void requireProgram(SearchConfig search) throws SearchFailedException {
-    if (search.evaluation().isByProgram() && !node.cluster().allowPrograms()) {
+    if (search.evaluation().kind() == EvaluationKind.COMMAND && !node.cluster().allowPrograms()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "the search runs the program %s, which this node does not allow: set nas.cluster.allow-programs = true in its configuration, and start it again"
               .formatted(search.evaluation().program().command()));
     }
-    ConfiguredCorpus.requireProgram(search);
+    SearchProgram.require(search);
   }
 
   /** The settings for weights that travel between nodes. */

@@ -9,14 +9,11 @@ import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.weights.WeightsShape;
-import org.actornas.tensorflow.Device;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.CorpusException;
 import org.actornas.worker.corpus.CorpusFolder;
 import org.actornas.worker.corpus.GlossCorpus;
 import org.actornas.worker.corpus.Split;
-import org.actornas.worker.program.Program;
-import org.actornas.worker.program.ProgramMissingException;
 import org.actornas.worker.scratch.ScratchSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,45 +41,28 @@ public final class ConfiguredCorpus {
 
   /**
    * Reads the corpus for a search and checks that the search is possible with it. Returns nothing
-   * if a program evaluates the architectures.
+   * if the search needs no corpus.
    *
    * @throws SearchFailedException if the corpus cannot be used, or if only the Java program that
    *     evaluates the architectures can start this search
    */
   public static Optional<Corpus> loadForSearch(SearchConfig config) throws SearchFailedException {
-    if (config.evaluation().kind() == EvaluationKind.JAVA) {
+    EvaluationKind kind = config.evaluation().kind();
+    if (kind == EvaluationKind.JAVA) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "nas.evaluation.kind is java: a Java program evaluates the architectures of this search. Only that program can start or resume it");
     }
-    if (config.evaluation().isByProgram()) {
+    if (!kind.hasCorpus()) {
       return Optional.empty();
     }
     Corpus corpus = load(config.corpus());
-    requireForSearch(config, corpus);
+    if (kind == EvaluationKind.SHARED) {
+      requireForSearch(config, corpus);
+    } else {
+      requireForTraining(config, corpus);
+    }
     return Optional.of(corpus);
-  }
-
-  /**
-   * Checks that this machine has the program that evaluates the architectures, if there is one.
-   *
-   * @throws SearchFailedException if the program is missing; the message says where it was expected
-   */
-  public static void requireProgram(SearchConfig config) throws SearchFailedException {
-    if (config.evaluation().program().command().isEmpty()) {
-      return;
-    }
-    try {
-      new Program(
-              config.evaluation().program(),
-              Path.of(""),
-              SearchParts.environment(Device.CPU, ""),
-              () -> {})
-          .close();
-    } catch (ProgramMissingException e) {
-      throw new SearchFailedException(
-          Reason.CONFIGURATION, "nas.evaluation.command: " + e.getMessage(), e);
-    }
   }
 
   /**

@@ -74,8 +74,8 @@ public record CorpusFacts(
   }
 
   /**
-   * Reads the file of a run's folder. Empty if the search has not started yet, or if a program
-   * evaluates the architectures.
+   * Reads the file of a run's folder. Empty if the search has not started yet, or if it needs no
+   * text.
    */
   public static Optional<CorpusFacts> read(Path run) throws IOException {
     Path file = run.resolve(FILE);

@@ -92,7 +92,11 @@ public final class FinishedRun {
       writeBest(best.get().architecture());
     }
     Summary summary =
-        summary(ended, best, parts.corpus().isPresent() ? candidates : history(), preparing);
+        summary(
+            ended,
+            best,
+            parts.config().evaluation().isByProgram() ? history() : candidates,
+            preparing);
     writeFacts(summary, started, workers, devices);
     if (summary.run().complete() && best.isPresent()) {
       LogEvent.SEARCH_FINISHED.log(
@@ -144,7 +148,7 @@ public final class FinishedRun {
             .toList(),
         Summary.Samples.of(candidates, parts.config().search().candidates().count()),
         parts
-            .corpus()
+            .sharedCorpus()
             .map(
                 corpus ->
                     new CorpusEvidence(

@@ -31,7 +31,7 @@ public final class FoundDevices {
     Thread reading = new Thread(corpus, "corpus");
     reading.setDaemon(true); // the process can end before the whole text is read
     reading.start();
-    ConfiguredCorpus.requireProgram(config);
+    SearchProgram.require(config);
     require(config);
     try {
       return corpus.get();
@@ -59,7 +59,7 @@ public final class FoundDevices {
     LogEvent.DEVICES_FOUND.log(LOG, found, used, config.threads().intraOp(), TensorFlow.version());
     for (Device device : used) {
       // a program may use GPUs that this build of TensorFlow can't use
-      if (!config.evaluation().isByProgram() && !found.contains(device)) {
+      if (config.evaluation().kind().hasCorpus() && !found.contains(device)) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,
             "nas.workers.devices names %s, but TensorFlow finds only %s on this machine%s"

@@ -1,6 +1,5 @@
 package org.actornas.deploy.run;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,7 @@ import org.actornas.worker.program.ProgramEngine;
 
 /**
  * Creates the parts of a search from its configuration and corpus. If a program evaluates the
- * architectures, there is no corpus, and the shared weights have no blocks.
+ * architectures, the shared weights have no blocks.
  */
 public final class SearchParts {
   private final SearchConfig config;
@@ -78,7 +77,7 @@ public final class SearchParts {
   /**
    * @param folder the folder of the run. Programs that evaluate architectures write their files
    *     there
-   * @param corpus the text of the search; empty if a program evaluates the architectures
+   * @param corpus the text of the search; empty if it needs none
    */
   public SearchParts(SearchConfig config, Path folder, Optional<Corpus> corpus) {
     this(config, folder, corpus, Optional.empty(), Optional.empty());
@@ -117,9 +116,16 @@ public final class SearchParts {
     return config;
   }
 
-  /** The text of the search; empty if a program evaluates the architectures. */
+  /** The text of the search; empty if it needs none. */
   public Optional<Corpus> corpus() {
     return corpus;
+  }
+
+  /**
+   * The text that the shared weights learn from; empty if a program evaluates the architectures.
+   */
+  Optional<Corpus> sharedCorpus() {
+    return config.evaluation().isByProgram() ? Optional.empty() : corpus;
   }
 
   /** The hash of the corpus that each worker must have; empty without a corpus. */
@@ -134,7 +140,7 @@ public final class SearchParts {
 
   /** The shape of the shared weights; empty if there are none. */
   public Optional<WeightsShape> shape() {
-    return corpus.map(text -> config.shape(text.vocabulary().size()));
+    return sharedCorpus().map(text -> config.shape(text.vocabulary().size()));
   }
 
   private Map<BlockName, WeightsShape.Matrix> blocks() {
@@ -188,9 +194,11 @@ public final class SearchParts {
         config.run().strategy().hasPolicy() && config.policy().entropyUse() == EntropyUse.REWARD
             ? config.policy().entropyWeight()
             : 0f,
-        corpus.map(text -> text.streams(Split.TRAIN, config.model().batch()).length()).orElse(0),
+        sharedCorpus()
+            .map(text -> text.streams(Split.TRAIN, config.model().batch()).length())
+            .orElse(0),
         config.model().bpttSteps(),
-        corpus.map(text -> text.vocabulary().size()).orElse(0),
+        sharedCorpus().map(text -> text.vocabulary().size()).orElse(0),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
@@ -232,7 +240,7 @@ public final class SearchParts {
    * @param progress a number that increases while the engine works
    */
   public Engine engine(Device device, AtomicLong progress) {
-    if (corpus.isEmpty()) {
+    if (config.evaluation().isByProgram()) {
       return new ProgramEngine(
           java.map(parts -> parts.evaluators().open(progress::incrementAndGet))
               .orElseGet(() -> program(device, progress)),
@@ -251,7 +259,7 @@ public final class SearchParts {
             config.evaluation().splitStreams(),
             config.run().strategy().learnsFromGradients(),
             config.retraining()),
-        corpus.get(),
+        corpus.orElseThrow(),
         config.session(device),
         random(),
         progress);
@@ -260,9 +268,10 @@ public final class SearchParts {
   private EvaluationMethod program(Device device, AtomicLong progress) {
     Program program =
         new Program(
-            config.evaluation().program(),
+            SearchProgram.settings(config, device),
             folder.resolve(RunStorage.EVALUATIONS),
-            environment(device, System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")),
+            SearchProgram.environment(
+                device, System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")),
             progress::incrementAndGet);
     return copier.isEmpty()
         ? program
@@ -272,30 +281,6 @@ public final class SearchParts {
             config.checkpoints().interval(),
             progress::incrementAndGet,
             System::nanoTime);
-  }
-
-  /**
-   * Returns environment variables that tell a program which device to use. CUDA hides all other
-   * GPUs from the program. The program can call {@code nas}, because its folder is in the {@code
-   * PATH}.
-   *
-   * @param visible the GPUs that this process may use, as in {@code CUDA_VISIBLE_DEVICES}; empty
-   *     for all
-   */
-  static Map<String, String> environment(Device device, String visible) {
-    String gpu = device.isGpu() ? device.text().replaceFirst("gpu:", "") : "";
-    String[] ids = visible.split(",", -1);
-    return Map.of(
-        "PATH",
-        System.getenv().getOrDefault("PATH", "/usr/bin:/bin")
-            + File.pathSeparator
-            + System.getProperty("nas.bin", "/usr/local/bin"),
-        "NAS_DEVICE",
-        device.text(),
-        "CUDA_VISIBLE_DEVICES",
-        gpu.isEmpty() || visible.isEmpty() || Integer.parseInt(gpu) >= ids.length
-            ? gpu
-            : ids[Integer.parseInt(gpu)].strip());
   }
 
   /**
@@ -319,7 +304,7 @@ public final class SearchParts {
   }
 
   /**
-   * Returns the progress counter of a worker. It counts tokens if the search has a corpus. A
+   * Returns the progress counter of a worker. It counts tokens if the search has shared weights. A
    * restarted worker continues with the same counter.
    */
   AtomicLong progressOf(int worker) {
@@ -350,6 +335,8 @@ public final class SearchParts {
    * architectures.
    */
   public long tokens() {
-    return corpus.isEmpty() ? 0 : progress.values().stream().mapToLong(AtomicLong::get).sum();
+    return config.evaluation().isByProgram()
+        ? 0
+        : progress.values().stream().mapToLong(AtomicLong::get).sum();
   }
 }

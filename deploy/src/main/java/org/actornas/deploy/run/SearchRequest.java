@@ -14,7 +14,7 @@ import org.actornas.worker.corpus.Corpus;
  * @param code version and commit of the program
  * @param directory folder of the run; contains config.conf and logs/
  * @param settings with all defaults resolved
- * @param corpus the text that the settings name; empty if a program evaluates the architectures
+ * @param corpus the text that the settings name; empty if the search needs none
  * @param started {@link System#nanoTime} when the preparation of the search began
  * @param akka the user's settings of Akka, which override Akka's defaults
  * @param listener receives the progress

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
@@ -79,10 +80,7 @@ public final class WarmStart {
       throw new IOException("that search had another search space");
     }
     if (hasPopulation) {
-      require(
-          "nas.evaluation.command",
-          before.evaluation().program().command(),
-          config.evaluation().program().command());
+      requireSameRewards(before, config);
       return Optional.of(learned(earlier.resolve("history.jsonl"), config));
     }
     require("nas.run.strategy", before.run().strategy().label(), strategy.label());
@@ -90,6 +88,16 @@ public final class WarmStart {
       require("nas.policy.hidden-size", before.policy().hidden(), config.policy().hidden());
     }
     return Optional.of(policyOf(earlier));
+  }
+
+  private static void requireSameRewards(SearchConfig before, SearchConfig now) throws IOException {
+    for (Map.Entry<String, String> setting : now.rewardSettings().entrySet()) {
+      require(
+          setting.getKey(), before.values().getOrDefault(setting.getKey(), ""), setting.getValue());
+    }
+    if (now.evaluation().kind().hasCorpus()) {
+      require("nas.corpus.path", before.corpus().path(), now.corpus().path());
+    }
   }
 
   /** Returns the first content of the memory buffer. */

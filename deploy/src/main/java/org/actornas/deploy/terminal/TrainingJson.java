@@ -26,7 +26,9 @@ public final class TrainingJson implements TrainingListener {
     unsaved = Optional.of(epoch);
   }
 
-  /** Prints the epoch only now. A reader of the line can rely on the checkpoint. */
+  /**
+   * Prints the epoch after its checkpoint is saved, so that a reader can rely on the checkpoint.
+   */
   @Override
   public void checkpoint(Path manifest, Duration took) {
     unsaved.ifPresent(this::print);

@@ -154,7 +154,7 @@ public final class CellTraining {
     BestCellFolder.write(best, trained, plan.corpus().vocabulary());
   }
 
-  /** Writes the curves and the log, and tells the listener of steps, epochs and checkpoints. */
+  /** Writes the curves and the log, and forwards steps, epochs and checkpoints to the listener. */
   private final class Recorder implements TrainingListener {
     private final EventFile curves;
     private boolean isDiverged;

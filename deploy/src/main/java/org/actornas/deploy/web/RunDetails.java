@@ -123,7 +123,11 @@ record RunDetails(
         summary,
         Progress.of(record, summary),
         columns(record.epochs()),
-        record.corpus().map(CorpusFacts::unigramPerplexity).orElse(Double.NaN),
+        record
+            .corpus()
+            .filter(text -> !record.isByProgram())
+            .map(CorpusFacts::unigramPerplexity)
+            .orElse(Double.NaN),
         record.config().space().maxEntropy(),
         record.best().map(Best::of).orElse(null),
         run.trained().orElse(null),
@@ -156,7 +160,7 @@ record RunDetails(
     SearchConfig config = record.config();
     long failed = record.history().stream().filter(line -> !line.succeeded()).count();
     return List.of(
-        List.of("program", String.join(" ", config.evaluation().program().command())),
+        List.of("program", config.evaluation().programText()),
         List.of("evaluations", String.format(Locale.ROOT, "%,d", record.history().size())),
         List.of("failed evaluations", String.format(Locale.ROOT, "%,d", failed)),
         List.of("seed", Long.toString(config.run().seed())),

@@ -67,12 +67,10 @@ class ClusterProgramTest {
     String config =
         """
         nas {
+          corpus.path = "%s"
           search-space.nodes = 3
-          evaluation {
-            kind = command
-            command = [nas, train, --architecture, architecture.json, --out, ., --run-id, training, --json
-              --data, "%s", --epochs, 1000000, --set, "from-scratch.time-budget = 15 s"]
-          }
+          evaluation.kind = scratch
+          from-scratch { epochs = 1000000, time-budget = 15 s }
           search { epochs = 1, controller-steps = 1 }
           checkpoint.interval = 1 s
           workers.lease-timeout = 5 s
@@ -100,10 +98,7 @@ class ClusterProgramTest {
   /** Starts a worker node that does not see the folders of other nodes. */
   private NodeProcess workerApart(int number) throws IOException {
     return cluster
-        .worker(
-            number,
-            "nas.cluster.allow-programs = true",
-            "nas.run.directory = \"%s\"".formatted(runs(number)))
+        .worker(number, "nas.run.directory = \"%s\"".formatted(runs(number)))
         .byScript("")
         .start();
   }

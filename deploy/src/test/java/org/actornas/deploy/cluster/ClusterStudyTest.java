@@ -3,8 +3,10 @@ package org.actornas.deploy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,29 @@ class ClusterStudyTest {
           .as(search.getKey())
           .containsExactlyInAnyOrderElementsOf(found(local.resolve(search.getKey())));
     }
+    assertThat(report(cluster.folder().resolve("runs")))
+        .containsKey("table1.csv")
+        .isEqualTo(report(cluster.folder().resolve("local")));
+  }
+
+  /**
+   * Makes the report of all searches in a folder. Returns the numbers of its tables and figures, by
+   * file.
+   */
+  private Map<String, String> report(Path runs) throws IOException {
+    Path report = Files.createTempDirectory(cluster.folder(), "report");
+    List<String> arguments =
+        new ArrayList<>(List.of("report", "--permutations=9", "--out=" + report));
+    searches().keySet().forEach(name -> arguments.add(runs.resolve(name).toString()));
+    assertThat(SmallSearch.plain(arguments.toArray(String[]::new)).code()).isZero();
+    Map<String, String> tables = new LinkedHashMap<>();
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(report.resolve("figures"), "*.csv")) {
+      for (Path file : files) {
+        tables.put(file.getFileName().toString(), Files.readString(file));
+      }
+    }
+    return tables;
   }
 
   /** The configurations of all searches, by name. */

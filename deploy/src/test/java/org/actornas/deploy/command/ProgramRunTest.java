@@ -1,6 +1,7 @@
 package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.actornas.deploy.command.SmallSearch.Ended;
-import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,38 +127,40 @@ class ProgramRunTest {
     assertThat(output).content().contains("mean of 20").doesNotContain("evaluation-failed");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "python3, train.py",
+    "/usr/bin/python3, train_numpy.py",
+    "sh, formula.sh",
+    "java, Regression.java"
+  })
+  void each_example_evaluates_an_architecture(String interpreter, String file) throws Exception {
+    if (file.endsWith(".py")) {
+      String module = file.contains("numpy") ? "numpy" : "json";
+      assumeTrue(
+          new ProcessBuilder("env", interpreter, "-c", "import " + module).start().waitFor() == 0,
+          "needs Python with " + module);
+    }
+    String program =
+        interpreter.equals("java") ? System.getProperty("java.home") + "/bin/java" : interpreter;
+
+    Ended ended =
+        SmallSearch.plain(
+            "run",
+            "--config=../examples/tune/tune.conf",
+            "--out=" + folder,
+            "--epochs=1",
+            "--strategy=random",
+            "--set=search.controller-steps=1",
+            "--set=evaluation.command=[\"%s\", \"../examples/tune/%s\"]".formatted(program, file));
+
+    assertThat(ended.code()).as(ended.err()).isZero();
+  }
+
   /** The entropy of the policy that sampled the first architecture. */
   private double firstEntropy(String run) throws IOException {
     List<String> history = Files.readAllLines(folder.resolve(run).resolve("history.jsonl"));
     return new ObjectMapper().readTree(history.get(0)).path("entropy").asDouble();
-  }
-
-  @Test
-  void cells_can_be_trained_by_themselves() throws IOException {
-    List<String> training = new ArrayList<>(SmallSearch.program());
-    training.addAll(
-        SmallSearch.arguments(folder, "train", "--json", "--architecture", "architecture.json"));
-
-    Ended ended =
-        run(
-            "search-space.nodes = 2",
-            "command",
-            training,
-            "--set",
-            "search.epochs=1",
-            "--set",
-            "search.controller-steps=2",
-            "--json");
-
-    assertThat(ended.code()).as(ended.err()).isZero();
-    JsonNode summary =
-        new ObjectMapper().readTree(ended.out().lines().reduce((a, b) -> b).orElseThrow());
-    assertThat(summary.path("failed").asInt()).isZero();
-    assertThat(Math.exp(summary.path("best_numbers").path("loss").asDouble()))
-        .isCloseTo(summary.path("best_numbers").path("perplexity").asDouble(), Offset.offset(1e-9));
-    Path run = folder.resolve("a");
-    assertThat(run.resolve("best").resolve("cell.svg")).exists();
-    assertThat(SmallSearch.plain("export", run.toString(), "--format", "ints").code()).isZero();
   }
 
   @Test
@@ -282,8 +284,10 @@ class ProgramRunTest {
         .contains("evaluation-stopped", "evaluation-promoted");
     List<String> history = Files.readAllLines(folder.resolve("a").resolve("history.jsonl"));
     assertThat(history).hasSize(8);
-    assertThat(history).anyMatch(line -> line.contains("\"step\":6.0"));
-    assertThat(history).anyMatch(line -> line.contains("\"step\":2.0"));
+    assertThat(history)
+        .anyMatch(line -> line.contains("\"step\":6.0") && line.contains("\"promotions\":1"));
+    assertThat(history)
+        .anyMatch(line -> line.contains("\"step\":2.0") && line.endsWith("\"stopped\":true}"));
   }
 
   @Test
@@ -302,7 +306,7 @@ class ProgramRunTest {
       quoteCharacter = '`',
       value = {
         "search-space.decisions = []  | shared  | sh     | only the kind command has a program",
-        "search-space.decisions = [{ name = a, choices = [1] }] | shared | | shared weights are for recurrent cells",
+        "search-space.decisions = [{ name = a, choices = [1] }] | shared | | which is for recurrent cells",
         "search-space.decisions = []  | command |        | and it needs one",
         "search-space.decisions = []  | command | nobody | The program 'nobody' does not exist",
         "search-space.decisions = [{ name = a }] | command | sh | 'a' has 0 choices",

@@ -154,7 +154,7 @@ public final class SmallSearch {
   }
 
   /** The beginning of a command line that starts this program in a new process. */
-  static List<String> program() {
+  private static List<String> program() {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         // several processes share the machine

@@ -68,6 +68,18 @@ class SearchConfigTest {
   }
 
   @Test
+  void a_search_that_trains_each_cell_from_scratch_is_identified_by_all_settings_of_the_training()
+      throws Exception {
+    String kind = "evaluation.kind=scratch";
+
+    assertThat(
+            Identity.changes(
+                settings(kind, "from-scratch.epochs=8").searchOf("text").settings(),
+                settings(kind, "from-scratch.epochs=9").searchOf("text").settings()))
+        .isEqualTo("nas.from-scratch.epochs has changed from 8 to 9");
+  }
+
+  @Test
   void architectures_are_stopped_early_only_if_each_step_has_one() {
     assertThatCode(() -> settings("evaluation.compare-from-step=3")).doesNotThrowAnyException();
     assertThatThrownBy(

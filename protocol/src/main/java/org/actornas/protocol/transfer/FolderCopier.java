@@ -57,8 +57,8 @@ public final class FolderCopier {
         zip.putNextEntry(new ZipEntry(folder.relativize(file).toString()));
         Files.copy(file, zip);
       }
-      zip.close(); // only now, because the leader would keep an incomplete copy
-      requireEnd(PieceStream.from(frames));
+      zip.close(); // marks the copy as complete, so a failure must skip this call
+      requireEnd(PieceStream.from(frames, () -> {}));
     }
   }
 
@@ -73,11 +73,11 @@ public final class FolderCopier {
    * the folder is not created.
    *
    * @param name the name of the evaluation
-   * @param received called after each file
+   * @param received called whenever some bytes have arrived
    */
   public void load(String name, Path folder, Runnable received) throws IOException {
     try (FrameChannel frames = request(FolderCopies.LOAD, name);
-        ZipInputStream zip = new ZipInputStream(PieceStream.from(frames))) {
+        ZipInputStream zip = new ZipInputStream(PieceStream.from(frames, received))) {
       for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
         Path target = folder.resolve(file.getName()).normalize();
         if (!target.startsWith(folder)) {
@@ -85,7 +85,6 @@ public final class FolderCopier {
         }
         Files.createDirectories(target.resolveSibling(""));
         Files.copy(zip, target);
-        received.run();
       }
     }
   }

@@ -60,7 +60,7 @@ final class FolderCopies {
       if (Files.exists(copy)) {
         Files.copy(copy, pieces);
       }
-      pieces.close(); // not after a failure, because the worker would use an incomplete copy
+      pieces.close(); // marks the copy as complete, so a failure must skip this call
     }
   }
 
@@ -70,12 +70,34 @@ final class FolderCopies {
     String name = copy.getFileName().toString();
     Path incomplete = Files.createTempFile(folder, name, "");
     try {
-      try (InputStream pieces = PieceStream.from(frames)) {
-        Files.copy(pieces, incomplete, StandardCopyOption.REPLACE_EXISTING);
-      }
+      write(
+          PieceStream.from(frames, () -> {}),
+          incomplete,
+          Files.getFileStore(folder).getUsableSpace());
       Files.move(incomplete, copy, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(incomplete);
+    }
+  }
+
+  /**
+   * Writes a copy. It may use a tenth of the free space, so that the disk has room for checkpoints.
+   *
+   * @param free the free space of the disk, in bytes
+   */
+  static void write(InputStream copy, Path file, long free) throws IOException {
+    long room = free / 10;
+    try (OutputStream out = Files.newOutputStream(file)) {
+      byte[] bytes = new byte[1 << 16];
+      for (int count = copy.read(bytes); count >= 0; count = copy.read(bytes)) {
+        room -= count;
+        if (room < 0) {
+          throw new ProtocolException(
+              "the copy of a program's folder needs more than a tenth of the %,d free bytes in %s"
+                  .formatted(free, file.getParent()));
+        }
+        out.write(bytes, 0, count);
+      }
     }
   }
 }

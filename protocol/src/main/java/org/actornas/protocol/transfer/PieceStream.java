@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Carries bytes of unknown number over a connection. Each piece is a frame of kind 8, and its
+ * Carries a stream of unknown length over a connection. Each piece is a frame of kind 8, and its
  * fields are the bytes. A piece without bytes ends the stream.
  */
 final class PieceStream {
@@ -54,8 +54,12 @@ final class PieceStream {
     frames.send(Frame.of(PIECE, 0, bytes, List.of()));
   }
 
-  /** Receives a stream. The caller must read it to its end. */
-  static InputStream from(FrameChannel frames) {
+  /**
+   * Receives a stream. The caller must read it to its end.
+   *
+   * @param received called after each piece
+   */
+  static InputStream from(FrameChannel frames, Runnable received) {
     return new InputStream() {
       private ByteArrayInputStream piece = new ByteArrayInputStream(new byte[0]);
       private boolean ended;
@@ -81,6 +85,7 @@ final class PieceStream {
           }
           piece = new ByteArrayInputStream(next.fields());
           ended = next.fields().length == 0;
+          received.run();
         }
         return !ended;
       }

@@ -10,20 +10,27 @@ import java.util.List;
  * @param failure why the program failed, and where its output is; empty if it succeeded
  * @param stopped whether the program was stopped early, because other architectures had better
  *     rewards
+ * @param promotions the number of {@linkplain Rungs rungs} that the program has passed
  */
-public record Report(double reward, List<NamedNumber> numbers, String failure, boolean stopped) {
+public record Report(
+    double reward, List<NamedNumber> numbers, String failure, boolean stopped, int promotions) {
   public Report {
     numbers = List.copyOf(numbers);
   }
 
   /** The report of a program that was not stopped. */
   public Report(double reward, List<NamedNumber> numbers, String failure) {
-    this(reward, numbers, failure, false);
+    this(reward, numbers, failure, false, 0);
   }
 
   /** Returns this report as the final one of a program that was stopped early. */
   public Report asLast() {
-    return new Report(reward, numbers, failure, true);
+    return new Report(reward, numbers, failure, true, promotions);
+  }
+
+  /** Returns this report as that of a program that has passed some rungs. */
+  public Report promoted(int rungs) {
+    return new Report(reward, numbers, failure, stopped, rungs);
   }
 
   /** The report of a program that succeeded. */

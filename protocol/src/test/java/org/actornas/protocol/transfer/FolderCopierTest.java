@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.junit.jupiter.api.AfterEach;
@@ -78,11 +81,12 @@ class FolderCopierTest {
     Files.createSymbolicLink(folder.resolve("link"), Path.of("/etc/passwd"));
 
     copier.save("17", folder);
-    AtomicInteger files = new AtomicInteger();
+    AtomicInteger signsOfLife = new AtomicInteger();
     Path arrived = dir.resolve("arrived");
-    copier.load("17", arrived, files::incrementAndGet);
+    copier.load("17", arrived, signsOfLife::incrementAndGet);
 
-    assertThat(files).hasValue(3);
+    assertThat(signsOfLife).as("also within a large file").hasValueGreaterThan(3);
+    assertThat(arrived.resolve("link")).doesNotExist();
     assertThat(arrived.resolve("state.txt")).hasContent("step 3");
     assertThat(arrived.resolve("empty")).isEmptyFile();
     assertThat(Arrays.equals(Files.readAllBytes(arrived.resolve("a/b/weights.bin")), large))
@@ -128,5 +132,27 @@ class FolderCopierTest {
   void only_evaluations_have_copies(String name) {
     assertThatThrownBy(() -> copier.save(name, folder("x"))).isInstanceOf(IOException.class);
     assertThat(dir.resolve("leader")).doesNotExist();
+  }
+
+  @Test
+  void a_copy_may_use_a_tenth_of_the_free_space() throws IOException {
+    Path file = dir.resolve("17.zip");
+    FolderCopies.write(new ByteArrayInputStream(new byte[10]), file, 100);
+
+    assertThat(file).hasSize(10);
+    assertThatThrownBy(() -> FolderCopies.write(new ByteArrayInputStream(new byte[11]), file, 100))
+        .hasMessageContaining("more than a tenth of the 100 free bytes");
+  }
+
+  @Test
+  void a_copy_cannot_write_outside_its_folder() throws IOException {
+    try (ZipOutputStream zip =
+        new ZipOutputStream(
+            Files.newOutputStream(Files.createDirectories(copies()).resolve("17.zip")))) {
+      zip.putNextEntry(new ZipEntry("../../outside"));
+    }
+
+    assertThatThrownBy(() -> loaded("17")).hasMessageContaining("outside its folder");
+    assertThat(dir.resolve("outside")).doesNotExist();
   }
 }

@@ -25,10 +25,10 @@ final class CommandLine {
   }
 
   /**
-   * Replaces the program, and each argument that names an existing file, by an absolute path. If
-   * {@code setsid} is installed, the program runs in a session of its own. Then Ctrl+C in a
-   * terminal ends only the search. If it ended the program too, this would look like a failed
-   * evaluation.
+   * Replaces the program, and each argument that names an existing file, by an absolute path. Only
+   * {@code architecture.json} stays, because each evaluation has a file of this name. If {@code
+   * setsid} is installed, the program runs in a session of its own. Then Ctrl+C in a terminal ends
+   * only the search. If it ended the program too, this would look like a failed evaluation.
    *
    * @throws ProgramMissingException if the program does not exist or is not executable
    */
@@ -38,7 +38,10 @@ final class CommandLine {
     resolved.add(program(command.get(0)).toString());
     for (String argument : command.subList(1, command.size())) {
       File file = new File(folder.toFile(), argument);
-      boolean relative = !argument.isEmpty() && !new File(argument).isAbsolute();
+      boolean relative =
+          !argument.isEmpty()
+              && !argument.equals(Program.ARCHITECTURE)
+              && !new File(argument).isAbsolute();
       resolved.add(relative && file.isFile() ? file.toPath().normalize().toString() : argument);
     }
     return resolved;

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
  * program ends, the processes that it has started are killed.
  */
 public final class Program implements EvaluationMethod {
+  /** The file with the architecture that a program evaluates. */
+  public static final String ARCHITECTURE = "architecture.json";
+
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
   private static final Duration LAST_OUTPUT = Duration.ofSeconds(5);
@@ -87,7 +90,7 @@ public final class Program implements EvaluationMethod {
   @Override
   public Report run(String name, String architectureJson, StepListener steps) {
     Path own = folder(name);
-    Path file = own.resolve("architecture.json");
+    Path file = own.resolve(ARCHITECTURE);
     ProcessBuilder builder = new ProcessBuilder(command).directory(own.toFile());
     // Otherwise Python prints intermediate results only when it ends.
     builder.environment().putIfAbsent("PYTHONUNBUFFERED", "1");

@@ -43,15 +43,12 @@ public final class ProgramEngine implements Engine {
     for (Architecture architecture : work.architectures()) {
       boolean isOnly = work.architectures().size() == 1;
       String evaluation = work.minibatch() + (isOnly ? "" : "/" + reports.size());
-      Report result =
-          program.run(
-              evaluation,
-              json.apply(architecture),
-              new RungListener(isOnly ? firstRung : 0, listener));
+      RungListener rungs = new RungListener(isOnly ? firstRung : 0, listener);
+      Report result = program.run(evaluation, json.apply(architecture), rungs);
       if (result.hasFailed()) {
         LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure());
       }
-      reports.add(result);
+      reports.add(result.promoted(rungs.passed));
     }
     return Outcome.Evaluated.byProgram(reports);
   }
@@ -62,6 +59,9 @@ public final class ProgramEngine implements Engine {
     private final Listener listener;
     private int last = -1;
 
+    /** The number of rungs after which the program has reported another step. */
+    private volatile int passed;
+
     RungListener(long first, Listener listener) {
       this.first = first;
       this.listener = listener;
@@ -69,10 +69,11 @@ public final class ProgramEngine implements Engine {
 
     @Override
     public void reached(long step, Report result) {
+      passed = last + 1;
       int rung = Rungs.reached(first, step);
       if (rung > last) {
         last = rung;
-        listener.reached(rung, result);
+        listener.reached(rung, result.promoted(passed));
       }
     }
   }

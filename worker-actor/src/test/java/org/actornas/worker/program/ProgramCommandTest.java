@@ -36,6 +36,14 @@ class ProgramCommandTest {
   }
 
   @Test
+  void architecture_json_is_the_file_in_the_folder_of_the_evaluation() throws IOException {
+    Files.createFile(dir.resolve("architecture.json"));
+
+    assertThat(commands.resolve(List.of("python", "architecture.json")))
+        .endsWith("architecture.json");
+  }
+
+  @Test
   void a_file_that_cannot_run_as_given_is_an_error_with_a_remedy() {
     assertThatThrownBy(() -> commands.resolve(List.of("./train.py")))
         .hasMessageEndingWith("To change this, run: chmod +x " + dir.resolve("train.py"));

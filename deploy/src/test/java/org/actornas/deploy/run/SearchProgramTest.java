@@ -6,7 +6,7 @@ import org.actornas.tensorflow.Device;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SearchPartsTest {
+class SearchProgramTest {
   @ParameterizedTest
   @CsvSource({
     "cpu, '', ''",
@@ -16,7 +16,7 @@ class SearchPartsTest {
     "gpu:0, GPU-a1, GPU-a1"
   })
   void a_program_sees_only_the_gpu_of_its_worker(String device, String visible, String expected) {
-    assertThat(SearchParts.environment(new Device(device), visible))
+    assertThat(SearchProgram.environment(new Device(device), visible))
         .containsEntry("NAS_DEVICE", device)
         .containsEntry("CUDA_VISIBLE_DEVICES", expected);
   }

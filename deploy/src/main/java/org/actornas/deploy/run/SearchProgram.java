@@ -1,0 +1,95 @@
+package org.actornas.deploy.run;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.config.SearchConfig.EvaluationKind;
+import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.tensorflow.Device;
+import org.actornas.worker.program.Program;
+import org.actornas.worker.program.ProgramMissingException;
+import org.actornas.worker.program.ProgramSettings;
+
+/**
+ * The program that evaluates the architectures of a search. It is the user's own, or {@code nas
+ * train}, which trains each cell from scratch.
+ */
+public final class SearchProgram {
+  private SearchProgram() {}
+
+  /** Returns how the program runs on a device. */
+  static ProgramSettings settings(SearchConfig config, Device device) {
+    ProgramSettings program = config.evaluation().program();
+    return config.evaluation().kind() == EvaluationKind.SCRATCH
+        ? new ProgramSettings(
+            training(config, device), program.timeout(), program.attempts(), program.maxOutput())
+        : program;
+  }
+
+  /**
+   * Returns the command that trains the cell in {@code architecture.json}, or resumes its training.
+   */
+  private static List<String> training(SearchConfig config, Device device) {
+    List<String> command = new ArrayList<>(List.of("nas", "train", "--json"));
+    command.addAll(List.of("--architecture", Program.ARCHITECTURE));
+    command.addAll(List.of("--out", ".", "--run-id", "training"));
+    String text = config.corpus().path();
+    command.add("--data=" + (config.corpus().isGlosses() ? text : Path.of(text).toAbsolutePath()));
+    Map<String, String> keys = new TreeMap<>(config.trainingSettings());
+    // CUDA hides all other GPUs, so this one has the number 0
+    keys.put("nas.workers.devices", device.isGpu() ? "gpu:0" : device.text());
+    keys.put("nas.tensorflow.intra-op-threads", Integer.toString(config.threads().intraOp()));
+    keys.put("nas.tensorflow.inter-op-threads", Integer.toString(config.threads().interOp()));
+    keys.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
+    return command;
+  }
+
+  /**
+   * Returns environment variables that tell a program which device to use. CUDA hides all other
+   * GPUs from the program. The program can call {@code nas}, because its folder is in the {@code
+   * PATH}.
+   *
+   * @param visible the GPUs that this process may use, as in {@code CUDA_VISIBLE_DEVICES}; empty
+   *     for all
+   */
+  static Map<String, String> environment(Device device, String visible) {
+    String gpu = device.isGpu() ? device.text().replaceFirst("gpu:", "") : "";
+    String[] ids = visible.split(",", -1);
+    return Map.of(
+        "PATH",
+        System.getProperty("nas.bin", "/usr/local/bin")
+            + File.pathSeparator
+            + System.getenv().getOrDefault("PATH", "/usr/bin:/bin"),
+        "NAS_DEVICE",
+        device.text(),
+        "CUDA_VISIBLE_DEVICES",
+        gpu.isEmpty() || visible.isEmpty() || Integer.parseInt(gpu) >= ids.length
+            ? gpu
+            : ids[Integer.parseInt(gpu)].strip());
+  }
+
+  /**
+   * Checks that this machine has the program, if the search needs one.
+   *
+   * @throws SearchFailedException if the program is missing; the message says where it was expected
+   */
+  public static void require(SearchConfig config) throws SearchFailedException {
+    ProgramSettings program = settings(config, Device.CPU);
+    if (program.command().isEmpty()) {
+      return;
+    }
+    try {
+      new Program(program, Path.of(""), environment(Device.CPU, ""), () -> {}).close();
+    } catch (ProgramMissingException e) {
+      String key =
+          config.evaluation().kind() == EvaluationKind.SCRATCH
+              ? "nas.evaluation.kind = scratch"
+              : "nas.evaluation.command";
+      throw new SearchFailedException(Reason.CONFIGURATION, key + ": " + e.getMessage(), e);
+    }
+  }
+}
