@@ -2,11 +2,13 @@ package org.actornas.controller.policy;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.actornas.controller.policy.Variables.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.ReduceSum;
+import org.tensorflow.op.core.OneHot;
+import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
@@ -49,47 +51,77 @@ record RecallReadout(Variable output, Variable outputBias) {
       Operand<TFloat32> oneHot,
       Operand<TFloat32> weights) {
     int steps = layout.decisions() - 1;
-    Operand<TInt32> rows = tf.constant(new int[] {-1, layout.width()}); // of C choices
+    int[] columns = choiceColumns(layout);
+    Operand<TInt32> choices = tf.constant(columns); // [K]
     Operand<TFloat32> states = // [(D-1) * M, H]; TensorFlow concatenates at least two tensors
         hidden.size() == 1 ? hidden.get(0) : tf.concat(hidden, tf.constant(0));
-    Operand<TFloat32> logits =
-        tf.math.add(
-            tf.linalg.matMul(states, output.value()),
-            tf.math.add(outputBias.value(), mask(tf, layout)));
-    Operand<TFloat32> decisions =
-        tf.tile(
-            tf.linalg.transpose(oneHot, tf.constant(new int[] {1, 0, 2})),
-            tf.constant(new int[] {steps, 1, 1})); // [(D-1) * M, D-1, C]
+    // Choices are rows, and padding is left out. A softmax over a few columns is several times
+    // slower.
+    Operand<TInt32> rows = tf.constant(0);
+    Operand<TFloat32> matrix =
+        tf.gather(
+            tf.linalg.transpose(output.value(), tf.constant(new int[] {1, 0})), choices, rows);
+    Operand<TFloat32> bias =
+        tf.expandDims(tf.gather(outputBias.value(), choices, rows), tf.constant(1));
+    Operand<TFloat32> logits = // [K, (D-1) * M]
+        tf.math.add(tf.linalg.matMul(matrix, states, MatMul.transposeB(true)), bias);
+    Operand<TFloat32> padded = // [(D-1) * C, M]
+        tf.reshape(
+            tf.linalg.transpose(oneHot, tf.constant(new int[] {0, 2, 1})),
+            tf.constant(new int[] {steps * layout.width(), -1}));
+    Operand<TFloat32> made =
+        tf.tile(tf.gather(padded, choices, rows), tf.constant(new int[] {1, steps}));
+    int[] decisions = Arrays.stream(columns).map(column -> column / layout.width()).toArray();
     Operand<TFloat32> losses =
         tf.reshape(
-            tf.nn
-                .softmaxCrossEntropyWithLogits(
-                    tf.reshape(logits, rows), tf.reshape(decisions, rows))
-                .loss(),
-            tf.constant(new int[] {steps, -1, steps}));
-    Operand<TFloat32> counted =
-        tf.math.mul(
-            tf.math.mul(losses, counts(tf, steps)),
-            tf.reshape(weights, tf.constant(new int[] {1, -1, 1})));
-    return tf.reduceSum(counted, tf.constant(new int[] {0, 1, 2}), ReduceSum.keepDims(false));
+            crossEntropies(tf, logits, made, decisions),
+            tf.constant(new int[] {steps * steps, -1}));
+    return tf.reduceSum(
+        tf.math.mul(tf.linalg.matMul(counts(tf, steps), losses), weights),
+        tf.constant(new int[] {0, 1}));
   }
 
-  /** Returns the mask of padding, which is added to the logits, [(D-1) * C]. */
-  private static Operand<TFloat32> mask(Ops tf, DecisionLayout layout) {
-    return tf.constant(Arrays.copyOf(layout.mask(), (layout.decisions() - 1) * layout.width()));
+  /** Returns the K columns of the output that are not padding. */
+  private static int[] choiceColumns(DecisionLayout layout) {
+    return IntStream.range(0, (layout.decisions() - 1) * layout.width())
+        .filter(column -> column % layout.width() < layout.space().choices(column / layout.width()))
+        .toArray();
   }
 
   /**
-   * Returns the weight of each prediction in the loss, [D-1, 1, D-1]: {@code 1 / ((D-1) (D-1-s))}
-   * if h_t has read a_s, otherwise 0. The first axis is t, from 1, and the last one is s.
+   * Computes {@code -log q(a_s)} for each decision s and each of R states, [D-1, R].
+   *
+   * @param logits [K, R]
+   * @param made 1 for each choice that was made, otherwise 0, [K, R]
+   * @param decisions the decision of each choice, in ascending order, [K]
+   */
+  private static Operand<TFloat32> crossEntropies(
+      Ops tf, Operand<TFloat32> logits, Operand<TFloat32> made, int[] decisions) {
+    Operand<TInt32> segments = tf.constant(decisions);
+    Operand<TInt32> count = tf.constant(decisions[decisions.length - 1] + 1);
+    // subtracting the largest logit of each decision prevents an overflow
+    Operand<TFloat32> largest =
+        tf.gather(tf.math.unsortedSegmentMax(logits, segments, count), segments, tf.constant(0));
+    Operand<TFloat32> shifted = tf.math.sub(logits, tf.stopGradient(largest));
+    Operand<TFloat32> sums =
+        tf.oneHot(segments, count, tf.constant(1f), tf.constant(0f), OneHot.axis(0L)); // [D-1, K]
+    return tf.math.sub(
+        tf.math.log(tf.linalg.matMul(sums, tf.math.exp(shifted))),
+        tf.linalg.matMul(sums, tf.math.mul(shifted, made)));
+  }
+
+  /**
+   * Returns the weight of each prediction in the loss, [1, (D-1) * (D-1)]: {@code 1 / ((D-1)
+   * (D-1-s))} if h_t has read a_s, otherwise 0. The weights are ordered by s, and then by t, from
+   * 1.
    */
   private static Operand<TFloat32> counts(Ops tf, int steps) {
     float[] counts = new float[steps * steps];
     for (int state = 0; state < steps; state++) {
       for (int decision = 0; decision <= state; decision++) {
-        counts[state * steps + decision] = 1f / (steps * (float) (steps - decision));
+        counts[decision * steps + state] = 1f / (steps * (float) (steps - decision));
       }
     }
-    return tf.reshape(tf.constant(counts), tf.constant(new int[] {steps, 1, steps}));
+    return tf.reshape(tf.constant(counts), tf.constant(new int[] {1, steps * steps}));
   }
 }
