@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -95,7 +94,8 @@ public final class CheckpointFolder {
   /**
    * Saves a checkpoint. After a failure the previous checkpoint is still the newest.
    *
-   * @param parts the content of each part, by the name of the part
+   * @param parts the content of each part, by the name of the part. Two threads read it at the same
+   *     time
    * @return the parts as they were saved
    */
   public SavedParts save(Map<String, Content> parts, FileChanges changes) throws IOException {
@@ -123,15 +123,10 @@ public final class CheckpointFolder {
   }
 
   private String save(Content part, FileChanges changes) throws IOException {
-    MessageDigest digest = Sha256.digest();
-    StringBuilder hash = new StringBuilder();
-    changes
-        .create(
-            folder,
-            () -> hash.append(Sha256.text(digest)) + PART_SUFFIX,
-            out -> part.writeTo(new DigestOutputStream(out, digest)))
-        .close();
-    return hash.toString();
+    // on another thread, because the hash takes about as long as the disk
+    CompletableFuture<String> hash = CompletableFuture.supplyAsync(() -> Sha256.of(part));
+    changes.create(folder, () -> hash.join() + PART_SUFFIX, part).close();
+    return hash.join();
   }
 
   /**

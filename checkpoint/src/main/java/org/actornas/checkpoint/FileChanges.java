@@ -45,7 +45,7 @@ public class FileChanges {
      */
     static Content of(List<float[]> arrays) {
       return out -> {
-        ByteBuffer chunk = ByteBuffer.allocate(1 << 20).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer chunk = ByteBuffer.allocate(1 << 18).order(ByteOrder.LITTLE_ENDIAN);
         int most = chunk.capacity() / Float.BYTES;
         for (float[] array : arrays) {
           for (int from = 0; from < array.length; from += most) {

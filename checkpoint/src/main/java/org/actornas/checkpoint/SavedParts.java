@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.Channels;
@@ -15,11 +16,12 @@ import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The parts of one checkpoint. Each is checked against its SHA-256 when it is read. */
 public final class SavedParts {
-  private static final int CHUNK = 1 << 20;
+  private static final int CHUNK = 1 << 18;
 
   private final Path manifest;
   private final Map<String, String> hashes;
@@ -90,6 +92,29 @@ public final class SavedParts {
   public List<float[]> floats(String name, List<Integer> lengths) throws IOException {
     try (FileChannel file = open(name)) {
       return read(name, file, lengths);
+    }
+  }
+
+  /**
+   * Reads several parts with arrays of floats at the same time.
+   *
+   * @param lengths the lengths of the arrays, by the name of their part
+   * @return the arrays of all parts, in the order of the map
+   */
+  public List<float[]> floats(Map<String, List<Integer>> lengths) throws IOException {
+    try {
+      return List.copyOf(lengths.entrySet()).parallelStream()
+          .flatMap(
+              part -> {
+                try {
+                  return floats(part.getKey(), part.getValue()).stream();
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+              })
+          .toList();
+    } catch (UncheckedIOException e) {
+      throw Objects.requireNonNull(e.getCause());
     }
   }
 

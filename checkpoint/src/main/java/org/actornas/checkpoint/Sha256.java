@@ -1,5 +1,9 @@
 package org.actornas.checkpoint;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -23,5 +27,15 @@ final class Sha256 {
 
   static String of(byte[] content) {
     return HexFormat.of().formatHex(digest().digest(content));
+  }
+
+  static String of(FileChanges.Content content) {
+    MessageDigest digest = digest();
+    try {
+      content.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text(digest);
   }
 }

@@ -15,8 +15,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges.Content;
 import org.actornas.checkpoint.Identity;
@@ -31,9 +33,10 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 
 /**
- * Writes and reads the three parts of a checkpoint. {@code state} is JSON and contains everything
- * that is small. {@code policy} contains the variables of the policy. {@code weights} contains the
- * blocks of the shared weights one after another (float32, little-endian, row-major).
+ * Writes and reads the parts of a checkpoint. {@code state} is JSON and contains everything that is
+ * small. {@code policy} contains the variables of the policy. {@code weights} contains the blocks
+ * of the shared weights one after another (float32, little-endian, row-major). Large weights
+ * continue in {@code weights-2} and so on, so that several threads can read them.
  */
 final class SavedSearchFormat {
   /** The version of the format. Checkpoints of other versions are rejected. */
@@ -42,6 +45,9 @@ final class SavedSearchFormat {
   static final String POLICY = "policy";
   private static final String STATE = "state";
   private static final String WEIGHTS = "weights";
+
+  /** The approximate number of weights in one part: 64 MiB. */
+  private static final int PART_SIZE = 1 << 24;
 
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -73,7 +79,8 @@ final class SavedSearchFormat {
   static Map<String, Content> parts(Identity identity, SavedSearch saved) throws IOException {
     Map<String, Content> parts = new HashMap<>();
     List<BlockValue> blocks = saved.weights().blocks();
-    parts.put(WEIGHTS, Content.of(blocks.stream().map(BlockValue::values).toList()));
+    byPart(blocks.stream().map(BlockValue::values).toList(), values -> values.length)
+        .forEach((name, arrays) -> parts.put(name, Content.of(arrays)));
     parts.put(POLICY, Content.of(PolicyFile.bytes(saved.policy())));
     State state =
         new State(
@@ -91,6 +98,18 @@ final class SavedSearchFormat {
     return parts;
   }
 
+  /** Divides the blocks among the parts, in order. */
+  private static <B> Map<String, List<B>> byPart(List<B> blocks, ToIntFunction<B> size) {
+    Map<String, List<B>> parts = new LinkedHashMap<>();
+    long before = 0;
+    for (B block : blocks) {
+      String name = before < PART_SIZE ? WEIGHTS : WEIGHTS + "-" + (before / PART_SIZE + 1);
+      parts.computeIfAbsent(name, first -> new ArrayList<>()).add(block);
+      before += size.applyAsInt(block);
+    }
+    return parts;
+  }
+
   /**
    * Reads the parts.
    *
@@ -100,7 +119,8 @@ final class SavedSearchFormat {
   static SavedSearch read(Identity identity, SavedParts parts) throws IOException {
     State state = parts.json(STATE, JSON, State.class);
     state.identity().requireSame(identity);
-    List<float[]> values = parts.floats(WEIGHTS, state.blocks().stream().map(Block::size).toList());
+    List<float[]> values =
+        parts.floats(byPart(state.blocks().stream().map(Block::size).toList(), size -> size));
     List<BlockValue> blocks = new ArrayList<>();
     for (Block block : state.blocks()) {
       blocks.add(new BlockValue(block.name(), block.version(), values.get(blocks.size())));

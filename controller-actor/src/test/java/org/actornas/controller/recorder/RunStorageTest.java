@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -236,6 +237,26 @@ class RunStorageTest {
   private List<Path> files() throws IOException {
     try (Stream<Path> files = Files.walk(run)) {
       return files.sorted().toList();
+    }
+  }
+
+  @Test
+  void large_weights_are_saved_in_several_parts_and_read_in_order() throws IOException {
+    List<BlockValue> blocks = new ArrayList<>(WEIGHTS.blocks());
+    blocks.add(1, new BlockValue(BlockName.EMBEDDING, 1, new float[1 << 24]));
+    try (RunStorage storage = open()) {
+      Path manifest =
+          storage.save(
+              snapshot(Phase.CONTROLLER),
+              POLICY,
+              BUFFER,
+              new WeightsSnapshot(7, blocks, Map.of()),
+              false);
+      assertThat(manifest).content().contains("weights-2");
+    }
+
+    try (RunStorage storage = open()) {
+      assertThat(storage.takeSaved().orElseThrow().weights().blocks()).isEqualTo(blocks);
     }
   }
 }

@@ -24,7 +24,7 @@ final class AdaptiveSum {
   private double whole;
 
   private AdaptiveSum(float[] now) {
-    this.values = now.clone();
+    this.values = new float[now.length];
   }
 
   /**
