@@ -22,6 +22,7 @@ final class ForkedJvm {
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Dorg.bytedeco.javacpp.maxPhysicalBytes=0",
                 "-Dbenchmarks.peer=" + System.getProperty("benchmarks.peer"),
+                "-Dbenchmarks.nas=" + System.getProperty("benchmarks.nas"),
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));

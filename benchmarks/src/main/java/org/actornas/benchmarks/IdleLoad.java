@@ -17,7 +17,7 @@ enum IdleLoad {
   SLEEPING("shared training, asleep for about a second a task") {
     @Override
     ProductSettings settings(int workers) {
-      return sleeping(ProductSettings.preset("demo"), workers * TASKS_PER_WORKER)
+      return onlyTraining(ProductSettings.preset("demo"), workers * TASKS_PER_WORKER)
           .with("model.hidden-size", 16)
           .with("search.minibatches-per-lease", 1)
           .with("workers.train-at-once", 0);
@@ -30,9 +30,21 @@ enum IdleLoad {
   SLEEPING_LARGE("H = 1000, asleep for about a second a task") {
     @Override
     ProductSettings settings(int workers) {
-      return sleeping(ProductSettings.large(), workers * TASKS_PER_WORKER * 20);
+      return onlyTraining(ProductSettings.large(), workers * TASKS_PER_WORKER * 20);
     }
   },
+  /**
+   * Real shared training with the sizes of the preset {@code paper}, three tasks for each worker.
+   */
+  LARGE("H = 1000, shared training") {
+    @Override
+    ProductSettings settings(int workers) {
+      return onlyTraining(ProductSettings.large(), workers * 30)
+          .with("search.minibatches-per-lease", 10)
+          .with("tensorflow.intra-op-threads", 1);
+    }
+  },
+
   ALTERNATING("demo of 4 epochs, alternating") {
     @Override
     ProductSettings settings(int workers) {
@@ -87,7 +99,7 @@ enum IdleLoad {
 
   abstract ProductSettings settings(int workers);
 
-  private static ProductSettings sleeping(ProductSettings settings, int minibatches) {
+  private static ProductSettings onlyTraining(ProductSettings settings, int minibatches) {
     return settings
         .with("run.strategy", "random")
         .with("search.epochs", 1)
@@ -114,6 +126,9 @@ enum IdleLoad {
     return this == SLEEPING || this == SLEEPING_LARGE
         // counts only training, because a sleeping engine evaluates at once, after all training
         ? new TimedEngine(new SleepingEngine(progress), calls::add, call -> {})
-        : new TimedEngine(parts.engine(Device.CPU, progress), calls::add, calls::add);
+        : new TimedEngine(
+            parts.engine(Device.CPU, progress),
+            calls::add,
+            this == LARGE ? call -> {} : calls::add);
   }
 }

@@ -37,6 +37,7 @@ enum Part {
               "1 OVERLAPPED",
               "1 SECONDS",
               "2 SLEEPING_LARGE",
+              "2 LARGE",
               "2 ALTERNATING",
               "2 OVERLAPPED",
               "2 SECONDS");

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.benchmarks.Rounds.Timed;
-import org.actornas.deploy.command.Nas;
 import org.actornas.protocol.log.LogEvent;
 
 /**
@@ -70,7 +69,9 @@ final class RecoveryProcess {
   private static double killAt(LogEvent event, List<String> arguments)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    Process nas = ForkedJvm.builder(Nas.class, arguments).redirectErrorStream(true).start();
+    List<String> command = new ArrayList<>(arguments);
+    command.add(0, System.getProperty("benchmarks.nas")); // the start script, as users run it
+    Process nas = new ProcessBuilder(command).redirectErrorStream(true).start();
     List<String> lines = new ArrayList<>();
     try (BufferedReader output = nas.inputReader(StandardCharsets.UTF_8)) {
       if (output.lines().peek(lines::add).noneMatch(line -> line.contains(event.label()))) {
