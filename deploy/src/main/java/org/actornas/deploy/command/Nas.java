@@ -16,6 +16,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The {@code nas} command. */
 @Command(
@@ -46,6 +47,7 @@ import picocli.CommandLine.IVersionProvider;
     })
 public final class Nas {
   private static final Set<String> VERSION = Set.of("--version", "-V");
+  private static final Set<String> HELP = Set.of("--help", "-h");
 
   private Nas() {}
 
@@ -87,8 +89,18 @@ public final class Nas {
       commands.clear();
     } else if (commands.containsKey(first)) {
       commands.keySet().retainAll(Set.of(first));
+    } else if (HELP.contains(first) && arguments.length == 1) {
+      commands.replaceAll((name, command) -> () -> withoutOptions(command.get()));
     }
     return commandLine(commands, out, err).execute(arguments);
+  }
+
+  /** Describes a command for the list of all commands. */
+  private static CommandSpec withoutOptions(Object command) {
+    Command annotation = command.getClass().getAnnotation(Command.class);
+    CommandSpec spec = CommandSpec.create().aliases(annotation.aliases());
+    spec.usageMessage().description(annotation.description());
+    return spec;
   }
 
   /** Returns the command line with all commands, to describe them or to parse arguments. */
@@ -142,7 +154,9 @@ public final class Nas {
         .setUsageHelpAutoWidth(true);
     Arguments.register(nas);
     for (CommandLine command : nas.getSubcommands().values()) {
-      command.getCommandSpec().mixinStandardHelpOptions(true).usageMessage().sortOptions(false);
+      if (command.getCommand() != null) { // otherwise it is only listed
+        command.getCommandSpec().mixinStandardHelpOptions(true).usageMessage().sortOptions(false);
+      }
     }
     return nas;
   }

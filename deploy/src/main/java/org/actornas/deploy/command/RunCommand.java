@@ -7,16 +7,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
+import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.FoundDevices;
+import org.actornas.deploy.run.Preloading;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.RunningSearch;
 import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.SearchRunner;
 import org.actornas.deploy.run.Version;
@@ -95,10 +97,13 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (resumed != null) {
-      return resume(resumed);
+    try (Preloading libraries = new Preloading()) {
+      return resumed == null ? begin(libraries) : resume(resumed, libraries);
     }
-    Prepared prepared = prepare(CorpusChecks.resolve(config.sources()), false);
+  }
+
+  private int begin(Preloading libraries) throws Exception {
+    Prepared prepared = prepare(CorpusChecks.resolve(config.sources()), false, libraries);
     ResolvedConfig resolved = prepared.config();
     WarmStart.require(resolved.settings());
     RunDirectory run = RunDirectory.create(resolved, resolved.settings().run().strategy().label());
@@ -113,7 +118,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   /** Continues a run with the configuration that it was started with. */
-  private int resume(Path directory) throws Exception {
+  private int resume(Path directory, Preloading libraries) throws Exception {
     RunDirectory run = RunDirectory.existing(directory);
     if (config.changeMoreThanEpochs()) {
       throw new CommandException(
@@ -123,28 +128,33 @@ final class RunCommand implements Callable<Integer> {
     }
     try (FolderLock lock = FolderLock.take(run.path())) {
       Path file = RunDirectory.config(run.path());
-      int epochsBefore = new ConfigSources().run(file).resolve().settings().search().epochs();
       ResolvedConfig resolved = CorpusChecks.resolve(config.over(new ConfigSources().run(file)));
-      int epochs = resolved.settings().search().epochs();
-      run.requireUnfinished(epochs);
-      return run(run, prepare(resolved, epochs != epochsBefore));
+      run.requireUnfinished(resolved.settings().search().epochs());
+      return run(
+          run,
+          prepare(
+              resolved, resolved.source("nas.search.epochs").startsWith("--epochs"), libraries));
     }
   }
 
   /**
    * A search that can start.
    *
-   * @param isChanged whether {@code --epochs} changes the number of epochs in the run's config.conf
+   * @param isChanged whether {@code --epochs} replaces the number of epochs in the run's
+   *     config.conf
    * @param started {@link System#nanoTime} when the preparation of the search began
    */
   private record Prepared(
       ResolvedConfig config, boolean isChanged, Optional<Corpus> corpus, long started) {}
 
   /** Checks everything that could prevent the search, before a new folder is created. */
-  private static Prepared prepare(ResolvedConfig resolved, boolean isChanged)
-      throws InvalidConfigException, CommandException, SearchFailedException, InterruptedException {
+  private static Prepared prepare(ResolvedConfig resolved, boolean isChanged, Preloading libraries)
+      throws SearchFailedException {
     long started = System.nanoTime();
-    Optional<Corpus> corpus = FoundDevices.requireAndLoadCorpus(resolved.settings());
+    SearchProgram.require(resolved.settings());
+    Optional<Corpus> corpus = ConfiguredCorpus.loadForSearch(resolved.settings());
+    libraries.await();
+    FoundDevices.require(resolved.settings());
     return new Prepared(resolved, isChanged, corpus, started);
   }
 

@@ -27,6 +27,7 @@ import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.SearchRunner;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.Countdown;
@@ -74,6 +75,7 @@ final class StudyCommand implements Callable<Integer> {
     if (corpus.isPresent() && (!noTraining || resolved.settings().study().retrainedCells() > 0)) {
       ConfiguredCorpus.requireForTraining(resolved.settings(), corpus.get());
     }
+    SearchProgram.require(resolved.settings());
     FoundDevices.require(resolved.settings());
     Path study = open(resolved);
     try (FolderLock lock = FolderLock.take(study)) {

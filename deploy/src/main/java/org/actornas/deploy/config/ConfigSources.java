@@ -11,6 +11,8 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +39,8 @@ public final class ConfigSources {
 
   /** The defaults of all keys of {@code nas}. Akka loads its own defaults. */
   static final Config REFERENCE =
-      ConfigFactory.parseResources(ConfigSources.class.getClassLoader(), "reference.conf")
+      ConfigFactory.parseURL(
+              reference(), ConfigParseOptions.defaults().setOriginDescription("reference.conf"))
           .withOnlyPath("nas");
 
   /** The top-level groups that a file may have: the keys of this program and those of Akka. */
@@ -53,6 +56,18 @@ public final class ConfigSources {
   private Config options = ConfigFactory.empty();
   private ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
   private boolean forCluster;
+
+  /**
+   * Finds the reference.conf of this program. Akka has many files of this name, which take long to
+   * parse.
+   */
+  private static URL reference() {
+    try {
+      return new URL(ConfigSources.class.getResource("/local-akka.conf"), "reference.conf");
+    } catch (MalformedURLException e) {
+      throw new IllegalStateException("the class path has no local-akka.conf", e);
+    }
+  }
 
   /** Adds a preset, which is a resource {@code preset/NAME.conf}. */
   public ConfigSources preset(String name) {

@@ -44,6 +44,9 @@ public record ResolvedConfig(SearchConfig settings, Config merged) {
   }
 
   private ResolvedConfig with(String key, Object value) {
+    if (merged.getAnyRef(key).equals(value)) {
+      return this;
+    }
     Config changed = merged.withValue(key, ConfigValueFactory.fromAnyRef(value, "this machine"));
     return new ResolvedConfig(SearchKeys.read(changed, new ArrayList<>()).orElseThrow(), changed);
   }

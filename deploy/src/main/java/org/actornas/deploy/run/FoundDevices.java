@@ -1,15 +1,11 @@
 package org.actornas.deploy.run;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Devices;
-import org.actornas.worker.corpus.Corpus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tensorflow.TensorFlow;
@@ -19,32 +15,6 @@ public final class FoundDevices {
   private static final Logger LOG = LoggerFactory.getLogger(FoundDevices.class);
 
   private FoundDevices() {}
-
-  /**
-   * Calls {@link #require} and {@link ConfiguredCorpus#loadForSearch} at the same time, because
-   * loading TensorFlow takes about as long as reading the text.
-   */
-  public static Optional<Corpus> requireAndLoadCorpus(SearchConfig config)
-      throws SearchFailedException, InterruptedException {
-    FutureTask<Optional<Corpus>> corpus =
-        new FutureTask<>(() -> ConfiguredCorpus.loadForSearch(config));
-    Thread reading = new Thread(corpus, "corpus");
-    reading.setDaemon(true); // the process can end before the whole text is read
-    reading.start();
-    SearchProgram.require(config);
-    require(config);
-    try {
-      return corpus.get();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof SearchFailedException unusable) {
-        throw unusable;
-      }
-      if (e.getCause() instanceof Error error) {
-        throw error; // such as a full heap
-      }
-      throw new IllegalStateException("the corpus cannot be read", e.getCause());
-    }
-  }
 
   /**
    * Checks that the devices of the configuration exist.

@@ -320,4 +320,11 @@ class NasTest {
       assertThat(console.out()).containsPattern("\\b" + code.code() + " +\\w+");
     }
   }
+
+  @Test
+  void the_quick_help_lists_the_same_as_the_full_command_line() {
+    assertThat(SmallSearch.plain("--help").out())
+        .contains("report, compare")
+        .isEqualTo(SmallSearch.plain("help").out());
+  }
 }

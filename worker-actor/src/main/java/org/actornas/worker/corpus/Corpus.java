@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.actornas.protocol.status.UnknownWords;
 
 /** A text as token ids: a vocabulary and three splits. Immutable. */
@@ -20,6 +22,9 @@ public final class Corpus {
   private final Part valid;
   private final Part test;
   private final String hash;
+
+  /** How often each token id occurs in each split, [V]. */
+  private final Map<Split, int[]> counts = new EnumMap<>(Split.class);
 
   /**
    * The tokens of a split and where they come from.
@@ -40,20 +45,23 @@ public final class Corpus {
     this.train = train;
     this.valid = valid;
     this.test = test;
-    for (Part part : List.of(train, valid, test)) {
-      requireIds(part, vocabulary.size());
+    for (Split split : Split.values()) {
+      counts.put(split, count(part(split), vocabulary.size()));
     }
     this.hash = hash(vocabulary, List.of(train, valid, test));
   }
 
-  private static void requireIds(Part part, int vocabularySize) {
+  private static int[] count(Part part, int vocabularySize) {
+    int[] counts = new int[vocabularySize];
     for (int token : part.tokens()) {
       if (token < 0 || token >= vocabularySize) {
         throw new IllegalArgumentException(
             "%s has the token id %d, but the vocabulary has %d words"
                 .formatted(part.source(), token, vocabularySize));
       }
+      counts[token]++;
     }
+    return counts;
   }
 
   public String name() {
@@ -88,17 +96,10 @@ public final class Corpus {
    *     vocabulary
    */
   public double unigramPerplexity(Split split) {
-    int[] tokens = tokens(Split.TRAIN);
-    double[] logProbability = new double[vocabulary.size()];
-    Arrays.fill(logProbability, 1);
-    for (int token : tokens) {
-      logProbability[token]++;
-    }
-    double total = (double) tokens.length + vocabulary.size();
-    Arrays.setAll(logProbability, id -> Math.log(logProbability[id] / total));
+    double total = (double) tokens(Split.TRAIN).length + vocabulary.size();
     double sum = 0;
-    for (int token : tokens(split)) {
-      sum += logProbability[token];
+    for (int id = 0; id < vocabulary.size(); id++) {
+      sum += counts(split)[id] * Math.log((counts(Split.TRAIN)[id] + 1) / total);
     }
     return Math.exp(-sum / tokens(split).length);
   }
@@ -110,11 +111,16 @@ public final class Corpus {
   }
 
   private double unknownShare(Split split) {
-    int unknown = vocabulary.id(Vocabulary.UNKNOWN).orElse(-1);
-    int end = vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(-1);
-    long words = Arrays.stream(tokens(split)).filter(token -> token != end).count();
-    long unknownWords = Arrays.stream(tokens(split)).filter(token -> token == unknown).count();
-    return words == 0 ? 0 : (double) unknownWords / words;
+    int words = tokens(split).length - occurrences(split, Vocabulary.END_OF_SENTENCE);
+    return words == 0 ? 0 : (double) occurrences(split, Vocabulary.UNKNOWN) / words;
+  }
+
+  private int[] counts(Split split) {
+    return Objects.requireNonNull(counts.get(split));
+  }
+
+  private int occurrences(Split split, String word) {
+    return vocabulary.id(word).stream().map(id -> counts(split)[id]).sum();
   }
 
   /**

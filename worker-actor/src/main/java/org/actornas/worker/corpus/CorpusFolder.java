@@ -34,9 +34,9 @@ public final class CorpusFolder {
     requireFiles(folder);
     return new CorpusText(
             Objects.toString(folder.toAbsolutePath().normalize().getFileName(), "/"),
-            Text.of(file(folder, Split.TRAIN)),
-            Text.of(file(folder, Split.VALID)),
-            Text.of(file(folder, Split.TEST)))
+            NumberedText.of(Text.of(file(folder, Split.TRAIN))),
+            NumberedText.of(Text.of(file(folder, Split.VALID))),
+            NumberedText.of(Text.of(file(folder, Split.TEST))))
         .tokenize(maxVocabulary);
   }
 

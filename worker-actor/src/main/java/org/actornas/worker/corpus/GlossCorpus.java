@@ -1,5 +1,7 @@
 package org.actornas.worker.corpus;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Objects;
 
 /**
@@ -42,20 +44,23 @@ public final class GlossCorpus {
     return text().tokenize(vocabularySize);
   }
 
-  /** The text of the splits, one sentence a line. */
+  /** The text of the splits. */
   static CorpusText text() {
     return new CorpusText(NAME, text(Split.TRAIN), text(Split.VALID), text(Split.TEST));
   }
 
-  private static Text text(Split split) {
+  private static NumberedText text(Split split) {
     String resource = "glosses/" + file(split);
-    return new Text(
-        NAME + " " + split.label(),
-        () -> Objects.requireNonNull(GlossCorpus.class.getResourceAsStream(resource), resource));
+    try (InputStream in =
+        Objects.requireNonNull(GlossCorpus.class.getResourceAsStream(resource), resource)) {
+      return NumberedText.decode(NAME + " " + split.label(), in.readAllBytes());
+    } catch (IOException e) {
+      throw new CorpusException("cannot read " + resource + ": " + e, e);
+    }
   }
 
   /** The name of a split's file. */
   static String file(Split split) {
-    return split.label() + ".txt";
+    return split.label() + ".bin";
   }
 }

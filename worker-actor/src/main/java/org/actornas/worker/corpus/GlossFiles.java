@@ -1,19 +1,21 @@
 package org.actornas.worker.corpus;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Prepares the text of {@link GlossCorpus}. The build runs it, so that a search only has to read
- * the text.
+ * Prepares the text of {@link GlossCorpus}. The build runs it, so that a search need not split the
+ * text into words.
  */
 public final class GlossFiles {
   private static final String FOLDER = "/net/sf/extjwnl/data/wordnet/wn31/";
@@ -25,26 +27,27 @@ public final class GlossFiles {
 
   private GlossFiles() {}
 
-  /** Writes train.txt, valid.txt and test.txt to the folder that the only argument names. */
+  /** Writes a {@link NumberedText} for each split to the folder that the only argument names. */
   public static void main(String... arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
-    try (Writer train = Files.newBufferedWriter(folder.resolve(GlossCorpus.file(Split.TRAIN)));
-        Writer valid = Files.newBufferedWriter(folder.resolve(GlossCorpus.file(Split.VALID)));
-        Writer test = Files.newBufferedWriter(folder.resolve(GlossCorpus.file(Split.TEST)))) {
-      int count = 0;
-      for (String source : SOURCES) {
-        for (String gloss : glosses(source)) {
-          Writer split =
-              switch (count++ % SPLIT_MODULUS) {
-                case VALID_REMAINDER -> valid;
-                case TEST_REMAINDER -> test;
-                default -> train;
-              };
-          for (String sentence : GlossText.sentences(gloss)) {
-            split.append(sentence).append('\n');
-          }
-        }
+    Map<Split, StringBuilder> texts = new EnumMap<>(Split.class);
+    int count = 0;
+    for (String source : SOURCES) {
+      for (String gloss : glosses(source)) {
+        Split split =
+            switch (count++ % SPLIT_MODULUS) {
+              case VALID_REMAINDER -> Split.VALID;
+              case TEST_REMAINDER -> Split.TEST;
+              default -> Split.TRAIN;
+            };
+        StringBuilder text = texts.computeIfAbsent(split, first -> new StringBuilder());
+        GlossText.sentences(gloss).forEach(sentence -> text.append(sentence).append('\n'));
       }
+    }
+    for (Map.Entry<Split, StringBuilder> split : texts.entrySet()) {
+      byte[] bytes = split.getValue().toString().getBytes(StandardCharsets.UTF_8);
+      Text text = new Text(GlossCorpus.NAME, () -> new ByteArrayInputStream(bytes));
+      Files.write(folder.resolve(GlossCorpus.file(split.getKey())), NumberedText.of(text).encode());
     }
   }
 

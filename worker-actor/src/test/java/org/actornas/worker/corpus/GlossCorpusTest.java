@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -54,10 +52,12 @@ class GlossCorpusTest {
         .hasMessageMatching("wordnet-glosses valid line \\d+: '.+' does not occur in .*");
   }
 
-  private static void copy(Text text, Path file) throws IOException {
-    try (InputStream from = text.open().open();
-        OutputStream to = Files.newOutputStream(file)) {
-      from.transferTo(to);
+  private static void copy(NumberedText text, Path file) throws IOException {
+    StringBuilder lines = new StringBuilder();
+    for (int number : text.numbers()) {
+      String word = text.words().get(number);
+      lines.append(word.equals(Vocabulary.END_OF_SENTENCE) ? "\n" : word + " ");
     }
+    Files.writeString(file, lines);
   }
 }
