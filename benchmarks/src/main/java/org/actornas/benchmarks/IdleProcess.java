@@ -76,7 +76,7 @@ final class IdleProcess {
   }
 
   private void startWorker(ActorContext<Controller.News> context, SearchCore core, String name) {
-    ActorRef<Worker.TurnedAway> nobody = context.getSystem().ignoreRef();
+    ActorRef<Worker.Rejection> nobody = context.getSystem().ignoreRef();
     AtomicLong progress = new AtomicLong();
     context.spawn(
         Worker.create(

@@ -48,7 +48,7 @@ final class ActorSearch implements AutoCloseable {
   private final ActorRef<ControllerProtocol> controller;
   private final TestProbe<RunRecorder.Command> recorder = kit.createTestProbe();
   private final TestProbe<Controller.News> listener = kit.createTestProbe();
-  private final TestProbe<Worker.TurnedAway> turnedAway = kit.createTestProbe();
+  private final TestProbe<Worker.Rejection> rejections = kit.createTestProbe();
   private boolean ended;
 
   ActorSearch(SearchParts parts) {
@@ -97,7 +97,7 @@ final class ActorSearch implements AutoCloseable {
                 progress,
                 new BusyTime(),
                 parts::blocksOf,
-                turnedAway.ref(),
+                rejections.ref(),
                 System::nanoTime)));
   }
 

@@ -124,7 +124,9 @@ public final class CheckpointFolder {
 
   private String save(Content part, FileChanges changes) throws IOException {
     // on another thread, because the hash takes about as long as the disk
-    CompletableFuture<String> hash = CompletableFuture.supplyAsync(() -> Sha256.of(part));
+    CompletableFuture<String> hash =
+        CompletableFuture.supplyAsync(
+            () -> Sha256.of(part), task -> new Thread(task, "checkpoint-hash").start());
     changes.create(folder, () -> hash.join() + PART_SUFFIX, part).close();
     return hash.join();
   }

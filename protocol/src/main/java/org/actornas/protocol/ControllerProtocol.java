@@ -15,9 +15,9 @@ public sealed interface ControllerProtocol extends WireMessage {
 
   /**
    * A worker requests a lease. It may repeat the request. The controller answers with {@link
-   * WorkerProtocol.LeaseGranted} when there is work, with {@link WorkerProtocol.Refused} if the
-   * worker's corpus differs from the search's, and with {@link WorkerProtocol.SearchEnded} after
-   * the end of the search. Idle workers are served first.
+   * WorkerProtocol.LeaseGranted} when there is work, with {@link WorkerProtocol.WorkerRejected} if
+   * the worker's corpus differs from the search's, and with {@link WorkerProtocol.SearchEnded}
+   * after the end of the search. Idle workers are served first.
    *
    * @param holding the lease that the worker has nearly done; empty if it is idle. The controller
    *     ends all other leases of the worker, because the worker has not received them or has given

@@ -23,7 +23,7 @@ public sealed interface WorkerProtocol extends WireMessage {
   record StopEvaluation(Lease.LeaseId lease) implements WorkerProtocol {}
 
   /** The controller rejects the worker, because its corpus differs from the search's. */
-  record Refused(String reason) implements WorkerProtocol {}
+  record WorkerRejected(String reason) implements WorkerProtocol {}
 
   /** Answer to {@link ControllerProtocol.WithdrawRequest}: no lease is on its way. */
   record Dismissed() implements WorkerProtocol {}

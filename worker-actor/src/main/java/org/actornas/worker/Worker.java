@@ -54,14 +54,14 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       AtomicLong progress,
       BusyTime busy,
       Function<Work, List<BlockName>> blocksOf,
-      ActorRef<TurnedAway> owner,
+      ActorRef<Rejection> owner,
       LongSupplier nanoTime) {}
 
   /**
    * Tells the owner that the controller rejects this worker, and that the worker has ended. The
    * controller would also reject a new worker with the same description.
    */
-  public record TurnedAway(String workerId, String reason) {}
+  public record Rejection(String workerId, String reason) {}
 
   /** Messages to this actor. */
   sealed interface Command {}
@@ -233,7 +233,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     for (WorkerAction action : core.actions()) {
       if (action instanceof WorkerAction.End end) {
         end.rejection()
-            .ifPresent(reason -> partners.owner().tell(new TurnedAway(description.id(), reason)));
+            .ifPresent(reason -> partners.owner().tell(new Rejection(description.id(), reason)));
         goesOn = false;
       } else if (action instanceof WorkerAction.Remind remind) {
         timers.startSingleTimer(remind.name(), new Due(remind.action()), remind.delay());

@@ -34,8 +34,8 @@ import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.WorkerProtocol.Dismissed;
 import org.actornas.protocol.WorkerProtocol.LeaseGranted;
-import org.actornas.protocol.WorkerProtocol.Refused;
 import org.actornas.protocol.WorkerProtocol.SearchEnded;
+import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.weights.BlockDelta;
@@ -72,7 +72,7 @@ class WorkerTest {
   private ManualTime time;
   private TestProbe<ControllerProtocol> controller;
   private TestProbe<WeightsProtocol> store;
-  private TestProbe<Worker.TurnedAway> owner;
+  private TestProbe<Worker.Rejection> owner;
   private ActorRef<WorkerProtocol> worker;
 
   @BeforeEach
@@ -252,9 +252,9 @@ class WorkerTest {
 
   @Test
   void the_owner_learns_why_the_controller_rejects_the_worker() {
-    worker.tell(new Refused("another corpus"));
+    worker.tell(new WorkerRejected("another corpus"));
 
-    owner.expectMessage(new Worker.TurnedAway("worker-1", "another corpus"));
+    owner.expectMessage(new Worker.Rejection("worker-1", "another corpus"));
     controller.expectTerminated(worker);
   }
 

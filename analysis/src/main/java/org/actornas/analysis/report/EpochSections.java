@@ -65,7 +65,7 @@ final class EpochSections {
   }
 
   static Section health(Study study) {
-    List<Strategy> trained = study.controllers().stream().map(Group::strategy).toList();
+    List<ReportedStrategy> trained = study.controllers().stream().map(Group::strategy).toList();
     Stream<Figure> entropy = entropy(study.strategies(), "cell");
     Stream<Series> baselines =
         study.strategies().stream()
@@ -149,7 +149,7 @@ final class EpochSections {
    *
    * @param sampled what the policy samples, such as "cell"
    */
-  static Stream<Figure> entropy(List<Strategy> strategies, String sampled) {
+  static Stream<Figure> entropy(List<ReportedStrategy> strategies, String sampled) {
     return figure(
         "health-entropy",
         "Entropy",
@@ -158,7 +158,8 @@ final class EpochSections {
         lines(strategies, EpochPoint::meanEntropy));
   }
 
-  static Stream<Series> lines(List<Strategy> strategies, ToDoubleFunction<EpochPoint> value) {
+  static Stream<Series> lines(
+      List<ReportedStrategy> strategies, ToDoubleFunction<EpochPoint> value) {
     return strategies.stream()
         .map(strategy -> strategy.line(strategy.label(), strategy.look(), value));
   }

@@ -47,7 +47,8 @@ final class Page {
    * @param pictures the PNG file of each figure, by the name of the figure
    * @throws IOException if a resource is not on the class path
    */
-  static String of(List<Strategy> strategies, List<Section> sections, Map<String, byte[]> pictures)
+  static String of(
+      List<ReportedStrategy> strategies, List<Section> sections, Map<String, byte[]> pictures)
       throws IOException {
     String charts = echarts();
     String script = resource("report.js");
@@ -128,7 +129,7 @@ final class Page {
         + (epochs.getMax() == 1 ? "1 epoch" : epochs.getMax() + " epochs");
   }
 
-  private static String strategy(Strategy strategy) {
+  private static String strategy(ReportedStrategy strategy) {
     String inPaper =
         switch (strategy.name()) {
           case "enas" -> "the paper’s unsupervised; ";

@@ -45,14 +45,14 @@ final class ProgramSections {
   private static final int LISTED = 10;
 
   private final List<StrategyRuns<ProgramEvidence>> groups;
-  private final List<Strategy> strategies;
+  private final List<ReportedStrategy> strategies;
   private final ProgramFindings findings;
   private final SearchSpace space;
   private final List<Evaluation> evaluations;
 
   private ProgramSections(List<ProgramEvidence> runs, ProgramFindings findings) {
     this.groups = StrategyRuns.of(runs);
-    this.strategies = Strategy.of(groups);
+    this.strategies = ReportedStrategy.of(groups);
     this.findings = findings;
     this.space = runs.get(0).space();
     this.evaluations = runs.stream().flatMap(run -> run.evaluations().stream()).toList();
@@ -101,7 +101,7 @@ final class ProgramSections {
               .mapToDouble(run -> ProgramFindings.bestOf(run, budget))
               .map(reward -> Double.isFinite(reward) ? reward : Double.NaN)
               .toArray();
-      row.add(Strategy.mean(best, PageNumbers::reward));
+      row.add(ReportedStrategy.mean(best, PageNumbers::reward));
     }
     Comparison random = findings.comparisons().get(group.label());
     row.add(random == null ? PageNumbers.NONE : PageNumbers.probability(random.pValue()));
@@ -269,7 +269,7 @@ final class ProgramSections {
   }
 
   private static Look look(int decision) {
-    Look look = Strategy.further(decision);
+    Look look = ReportedStrategy.further(decision);
     return decision / 4 % 2 == 0 ? look : look.dashes();
   }
 

@@ -11,7 +11,7 @@ import org.actornas.analysis.report.Section.Markup;
 final class ProvenanceSection {
   private ProvenanceSection() {}
 
-  static Section of(List<Strategy> strategies) {
+  static Section of(List<ReportedStrategy> strategies) {
     return new Section(
         "provenance",
         "Configuration and provenance",

@@ -27,7 +27,7 @@ record Study(List<Group> groups, StudyFindings findings) {
    *
    * @param seeds the first run of each seed
    */
-  record Group(Strategy strategy, List<RunFindings> runs, List<RunFindings> seeds) {
+  record Group(ReportedStrategy strategy, List<RunFindings> runs, List<RunFindings> seeds) {
     String label() {
       return strategy.label();
     }
@@ -50,14 +50,14 @@ record Study(List<Group> groups, StudyFindings findings) {
 
     /** Formats the mean over seeds. */
     String mean(ToDoubleFunction<RunFindings> value, DoubleFunction<String> form) {
-      return Strategy.mean(seeds.stream().mapToDouble(value).toArray(), form);
+      return ReportedStrategy.mean(seeds.stream().mapToDouble(value).toArray(), form);
     }
   }
 
   static Study of(StudyFindings findings) {
     List<StrategyRuns<RunEvidence>> strategies =
         StrategyRuns.of(findings.runs().values().stream().map(RunFindings::evidence).toList());
-    List<Strategy> shown = Strategy.of(strategies);
+    List<ReportedStrategy> shown = ReportedStrategy.of(strategies);
     Function<List<RunEvidence>, List<RunFindings>> findingsOf =
         runs -> runs.stream().map(run -> requireNonNull(findings.runs().get(run.id()))).toList();
     List<Group> groups = new ArrayList<>();
@@ -71,7 +71,7 @@ record Study(List<Group> groups, StudyFindings findings) {
     return new Study(groups, findings);
   }
 
-  List<Strategy> strategies() {
+  List<ReportedStrategy> strategies() {
     return groups.stream().map(Group::strategy).toList();
   }
 

@@ -59,8 +59,7 @@ class ProgramReportTest {
   }
 
   private String report(List<ProgramEvidence> runs) throws IOException {
-    return Files.readString(
-        org.actornas.analysis.report.Report.write(folder, runs, ProgramFindings.of(runs)));
+    return Files.readString(ReportFiles.write(folder, runs, ProgramFindings.of(runs)));
   }
 
   @Test

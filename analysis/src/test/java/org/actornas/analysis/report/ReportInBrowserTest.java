@@ -37,7 +37,7 @@ class ReportInBrowserTest {
     Optional<Path> browser = browser();
     assumeTrue(browser.isPresent(), "chromium is not on the PATH");
     List<RunEvidence> runs = MadeUpRun.study(1, 2);
-    Path page = Report.write(folder, StudyFindings.of(runs, new MeasureSettings(19, 1)));
+    Path page = ReportFiles.write(folder, StudyFindings.of(runs, new MeasureSettings(19, 1)));
     figures = count(Files.readString(page), "id=\"chart-");
     Path out = folder.resolve("dom.html");
     Path err = folder.resolve("console.txt");

@@ -55,14 +55,13 @@ record RecallReadout(Variable output, Variable outputBias) {
     Operand<TInt32> choices = tf.constant(columns); // [K]
     Operand<TFloat32> states = // [(D-1) * M, H]; TensorFlow concatenates at least two tensors
         hidden.size() == 1 ? hidden.get(0) : tf.concat(hidden, tf.constant(0));
-    // Choices are rows, and padding is left out. A softmax over a few columns is several times
-    // slower.
-    Operand<TInt32> rows = tf.constant(0);
+    // Choices are rows, without padding. This is faster than a softmax over a few columns.
+    Operand<TInt32> rowAxis = tf.constant(0);
     Operand<TFloat32> matrix =
         tf.gather(
-            tf.linalg.transpose(output.value(), tf.constant(new int[] {1, 0})), choices, rows);
+            tf.linalg.transpose(output.value(), tf.constant(new int[] {1, 0})), choices, rowAxis);
     Operand<TFloat32> bias =
-        tf.expandDims(tf.gather(outputBias.value(), choices, rows), tf.constant(1));
+        tf.expandDims(tf.gather(outputBias.value(), choices, rowAxis), tf.constant(1));
     Operand<TFloat32> logits = // [K, (D-1) * M]
         tf.math.add(tf.linalg.matMul(matrix, states, MatMul.transposeB(true)), bias);
     Operand<TFloat32> padded = // [(D-1) * C, M]
@@ -70,7 +69,7 @@ record RecallReadout(Variable output, Variable outputBias) {
             tf.linalg.transpose(oneHot, tf.constant(new int[] {0, 2, 1})),
             tf.constant(new int[] {steps * layout.width(), -1}));
     Operand<TFloat32> made =
-        tf.tile(tf.gather(padded, choices, rows), tf.constant(new int[] {1, steps}));
+        tf.tile(tf.gather(padded, choices, rowAxis), tf.constant(new int[] {1, steps}));
     int[] decisions = Arrays.stream(columns).map(column -> column / layout.width()).toArray();
     Operand<TFloat32> losses =
         tf.reshape(

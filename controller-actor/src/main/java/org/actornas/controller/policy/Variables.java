@@ -107,7 +107,7 @@ final class Variables {
    *     variable changes then
    */
   void write(Session session, Map<String, float[]> values) {
-    refuseUnknown(values);
+    rejectUnknown(values);
     List<TFloat32> tensors = new ArrayList<>();
     try {
       Session.Runner runner = session.runner();
@@ -122,7 +122,7 @@ final class Variables {
     }
   }
 
-  private void refuseUnknown(Map<String, float[]> values) {
+  private void rejectUnknown(Map<String, float[]> values) {
     for (String name : values.keySet()) {
       if (!variables.containsKey(name)) {
         throw new IllegalArgumentException(

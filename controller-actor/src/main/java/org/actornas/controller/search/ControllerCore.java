@@ -103,7 +103,7 @@ public final class ControllerCore<W> {
 
     @Override
     public long weightsVersion() {
-      return state.trainings();
+      return state.trainingTasksDone();
     }
 
     @Override

@@ -106,8 +106,8 @@ public final class LeaseDesk<W> {
           "its corpus has hash %s, the search's has %s"
               .formatted(worker.corpusHash(), rules.corpusHash());
       failed("worker %s was rejected: %s".formatted(id, reason), now);
-      log.workerRefused(id, reason);
-      search.tell(ref, new WorkerProtocol.Refused(reason));
+      log.workerRejected(id, reason);
+      search.tell(ref, new WorkerProtocol.WorkerRejected(reason));
       return false;
     }
     // a new actor with a known name: the end of the old actor has not been reported yet
@@ -162,8 +162,8 @@ public final class LeaseDesk<W> {
       return Optional.empty();
     }
     Leases.Completion completion = leases.complete(lease, outcome);
-    if (completion instanceof Leases.Completion.Refused refused) {
-      log.resultRefused(lease, workerId, refused.reason());
+    if (completion instanceof Leases.Completion.Rejected rejected) {
+      log.resultRejected(lease, workerId, rejected.reason());
       return Optional.empty();
     }
     workers.taskDone(workerId);

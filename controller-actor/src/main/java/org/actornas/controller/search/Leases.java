@@ -45,7 +45,7 @@ public final class Leases {
    */
   private final NavigableSet<Long> waitingSteps = new TreeSet<>();
 
-  private final NavigableSet<Long> waitingTrainings = new TreeSet<>();
+  private final NavigableSet<Long> waitingTrainingTasks = new TreeSet<>();
   private final NavigableSet<Long> waitingOthers = new TreeSet<>();
   private long grants;
 
@@ -79,7 +79,7 @@ public final class Leases {
     record Accepted(Task task) implements Completion {}
 
     /** A result that does not count. */
-    record Refused(String reason) implements Completion {}
+    record Rejected(String reason) implements Completion {}
   }
 
   /**
@@ -107,7 +107,7 @@ public final class Leases {
     if (task instanceof Task.Evaluation) {
       return waitingSteps;
     }
-    return task instanceof Task.Training ? waitingTrainings : waitingOthers;
+    return task instanceof Task.Training ? waitingTrainingTasks : waitingOthers;
   }
 
   /** The lease that each worker works on, which is its oldest one. */
@@ -150,7 +150,7 @@ public final class Leases {
 
   /** The number of tasks without a lease. */
   public int waitingCount() {
-    return waitingSteps.size() + waitingTrainings.size() + waitingOthers.size();
+    return waitingSteps.size() + waitingTrainingTasks.size() + waitingOthers.size();
   }
 
   /** The number of tasks that are not done. */
@@ -167,7 +167,9 @@ public final class Leases {
     if (!waitingSteps.isEmpty()) {
       return waitingSteps;
     }
-    return waitingTrainings.isEmpty() || !mayTrain(worker) ? waitingOthers : waitingTrainings;
+    return waitingTrainingTasks.isEmpty() || !mayTrain(worker)
+        ? waitingOthers
+        : waitingTrainingTasks;
   }
 
   /**
@@ -184,7 +186,7 @@ public final class Leases {
   }
 
   boolean hasWaitingTraining() {
-    return !waitingTrainings.isEmpty();
+    return !waitingTrainingTasks.isEmpty();
   }
 
   /** Leases the next waiting task that this worker may do. */
@@ -230,19 +232,19 @@ public final class Leases {
   /** Handles the result of a lease. */
   public Completion complete(LeaseId id, Outcome outcome) {
     if (id.term() != term) {
-      return new Completion.Refused(
+      return new Completion.Rejected(
           "the lease is from leadership term %d, but the term is now %d"
               .formatted(id.term(), term));
     }
     Entry entry = open.get(id.taskId());
     if (entry == null) {
-      return new Completion.Refused("the task was done before");
+      return new Completion.Rejected("the task was done before");
     }
     if (id.attempt() < 1 || id.attempt() > entry.attempt) {
-      return new Completion.Refused("attempt " + id.attempt() + " was never granted");
+      return new Completion.Rejected("attempt " + id.attempt() + " was never granted");
     }
     if (!fits(entry.task, outcome)) {
-      return new Completion.Refused("the result is not one of " + entry.task.kind());
+      return new Completion.Rejected("the result is not one of " + entry.task.kind());
     }
     open.remove(id.taskId());
     if (entry.worker.isEmpty()) {

@@ -24,7 +24,7 @@ final class Retraining {
   }
 
   /**
-   * Plans a task for each candidate that is trained.
+   * Chooses the candidates to train from scratch, and creates a task for each.
    *
    * @param scored all candidates
    * @param first the number of the first task

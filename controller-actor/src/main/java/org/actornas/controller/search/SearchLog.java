@@ -63,11 +63,11 @@ public final class SearchLog {
     log(LogEvent.WORKER_LEFT, worker, leasesLost);
   }
 
-  void workerRefused(String worker, String reason) {
+  void workerRejected(String worker, String reason) {
     log(LogEvent.WORKER_REFUSED, worker, reason);
   }
 
-  void resultRefused(LeaseId lease, String worker, String reason) {
+  void resultRejected(LeaseId lease, String worker, String reason) {
     log(LogEvent.RESULT_REFUSED, lease.taskId(), lease.attempt(), worker, reason);
   }
 

@@ -347,7 +347,9 @@ public final class SearchState {
         : new Work.TrainFromScratch(task.architectures());
   }
 
-  /** Notes the reward of a program at a rung, and returns whether the program goes on. */
+  /**
+   * Records an evaluation's reward at a rung of successive halving. Returns whether it continues.
+   */
   boolean goesOn(int rung, long task, double reward) {
     return halving.goesOn(rung, task, reward);
   }
@@ -432,7 +434,7 @@ public final class SearchState {
   /**
    * The number of training tasks that are done. The store has applied one push for each of them.
    */
-  public long trainings() {
+  public long trainingTasksDone() {
     return training.tasksDone();
   }
 

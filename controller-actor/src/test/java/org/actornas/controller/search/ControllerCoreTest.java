@@ -174,7 +174,7 @@ class ControllerCoreTest {
     core.onRequest(new WorkerDescription("w1", "cpu", "other"), Optional.empty(), stranger, now);
     act();
 
-    assertThat(((WorkerProtocol.Refused) stranger.next()).reason())
+    assertThat(((WorkerProtocol.WorkerRejected) stranger.next()).reason())
         .contains("other")
         .contains("corpus-1");
     assertThat(core.status().workers()).isEmpty();

@@ -39,15 +39,15 @@ class ImpossibleEventsTest {
   void nothing_is_planned_twice() {
     ScriptedSearch search = ScriptedSearch.of(0, false, 1);
     search.step();
-    assertRefused(search, search.events.get(0));
+    assertRejected(search, search.events.get(0));
 
     search.playTo(Phase.CONTROLLER);
     search.step();
-    assertRefused(search, search.events.get(search.events.size() - 1));
+    assertRejected(search, search.events.get(search.events.size() - 1));
 
     search.playTo(Phase.DERIVATION);
     search.step();
-    assertRefused(search, search.events.get(search.events.size() - 1));
+    assertRejected(search, search.events.get(search.events.size() - 1));
   }
 
   @Test
@@ -55,10 +55,10 @@ class ImpossibleEventsTest {
     ScriptedSearch search = ScriptedSearch.of(0, false, 1);
     search.step();
     SearchEvent done = search.finish(search.state.openTasks().get(0));
-    assertRefused(search, done);
+    assertRejected(search, done);
 
     search.playTo(Phase.DERIVATION);
-    assertRefused(search, new SearchEvent.CandidatesScored(0, "w", evaluated(50)));
+    assertRejected(search, new SearchEvent.CandidatesScored(0, "w", evaluated(50)));
   }
 
   @Test
@@ -66,10 +66,10 @@ class ImpossibleEventsTest {
     ScriptedSearch search = ScriptedSearch.of(0, false, 1).playTo(Phase.CONTROLLER);
     search.step();
 
-    assertRefused(search, updated());
+    assertRejected(search, updated());
   }
 
-  private static void assertRefused(ScriptedSearch search, SearchEvent event) {
+  private static void assertRejected(ScriptedSearch search, SearchEvent event) {
     List<Task> open = search.state.openTasks();
 
     assertThatThrownBy(() -> search.state.apply(event)).isInstanceOf(IllegalStateException.class);

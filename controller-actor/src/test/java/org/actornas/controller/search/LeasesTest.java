@@ -135,7 +135,7 @@ class LeasesTest {
     leases.complete(id(0, 1), evaluated(1));
 
     assertThat(leases.complete(id(0, 1), evaluated(1)))
-        .isEqualTo(new Completion.Refused("the task was done before"));
+        .isEqualTo(new Completion.Rejected("the task was done before"));
   }
 
   @Test
@@ -146,7 +146,7 @@ class LeasesTest {
     grant("quick", TIMEOUT + 1);
 
     assertThat(leases.complete(id(0, 1), evaluated(1))).isInstanceOf(Completion.Accepted.class);
-    assertThat(leases.complete(id(0, 2), evaluated(1))).isInstanceOf(Completion.Refused.class);
+    assertThat(leases.complete(id(0, 2), evaluated(1))).isInstanceOf(Completion.Rejected.class);
     assertThat(leases.renew(id(0, 2), "quick", TIMEOUT + 2)).isFalse();
   }
 
@@ -169,7 +169,7 @@ class LeasesTest {
 
     assertThat(leases.complete(new LeaseId(0, 1, INCARNATION - 1), evaluated(1)))
         .isEqualTo(
-            new Completion.Refused("the lease is from leadership term 2, but the term is now 3"));
+            new Completion.Rejected("the lease is from leadership term 2, but the term is now 3"));
     assertThat(leases.openCount()).isEqualTo(1);
   }
 
@@ -177,11 +177,11 @@ class LeasesTest {
   void a_result_of_an_unknown_attempt_is_rejected() {
     add(0);
 
-    assertThat(leases.complete(id(0, 1), evaluated(1))).isInstanceOf(Completion.Refused.class);
+    assertThat(leases.complete(id(0, 1), evaluated(1))).isInstanceOf(Completion.Rejected.class);
     grant("a", 0);
     assertThat(leases.complete(id(0, 2), evaluated(1)))
-        .isEqualTo(new Completion.Refused("attempt 2 was never granted"));
-    assertThat(leases.complete(id(0, 0), evaluated(1))).isInstanceOf(Completion.Refused.class);
+        .isEqualTo(new Completion.Rejected("attempt 2 was never granted"));
+    assertThat(leases.complete(id(0, 0), evaluated(1))).isInstanceOf(Completion.Rejected.class);
     assertThat(leases.openCount()).isEqualTo(1);
   }
 
@@ -195,11 +195,11 @@ class LeasesTest {
     grant("c", 0);
 
     assertThat(leases.complete(id(0, 1), evaluated(2)))
-        .isEqualTo(new Completion.Refused("the result is not one of train-shared"));
+        .isEqualTo(new Completion.Rejected("the result is not one of train-shared"));
     assertThat(leases.complete(id(1, 1), trained(1)))
-        .isEqualTo(new Completion.Refused("the result is not one of evaluate"));
+        .isEqualTo(new Completion.Rejected("the result is not one of evaluate"));
     assertThat(leases.complete(id(2, 1), trained(1)))
-        .isEqualTo(new Completion.Refused("the result is not one of score"));
+        .isEqualTo(new Completion.Rejected("the result is not one of score"));
     assertThat(leases.openCount()).isEqualTo(3);
   }
 
@@ -210,8 +210,8 @@ class LeasesTest {
     grant("a", 0);
     grant("b", 0);
 
-    assertThat(leases.complete(id(0, 1), trained(1))).isInstanceOf(Completion.Refused.class);
-    assertThat(leases.complete(id(1, 1), evaluated(2))).isInstanceOf(Completion.Refused.class);
+    assertThat(leases.complete(id(0, 1), trained(1))).isInstanceOf(Completion.Rejected.class);
+    assertThat(leases.complete(id(1, 1), evaluated(2))).isInstanceOf(Completion.Rejected.class);
     assertThat(leases.complete(id(0, 1), trained(2))).isInstanceOf(Completion.Accepted.class);
     assertThat(leases.complete(id(1, 1), evaluated(1))).isInstanceOf(Completion.Accepted.class);
   }

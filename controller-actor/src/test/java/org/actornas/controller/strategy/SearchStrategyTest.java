@@ -81,6 +81,7 @@ class SearchStrategyTest {
   /** Returns the mean reward of the last third of the evaluations, for each seed. */
   private static double[] lastMeans(StrategyName name, ToDoubleFunction<Architecture> reward) {
     return IntStream.range(0, SEEDS)
+        .parallel()
         .mapToDouble(
             seed -> {
               try (SearchStrategy strategy = open(name, CELLS, seed)) {

@@ -163,10 +163,10 @@ public final class ClusterClient {
               ClusterException.Reason.UNREACHABLE,
               "%s can't answer at the moment: %s".formatted(node, message(body)));
       case UNAUTHORIZED ->
-          throw new ClusterException(ClusterException.Reason.DECLINED, token.refused(node));
+          throw new ClusterException(ClusterException.Reason.REJECTED, token.refused(node));
       default ->
           throw new ClusterException(
-              ClusterException.Reason.DECLINED,
+              ClusterException.Reason.REJECTED,
               body.path("message").asText("%s answers %d".formatted(node, response.statusCode())));
     }
   }

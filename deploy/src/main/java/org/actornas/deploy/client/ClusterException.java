@@ -8,7 +8,7 @@ public final class ClusterException extends Exception {
     /** No node of a cluster answers. */
     UNREACHABLE,
     /** The node rejects the request. */
-    DECLINED
+    REJECTED
   }
 
   private final Reason reason;

@@ -208,8 +208,8 @@ public final class StatusView {
     if (node.path("draining").asBoolean()) {
       return "draining";
     }
-    boolean isRefused = node.path("failure").asText().startsWith("refused: ");
-    return isRefused ? "refused" : node.path("member").asText();
+    boolean isRejected = node.path("failure").asText().startsWith("refused: ");
+    return isRejected ? "refused" : node.path("member").asText();
   }
 
   private static String work(JsonNode status, JsonNode node, List<JsonNode> workers) {

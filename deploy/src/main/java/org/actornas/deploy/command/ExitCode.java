@@ -32,7 +32,7 @@ public enum ExitCode {
   /** No node of a cluster answers. */
   CLUSTER_UNREACHABLE(10),
   /** The cluster rejected the request. */
-  CLUSTER_DECLINED(11),
+  CLUSTER_REJECTED(11),
   /** The terminal was closed (SIGHUP). The command saved its state before it ended. */
   HUNG_UP(129),
   /** The user pressed Ctrl-C (SIGINT). The command saved its state before it ended. */
@@ -64,7 +64,7 @@ public enum ExitCode {
     } else if (failure instanceof ClusterException cluster) {
       return switch (cluster.reason()) {
         case UNREACHABLE -> CLUSTER_UNREACHABLE;
-        case DECLINED -> CLUSTER_DECLINED;
+        case REJECTED -> CLUSTER_REJECTED;
       };
     } else if (failure instanceof SearchFailedException search) {
       return switch (search.reason()) {

@@ -130,10 +130,7 @@ final class RunCommand implements Callable<Integer> {
       Path file = RunDirectory.config(run.path());
       ResolvedConfig resolved = CorpusChecks.resolve(config.over(new ConfigSources().run(file)));
       run.requireUnfinished(resolved.settings().search().epochs());
-      return run(
-          run,
-          prepare(
-              resolved, resolved.source("nas.search.epochs").startsWith("--epochs"), libraries));
+      return run(run, prepare(resolved, config.hasEpochs(), libraries));
     }
   }
 

@@ -50,4 +50,8 @@ class SearchOptions extends SourceOptions {
     set(sources, "--warm-start", "run.warm-start", warmStart);
     return sources;
   }
+
+  boolean hasEpochs() {
+    return epochs != null;
+  }
 }

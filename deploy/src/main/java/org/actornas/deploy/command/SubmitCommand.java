@@ -77,14 +77,14 @@ final class SubmitCommand implements Callable<Integer> {
             .forEach((key, value) -> sources.option("a study", key, value));
         submit(client, sources);
       } catch (ClusterException e) {
-        if (e.reason() != ClusterException.Reason.DECLINED) {
+        if (e.reason() != ClusterException.Reason.REJECTED) {
           throw e;
         }
         rejected++; // the run may exist already
         spec.commandLine().getErr().printf("%s is not submitted: %s%n", id, e.getMessage());
       }
     }
-    return rejected == 0 ? ExitCode.OK.code() : ExitCode.CLUSTER_DECLINED.code();
+    return rejected == 0 ? ExitCode.OK.code() : ExitCode.CLUSTER_REJECTED.code();
   }
 
   private void submit(ClusterClient client, ConfigSources sources)

@@ -120,9 +120,9 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /**
-   * Locks the folder. With {@code --json}, the command is usually the program of a search. The
-   * program of a lost worker may then still train the same cell, so this method waits until that
-   * program has ended.
+   * Locks the folder. With {@code --json}, the command is usually the program of a search. A
+   * process started by a lost worker may still be training this cell. This method waits until that
+   * process exits.
    */
   private FolderLock lock(Path folder) throws SearchFailedException, InterruptedException {
     while (json && FolderLock.isTaken(folder)) {

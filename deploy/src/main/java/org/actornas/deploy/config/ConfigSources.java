@@ -58,8 +58,8 @@ public final class ConfigSources {
   private boolean forCluster;
 
   /**
-   * Finds the reference.conf of this program. Akka has many files of this name, which take long to
-   * parse.
+   * Finds the reference.conf of this program, next to a resource that only this program has. Akka
+   * has many files of this name, which take long to parse.
    */
   private static URL reference() {
     try {

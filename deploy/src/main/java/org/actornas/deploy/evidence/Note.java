@@ -23,9 +23,7 @@ public record Note(String kind, String text) {
   /** Returns what the files of a run show about its results, the most important sentence first. */
   public static List<Note> about(RunRecord record) {
     List<Note> notes = new ArrayList<>();
-    if (!record.isByProgram()) {
-      record.corpus().ifPresent(text -> quality(record, text).ifPresent(notes::add));
-    }
+    record.sharedCorpus().ifPresent(text -> quality(record, text).ifPresent(notes::add));
     if (record.epochs().size() > 1) {
       notes.add(learning(record));
     }

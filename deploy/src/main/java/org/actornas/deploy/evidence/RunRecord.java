@@ -46,6 +46,13 @@ public record RunRecord(
     return config.evaluation().isByProgram();
   }
 
+  /**
+   * The text that the shared weights learn from; empty if a program evaluates the architectures.
+   */
+  public Optional<CorpusFacts> sharedCorpus() {
+    return isByProgram() ? Optional.empty() : corpus;
+  }
+
   /** The metric that shows whether the search finds better architectures. */
   public Metric quality() {
     return isByProgram() ? Metric.MEAN_REWARD : Metric.MEAN_PERPLEXITY;
@@ -133,7 +140,7 @@ public record RunRecord(
     int epochsLeft = config.search().epochs() - epochs.size();
     double inEpochs = epochsLeft * last().seconds() - Math.min(since, last().seconds());
     double afterEpochs =
-        corpus.map(text -> secondsPerToken() * tokensAfterEpochs(text)).orElse(0.0);
+        sharedCorpus().map(text -> secondsPerToken() * tokensAfterEpochs(text)).orElse(0.0);
     return Optional.of(Duration.ofMillis((long) (1000 * (Math.max(0, inEpochs) + afterEpochs))));
   }
 

@@ -8,7 +8,7 @@ import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.ProgramFindings;
 import org.actornas.analysis.measure.StudyFindings;
-import org.actornas.analysis.report.Report;
+import org.actornas.analysis.report.ReportFiles;
 
 /**
  * The report on finished runs.
@@ -36,10 +36,10 @@ public record RunReport(Path page, String summary, List<String> verdict) {
       List<ProgramEvidence> evidence = ComparedRuns.programs(runs, reader);
       ProgramFindings findings = ProgramFindings.of(evidence);
       return new RunReport(
-          Report.write(directory, evidence, findings), findings.summary(), findings.verdict());
+          ReportFiles.write(directory, evidence, findings), findings.summary(), findings.verdict());
     }
     StudyFindings findings = StudyFindings.of(ComparedRuns.cells(runs, reader), settings);
     return new RunReport(
-        Report.write(directory, findings), findings.answers().summary(), findings.verdict());
+        ReportFiles.write(directory, findings), findings.answers().summary(), findings.verdict());
   }
 }

@@ -98,7 +98,7 @@ record HostedSearch(
    *
    * @param trouble why the last attempt to lead the search failed; empty if it did not fail
    */
-  String told(Hosting now, String trouble) {
+  String statusText(Hosting now, String trouble) {
     if (!stage.isOpen()) {
       return message;
     }

@@ -21,22 +21,25 @@ final class JoinWatch {
   private static final Duration AGAIN = Duration.ofMinutes(1);
 
   /** Messages to this actor. */
-  sealed interface Heard permits Joined, Look {}
+  sealed interface Command permits Joined, Look {}
 
-  private record Joined() implements Heard {}
+  private record Joined() implements Command {}
 
   /**
    * @param after the time since the start of the node
    */
-  private record Look(Duration after) implements Heard {}
+  private record Look(Duration after) implements Command {}
 
-  private final ActorContext<Heard> context;
-  private final TimerScheduler<Heard> timers;
+  private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
   private final ClusterConfig node;
   private final String name;
 
   private JoinWatch(
-      ActorContext<Heard> context, TimerScheduler<Heard> timers, ClusterConfig node, String name) {
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      ClusterConfig node,
+      String name) {
     this.context = context;
     this.timers = timers;
     this.node = node;
@@ -48,13 +51,13 @@ final class JoinWatch {
    *
    * @param name of the node
    */
-  static Behavior<Heard> create(ClusterConfig node, String name) {
+  static Behavior<Command> create(ClusterConfig node, String name) {
     return Behaviors.withTimers(
         timers ->
             Behaviors.setup(context -> new JoinWatch(context, timers, node, name).watching()));
   }
 
-  private Behavior<Heard> watching() {
+  private Behavior<Command> watching() {
     context.setLoggerName(JoinWatch.class);
     Cluster.get(context.getSystem())
         .subscriptions()
@@ -62,7 +65,7 @@ final class JoinWatch {
             Subscribe.create(
                 context.messageAdapter(SelfUp.class, up -> new Joined()), SelfUp.class));
     lookAfter(FIRST, FIRST);
-    return Behaviors.receive(Heard.class)
+    return Behaviors.receive(Command.class)
         .onMessage(Joined.class, joined -> onJoined())
         .onMessage(Look.class, this::onLook)
         .build();
@@ -72,12 +75,12 @@ final class JoinWatch {
     timers.startSingleTimer(new Look(sinceStart), delay);
   }
 
-  private Behavior<Heard> onJoined() {
+  private Behavior<Command> onJoined() {
     LogEvent.NODE_JOINED.log(context.getLog(), name, context.getSystem().uptime());
     return Behaviors.stopped();
   }
 
-  private Behavior<Heard> onLook(Look look) {
+  private Behavior<Command> onLook(Look look) {
     Optional<String> missing =
         Membership.missing(node, Cluster.get(context.getSystem()).selfMember().status());
     missing.ifPresent(

@@ -149,7 +149,7 @@ final class LedSearch {
    */
   SearchStatus status(Optional<ControllerProtocol.Status> controller, WorkerNodes nodes) {
     SearchStage stage = saved.shown(hosting());
-    String message = saved.told(hosting(), retries.trouble());
+    String message = saved.statusText(hosting(), retries.trouble());
     boolean isLed = stage == SearchStage.STARTING || stage == SearchStage.RUNNING;
     return new SearchStatus(
         run(),

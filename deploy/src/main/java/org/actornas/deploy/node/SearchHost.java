@@ -207,19 +207,19 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     }
     LedSearch search = named.get();
     boolean hasBegun = RunStorage.exists(partners.searches().directory(search.run()));
-    Decision decision = Decision.of(command, search.saved(), search.hosting(), hasBegun);
-    if (decision.search().isEmpty()) {
-      command.replyTo().tell(decision.answer());
-    } else if (saved(decision.search().get(), command.replyTo())) {
-      search.onSaved(decision.search().get());
-      if (search.leader().isPresent() && decision.forward().isPresent()) {
-        search.leader().get().tell(new SearchLeader.Forward(decision.forward().get()));
+    CommandEffect effect = CommandEffect.of(command, search.saved(), search.hosting(), hasBegun);
+    if (effect.search().isEmpty()) {
+      command.replyTo().tell(effect.answer());
+    } else if (saved(effect.search().get(), command.replyTo())) {
+      search.onSaved(effect.search().get());
+      if (search.leader().isPresent() && effect.forward().isPresent()) {
+        search.leader().get().tell(new SearchLeader.Forward(effect.forward().get()));
       }
       if (!search.saved().stage().isOpen()) {
         close(search);
       }
       leadNext();
-      command.replyTo().tell(decision.answer());
+      command.replyTo().tell(effect.answer());
     }
   }
 

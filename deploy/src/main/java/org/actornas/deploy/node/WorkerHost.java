@@ -58,7 +58,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
    * @param natives the models of the crew's workers, which must be closed
    */
   record PreparedCrew(
-      Function<ActorRef<WorkerCrew.TurnedAway>, Behavior<WorkerCrew.Command>> actor,
+      Function<ActorRef<WorkerCrew.Rejection>, Behavior<WorkerCrew.Command>> actor,
       LongSupplier tokens,
       Supplier<Optional<NodeLoad>> load,
       NativeResources natives) {}
@@ -80,7 +80,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
 
   private record NotPrepared(NodeProtocol.Assigned search, String reason) implements Command {}
 
-  private record TurnedAway(NodeProtocol.Assigned search, String reason) implements Command {}
+  private record Rejection(NodeProtocol.Assigned search, String reason) implements Command {}
 
   private record Retry() implements Command {}
 
@@ -126,7 +126,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         .onMessage(Received.class, received -> onReceived(received.message()))
         .onMessage(Prepared.class, this::onPrepared)
         .onMessage(NotPrepared.class, this::onNotPrepared)
-        .onMessage(TurnedAway.class, this::onTurnedAway)
+        .onMessage(Rejection.class, this::onRejection)
         .onMessage(Retry.class, message -> onRetry())
         .onMessage(End.class, this::onEnd)
         .onSignal(Terminated.class, this::onTerminated)
@@ -215,11 +215,11 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   private Behavior<Command> onPrepared(Prepared message) {
     if (needsCrewFor(message.search())) {
       failure = "";
-      ActorRef<WorkerCrew.TurnedAway> rejections =
+      ActorRef<WorkerCrew.Rejection> rejections =
           getContext()
               .messageAdapter(
-                  WorkerCrew.TurnedAway.class,
-                  away -> new TurnedAway(message.search(), away.reason()));
+                  WorkerCrew.Rejection.class,
+                  rejection -> new Rejection(message.search(), rejection.reason()));
       ActorRef<WorkerCrew.Command> ref =
           getContext().spawn(message.prepared().actor().apply(rejections), "crew-" + ++crews);
       getContext().watch(ref);
@@ -251,11 +251,11 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
     timers.startSingleTimer(new Retry(), RETRY_DELAY);
   }
 
-  private Behavior<Command> onTurnedAway(TurnedAway away) {
-    if (assigned.equals(Optional.of(away.search()))) {
+  private Behavior<Command> onRejection(Rejection rejection) {
+    if (assigned.equals(Optional.of(rejection.search()))) {
       failure =
           "refused: %s. Copy the search's text to this node; it tries again by itself"
-              .formatted(away.reason());
+              .formatted(rejection.reason());
       retryLater();
     }
     return this;

@@ -185,7 +185,7 @@ public final class FinishedRun {
   private Map<String, Path> files(Optional<EvaluatedArchitecture> best) {
     Path run = fence.run();
     Map<String, Path> files = new LinkedHashMap<>();
-    files.put("best cell", run.resolve("best").resolve("cell.svg"));
+    files.put(Summary.CELL_PICTURE, run.resolve("best").resolve("cell.svg"));
     files.put("architecture", run.resolve("best").resolve("architecture.json"));
     files.put("epochs", run.resolve("epochs.csv"));
     files.put("history", run.resolve("history.jsonl"));

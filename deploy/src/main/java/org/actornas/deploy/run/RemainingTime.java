@@ -48,7 +48,7 @@ public final class RemainingTime {
     SearchSettings.Candidates candidates = parts.config().search().candidates();
     long retrainedEpochs = (long) candidates.retrained() * parts.config().study().retrainEpochs();
     return parts
-        .corpus()
+        .sharedCorpus()
         .map(
             text ->
                 new RemainingTime(

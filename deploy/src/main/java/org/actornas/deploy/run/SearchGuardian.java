@@ -34,7 +34,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
 
   private record StatusArrived(ControllerProtocol.Status status) implements Command {}
 
-  private record NobodyLeft(WorkerCrew.TurnedAway worker) implements Command {}
+  private record NobodyLeft(WorkerCrew.Rejection worker) implements Command {}
 
   /** Completes with the end of the search when all files are on disk. */
   private final CompletableFuture<Controller.Ended> result;
@@ -114,7 +114,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
                         core.controller(),
                         WorkerCrew.StoreAccess.local(core.store()),
                         holdings.natives(),
-                        getContext().messageAdapter(WorkerCrew.TurnedAway.class, NobodyLeft::new))),
+                        getContext().messageAdapter(WorkerCrew.Rejection.class, NobodyLeft::new))),
                 "workers");
     getContext().watch(workers);
     return workers;

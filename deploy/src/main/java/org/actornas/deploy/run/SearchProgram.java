@@ -59,11 +59,11 @@ public final class SearchProgram {
   static Map<String, String> environment(Device device, String visible) {
     String gpu = device.isGpu() ? device.text().replaceFirst("gpu:", "") : "";
     String[] ids = visible.split(",", -1);
+    String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+    String bin = System.getProperty("nas.bin"); // set by the start script
     return Map.of(
         "PATH",
-        System.getProperty("nas.bin", "/usr/local/bin")
-            + File.pathSeparator
-            + System.getenv().getOrDefault("PATH", "/usr/bin:/bin"),
+        bin == null ? path : bin + File.pathSeparator + path,
         "NAS_DEVICE",
         device.text(),
         "CUDA_VISIBLE_DEVICES",

@@ -28,9 +28,9 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
- * Lets a new search begin with what an earlier one has learned. A policy network begins with the
- * weights and the memory buffer at the end of a search with the same strategy. Other strategies
- * learn from the results of any search with the same program.
+ * Lets a new search begin with what an earlier one has learned. A policy network starts from the
+ * earlier search's final weights and memory buffer. For this, both searches must use the same
+ * strategy. Other strategies learn from the results of any search with the same program.
  */
 public final class WarmStart {
   private WarmStart() {}
@@ -80,7 +80,7 @@ public final class WarmStart {
       throw new IOException("that search had another search space");
     }
     if (hasPopulation) {
-      requireSameRewards(before, config);
+      requireSameRewards(earlier, before, config);
       return Optional.of(learned(earlier.resolve("history.jsonl"), config));
     }
     require("nas.run.strategy", before.run().strategy().label(), strategy.label());
@@ -90,13 +90,21 @@ public final class WarmStart {
     return Optional.of(policyOf(earlier));
   }
 
-  private static void requireSameRewards(SearchConfig before, SearchConfig now) throws IOException {
+  private static void requireSameRewards(Path earlier, SearchConfig before, SearchConfig now)
+      throws IOException {
     for (Map.Entry<String, String> setting : now.rewardSettings().entrySet()) {
       require(
           setting.getKey(), before.values().getOrDefault(setting.getKey(), ""), setting.getValue());
     }
-    if (now.evaluation().kind().hasCorpus()) {
-      require("nas.corpus.path", before.corpus().path(), now.corpus().path());
+    Optional<CorpusFacts> text = CorpusFacts.read(earlier);
+    try {
+      if (text.isPresent()
+          && !text.get().hash().equals(ConfiguredCorpus.load(now.corpus()).hash())) {
+        throw new IOException(
+            "that search had another text than nas.corpus.path = " + now.corpus().path());
+      }
+    } catch (SearchFailedException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 

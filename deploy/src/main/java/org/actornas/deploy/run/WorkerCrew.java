@@ -38,14 +38,14 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
    *
    * @param name prefix of the workers' names: {@code name-1}, {@code name-2} ...
    * @param natives the models of the workers. Each worker closes its own model
-   * @param turnedAway receives a message when the controller has rejected all workers
+   * @param rejections receives a message when the controller has rejected all workers
    */
   public record Partners(
       String name,
       ActorRef<ControllerProtocol> controller,
       StoreAccess store,
       NativeResources natives,
-      ActorRef<TurnedAway> turnedAway) {}
+      ActorRef<Rejection> rejections) {}
 
   /** How a worker reaches the store of the shared weights. */
   @FunctionalInterface
@@ -74,7 +74,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
    *
    * @param reason of the last rejection
    */
-  public record TurnedAway(String worker, String reason) {}
+  public record Rejection(String worker, String reason) {}
 
   /** Messages to this actor. */
   public sealed interface Command {}
@@ -88,12 +88,12 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   private record Start(int number) implements Command {}
 
   /** The controller has rejected a worker. */
-  record Refused(Worker.TurnedAway worker) implements Command {}
+  record RejectionArrived(Worker.Rejection worker) implements Command {}
 
   private final SearchParts parts;
   private final Partners partners;
   private final TimerScheduler<Command> timers;
-  private final ActorRef<Worker.TurnedAway> refusals;
+  private final ActorRef<Worker.Rejection> rejectionAdapter;
   private final Map<ActorRef<WorkerProtocol>, Integer> workers = new HashMap<>();
   private final Map<Integer, ActorRef<WeightsProtocol>> stores = new HashMap<>();
   private final Set<Integer> refused = new HashSet<>();
@@ -109,7 +109,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     this.parts = parts;
     this.partners = partners;
     this.timers = timers;
-    this.refusals = context.messageAdapter(Worker.TurnedAway.class, Refused::new);
+    this.rejectionAdapter = context.messageAdapter(Worker.Rejection.class, RejectionArrived::new);
     for (int number = 1; number <= settings().count(); number++) {
       start(number);
     }
@@ -125,7 +125,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Start.class, this::onStart)
-        .onMessage(Refused.class, this::onRefused)
+        .onMessage(RejectionArrived.class, this::onRejected)
         .onMessage(Drain.class, message -> onDrain())
         .onMessage(SearchOver.class, message -> onSearchOver())
         .onSignal(Terminated.class, this::onTerminated)
@@ -160,7 +160,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
                         progress,
                         parts.busyOf(number),
                         parts::blocksOf,
-                        refusals,
+                        rejectionAdapter,
                         System::nanoTime)),
                 actor);
     getContext().watch(worker);
@@ -189,8 +189,8 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   }
 
   /** Does not restart a rejected worker, because it would be rejected again. */
-  private Behavior<Command> onRefused(Refused refusal) {
-    Worker.TurnedAway worker = refusal.worker();
+  private Behavior<Command> onRejected(RejectionArrived rejection) {
+    Worker.Rejection worker = rejection.worker();
     for (int number = 1; number <= settings().count(); number++) {
       if (worker.workerId().equals(name(number))) {
         refused.add(number);
@@ -199,7 +199,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
       }
     }
     if (refused.size() == settings().count()) {
-      partners.turnedAway().tell(new TurnedAway(worker.workerId(), worker.reason()));
+      partners.rejections().tell(new Rejection(worker.workerId(), worker.reason()));
     }
     return this;
   }

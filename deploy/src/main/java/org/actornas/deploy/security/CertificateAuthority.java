@@ -43,7 +43,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  *
  * @param identity the authority's certificate and key
  */
-record CertificateAuthority(Identity identity) {
+record CertificateAuthority(CertifiedKey identity) {
   private static final String ALGORITHM = "SHA256withRSA";
   private static final int KEY_BITS = 3072;
 
@@ -75,7 +75,7 @@ record CertificateAuthority(Identity identity) {
               .addExtension(
                   Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
       return new CertificateAuthority(
-          new Identity(keys.getPrivate(), sign(builder, keys.getPrivate())));
+          new CertifiedKey(keys.getPrivate(), sign(builder, keys.getPrivate())));
     } catch (CertIOException | GeneralSecurityException e) {
       throw new IllegalStateException("every Java platform has RSA and SHA-256", e);
     }
@@ -100,7 +100,7 @@ record CertificateAuthority(Identity identity) {
    * @param validity the time from now until the certificate expires. It never expires later than
    *     the authority
    */
-  Identity issue(String cluster, String node, Instant now, Duration validity) {
+  CertifiedKey issue(String cluster, String node, Instant now, Duration validity) {
     KeyPair keys = newKeys();
     X509Certificate authority = identity.certificate();
     Instant end = now.plus(validity);
@@ -132,7 +132,7 @@ record CertificateAuthority(Identity identity) {
                   false,
                   new JcaX509ExtensionUtils()
                       .createAuthorityKeyIdentifier(authority.getPublicKey()));
-      return new Identity(keys.getPrivate(), sign(builder, identity.key()));
+      return new CertifiedKey(keys.getPrivate(), sign(builder, identity.key()));
     } catch (CertIOException | GeneralSecurityException e) {
       throw new IllegalStateException("every Java platform has RSA and SHA-256", e);
     }

@@ -153,7 +153,7 @@ public final class CertificateFolder {
   private CertificateAuthority read(Pair files) throws UnusableCertificateException {
     CertificateAuthority authority =
         new CertificateAuthority(
-            new Identity(files.key.key(), files.certificate.onlyCertificate()));
+            new CertifiedKey(files.key.key(), files.certificate.onlyCertificate()));
     new CertificateChecks(clock.instant())
         .requireAuthority(files.certificate, authority.identity().certificate());
     if (!authority.identity().fits()) {
@@ -219,7 +219,7 @@ public final class CertificateFolder {
       return key.exists();
     }
 
-    void write(Identity identity) throws IOException {
+    void write(CertifiedKey identity) throws IOException {
       key.write(identity.key());
       certificate.write(identity.certificate());
     }

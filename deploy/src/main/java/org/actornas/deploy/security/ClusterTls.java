@@ -47,7 +47,7 @@ public record ClusterTls(Config akka, List<String> warnings) {
     checks.requireAuthority(authorityFile, authority);
     X509Certificate certificate = certificateFile.certificate();
     checks.requireNode(certificateFile, certificate, authorityFile, authority);
-    if (!new Identity(keyFile.key(), certificate).fits()) {
+    if (!new CertifiedKey(keyFile.key(), certificate).fits()) {
       throw keyFile.unusable(
           "it is not the key of the certificate in %s".formatted(files.certificate()));
     }

@@ -41,6 +41,8 @@ public record Summary(
     long tokens,
     Map<ShownPhase, Duration> phases,
     Map<String, Path> files) {
+  /** The description of a file that only searches for recurrent cells have. */
+  public static final String CELL_PICTURE = "best cell";
 
   /**
    * A search.

@@ -210,6 +210,9 @@ final class SummaryView {
       commands.put(
           "compare all results",
           SuggestedCommand.of("web", String.valueOf(run.folder().toAbsolutePath().getParent())));
+      if (summary.files().containsKey(Summary.CELL_PICTURE)) {
+        commands.put("train the best cell", SuggestedCommand.of("train", "--run", folder));
+      }
     } else if (run.complete()) {
       commands.put("train the best cell", SuggestedCommand.of("train", "--run", folder));
       commands.put("see what it learned", SuggestedCommand.of("report", folder));

@@ -123,11 +123,7 @@ record RunDetails(
         summary,
         Progress.of(record, summary),
         columns(record.epochs()),
-        record
-            .corpus()
-            .filter(text -> !record.isByProgram())
-            .map(CorpusFacts::unigramPerplexity)
-            .orElse(Double.NaN),
+        record.sharedCorpus().map(CorpusFacts::unigramPerplexity).orElse(Double.NaN),
         record.config().space().maxEntropy(),
         record.best().map(Best::of).orElse(null),
         run.trained().orElse(null),

@@ -305,9 +305,9 @@ class ProgramRunTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "search-space.decisions = []  | shared  | sh     | only the kind command has a program",
+        "search-space.decisions = []  | shared  | sh     | set a command only with kind = command",
         "search-space.decisions = [{ name = a, choices = [1] }] | shared | | which is for recurrent cells",
-        "search-space.decisions = []  | command |        | and it needs one",
+        "search-space.decisions = []  | command |        | which requires one",
         "search-space.decisions = []  | command | nobody | The program 'nobody' does not exist",
         "search-space.decisions = [{ name = a }] | command | sh | 'a' has 0 choices",
         "search-space.decisions = [{ name = a, choices = [1, 1] }] | command | sh | 'a' has the choice 1 twice",

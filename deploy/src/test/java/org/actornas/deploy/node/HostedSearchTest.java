@@ -26,24 +26,24 @@ class HostedSearchTest {
 
     assertThat(RUNNING.shown(Hosting.READING)).isEqualTo(SearchStage.STARTING);
     assertThat(RUNNING.shown(Hosting.WORKING)).isEqualTo(SearchStage.RUNNING);
-    assertThat(RUNNING.told(Hosting.WORKING, "")).isEmpty();
-    assertThat(stopping.told(Hosting.WORKING, "")).startsWith("enough. It ends when");
+    assertThat(RUNNING.statusText(Hosting.WORKING, "")).isEmpty();
+    assertThat(stopping.statusText(Hosting.WORKING, "")).startsWith("enough. It ends when");
     assertThat(stopping.shown(Hosting.ENDING)).isEqualTo(SearchStage.RUNNING);
-    assertThat(stopping.told(Hosting.ENDING, "")).contains("files are being written");
+    assertThat(stopping.statusText(Hosting.ENDING, "")).contains("files are being written");
     assertThat(RUNNING.at(SearchStage.PAUSED).shown(Hosting.ENDING)).isEqualTo(SearchStage.PAUSED);
     assertThat(over.shown(Hosting.READING)).isEqualTo(SearchStage.STOPPED);
-    assertThat(over.told(Hosting.READING, "")).isEqualTo("best cell");
+    assertThat(over.statusText(Hosting.READING, "")).isEqualTo("best cell");
   }
 
   @Test
   void a_search_that_cannot_be_led_is_broken_and_says_why() {
     assertThat(RUNNING.shown(Hosting.WAITING)).isEqualTo(SearchStage.BROKEN);
     for (Hosting now : List.of(Hosting.WAITING, Hosting.READING)) {
-      assertThat(RUNNING.told(now, "the disk is full"))
+      assertThat(RUNNING.statusText(now, "the disk is full"))
           .startsWith("the disk is full. ")
           .contains("goes on by itself", "nas stop");
     }
-    assertThat(RUNNING.told(Hosting.WORKING, "the disk was full")).isEmpty();
+    assertThat(RUNNING.statusText(Hosting.WORKING, "the disk was full")).isEmpty();
   }
 
   @Test

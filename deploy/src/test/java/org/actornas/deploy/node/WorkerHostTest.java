@@ -43,7 +43,7 @@ class WorkerHostTest {
 
   private final BlockingQueue<ActorRef<WorkerCrew.Command>> drained = new LinkedBlockingQueue<>();
 
-  private final BlockingQueue<ActorRef<WorkerCrew.TurnedAway>> rejections =
+  private final BlockingQueue<ActorRef<WorkerCrew.Rejection>> rejections =
       new LinkedBlockingQueue<>();
   private final BlockingQueue<String> departures = new LinkedBlockingQueue<>();
   private volatile boolean isTextMissing;
@@ -143,7 +143,7 @@ class WorkerHostTest {
     assign("session-1");
     nextCrew();
 
-    rejections.take().tell(new WorkerCrew.TurnedAway("node-1", "another corpus"));
+    rejections.take().tell(new WorkerCrew.Rejection("node-1", "another corpus"));
 
     awaitEnlisted(next -> next.failure().contains("another corpus"));
   }
@@ -152,7 +152,7 @@ class WorkerHostTest {
   void a_node_with_another_text_reads_it_again_later() throws Exception {
     assign("session-1");
     ActorRef<WorkerCrew.Command> rejected = nextCrew();
-    rejections.take().tell(new WorkerCrew.TurnedAway("node-1", "another corpus"));
+    rejections.take().tell(new WorkerCrew.Rejection("node-1", "another corpus"));
     awaitEnlisted(next -> next.failure().contains("another corpus"));
 
     time.timePasses(WorkerHost.RETRY_DELAY);

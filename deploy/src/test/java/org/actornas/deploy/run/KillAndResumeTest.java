@@ -134,23 +134,23 @@ class KillAndResumeTest {
     for (Path part : files(withoutParts, ".bin")) {
       Files.delete(part);
     }
-    assertThatItIsRefused(withoutParts, ".bin");
+    assertThatItIsRejected(withoutParts, ".bin");
 
     Path edited = SmallSearch.copy(killed, folder.resolve("edited"));
     Path config = edited.resolve("config.conf");
     Files.writeString(
         config, Files.readString(config).replace("final-samples = ", "final-samples = 1"));
-    assertThatItIsRefused(edited, "nas.search.final-samples has changed from ");
+    assertThatItIsRejected(edited, "nas.search.final-samples has changed from ");
 
     Path foreign = SmallSearch.copy(killed, folder.resolve("foreign"));
     Path history = foreign.resolve("history.jsonl");
     Files.writeString(
         history, Files.readString(history).replaceFirst("\"epoch\":1", "\"epoch\":2"));
-    assertThatItIsRefused(foreign, "history.jsonl");
+    assertThatItIsRejected(foreign, "history.jsonl");
 
     Path old = SmallSearch.copy(killed, folder.resolve("old"));
     Files.createDirectory(old.resolve("journal"));
-    assertThatItIsRefused(old, "nas report, nas train and nas export work with its results");
+    assertThatItIsRejected(old, "nas report, nas train and nas export work with its results");
   }
 
   @Test
@@ -183,7 +183,7 @@ class KillAndResumeTest {
     }
   }
 
-  private static void assertThatItIsRefused(Path run, String reason) throws IOException {
+  private static void assertThatItIsRejected(Path run, String reason) throws IOException {
     byte[] history = Files.readAllBytes(run.resolve("history.jsonl"));
 
     for (int attempt = 1; attempt <= 2; attempt++) {

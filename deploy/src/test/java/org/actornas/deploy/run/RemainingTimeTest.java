@@ -2,8 +2,11 @@ package org.actornas.deploy.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalDouble;
+import org.actornas.deploy.config.ConfigSources;
+import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.status.Standing;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -26,6 +29,19 @@ class RemainingTimeTest {
 
     epochEnded(40, 140);
     assertThat(estimate(3, "shared", 0, 10, 140)).isEqualTo(Duration.ofMinutes(2));
+  }
+
+  @Test
+  void a_search_that_trains_each_cell_from_scratch_ends_with_its_last_epoch() throws Exception {
+    SearchConfig config =
+        new ConfigSources().assignment("evaluation.kind=scratch").resolve().settings();
+    RemainingTime scratch =
+        RemainingTime.of(
+            new SearchParts(config, Path.of(""), ConfiguredCorpus.loadForSearch(config)));
+    scratch.epochEnded(Duration.ofSeconds(100), Duration.ofSeconds(400));
+
+    assertThat(scratch.estimate(standing(EPOCHS, "controller", 0, 10), Duration.ofSeconds(400), 0))
+        .isEqualTo(Duration.ofSeconds(100));
   }
 
   @Test

@@ -23,7 +23,7 @@ class WorkerCrewTest {
   private final ActorTestKit kit = ActorTestKit.create();
   private final NativeResources natives = new NativeResources((resource, failure) -> {});
   private final TestProbe<ControllerProtocol> controller = kit.createTestProbe();
-  private final TestProbe<WorkerCrew.TurnedAway> owner = kit.createTestProbe();
+  private final TestProbe<WorkerCrew.Rejection> owner = kit.createTestProbe();
   private ActorRef<WorkerCrew.Command> crew;
 
   @BeforeEach
@@ -64,12 +64,12 @@ class WorkerCrewTest {
   void the_owner_learns_why_all_workers_are_rejected() {
     ActorRef<WorkerProtocol> first = request().replyTo();
     RequestWork last = request();
-    first.tell(new WorkerProtocol.Refused("another corpus"));
+    first.tell(new WorkerProtocol.WorkerRejected("another corpus"));
     controller.expectTerminated(first, PATIENCE); // else the last one may be heard of first
-    last.replyTo().tell(new WorkerProtocol.Refused("yet another corpus"));
+    last.replyTo().tell(new WorkerProtocol.WorkerRejected("yet another corpus"));
 
     assertThat(owner.receiveMessage(PATIENCE))
-        .isEqualTo(new WorkerCrew.TurnedAway(last.worker().id(), "yet another corpus"));
+        .isEqualTo(new WorkerCrew.Rejection(last.worker().id(), "yet another corpus"));
   }
 
   @Test

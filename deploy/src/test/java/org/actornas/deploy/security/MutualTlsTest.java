@@ -60,9 +60,9 @@ class MutualTlsTest {
     Files.createDirectory(folder);
     X509Certificate authority =
         new PemFile(ours.file("ca.crt"), TlsFile.AUTHORITY).onlyCertificate();
-    Identity node =
+    CertifiedKey node =
         new CertificateAuthority(
-                new Identity(new PemFile(ours.file("ca.key"), TlsFile.KEY).key(), authority))
+                new CertifiedKey(new PemFile(ours.file("ca.key"), TlsFile.KEY).key(), authority))
             .issue("theirs", "core-1", Instant.now(), Duration.ofDays(9));
     new PemFile(folder.resolve("core-1.key"), TlsFile.KEY).write(node.key());
     new PemFile(folder.resolve("core-1.crt"), TlsFile.CERTIFICATE).write(node.certificate());
@@ -146,7 +146,7 @@ class MutualTlsTest {
     RemoteNode worker = node(ours.of("worker-1"));
 
     stranger.ask(core);
-    stranger.awaitRefusalBy(core);
+    stranger.awaitRejectionBy(core);
     worker.ask(core);
 
     core.answerFrom(worker);
@@ -159,7 +159,7 @@ class MutualTlsTest {
     RemoteNode core = node(ours.of("core-1"));
 
     worker.ask(stranger);
-    worker.awaitRefusalBy(stranger);
+    worker.awaitRejectionBy(stranger);
     worker.ask(core);
 
     core.answerFrom(worker);

@@ -103,7 +103,7 @@ final class RemoteNode implements AutoCloseable {
   }
 
   /** Waits until this node logs that it can't connect to another one. */
-  void awaitRefusalBy(RemoteNode other) {
+  void awaitRejectionBy(RemoteNode other) {
     Pattern failure =
         Pattern.compile(
             "\\[outbound connection to \\[%1$s], .* stream] Upstream failed.*|Outbound control stream to \\[%1$s] failed.*"

@@ -67,7 +67,7 @@ final class Invariants {
         IntStream.rangeClosed(1, state.epochsDone()).boxed().toList());
     Map<Long, Outcome.Trained> pushes = saved.weights().lastPushes();
     long ahead = state.openTasks().stream().filter(task -> pushes.containsKey(task.id())).count();
-    same("pushes", saved.weights().version(), state.trainings() + ahead);
+    same("pushes", saved.weights().version(), state.trainingTasksDone() + ahead);
     saved.history().stream()
         .filter(line -> line.stage() != Phase.RETRAINING)
         .forEach(line -> checkEvaluation(plan, line));
@@ -92,7 +92,7 @@ final class Invariants {
         line.perplexity(),
         SearchPlan.perplexity(line.architecture(), version));
     if (!plan.isOverlapped() || line.stage() == Phase.DERIVATION) {
-      same("version of the weights", version, (long) line.epoch() * plan.trainings());
+      same("version of the weights", version, (long) line.epoch() * plan.trainingTasks());
     }
   }
 
@@ -116,7 +116,7 @@ final class Invariants {
         Math.min(plan.search().candidates().retrained(), distinct));
     // there are as many pushes as tasks, and each task has changed the weights, so each took effect
     // once
-    same("pushes", saved.weights().version(), (long) plan.search().epochs() * plan.trainings());
+    same("pushes", saved.weights().version(), (long) plan.search().epochs() * plan.trainingTasks());
     float[] trained =
         saved.weights().blocks().stream()
             .collect(Collectors.toMap(BlockValue::name, Function.identity()))

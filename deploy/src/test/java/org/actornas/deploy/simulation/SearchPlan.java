@@ -88,7 +88,7 @@ record SearchPlan(ControllerSettings settings) {
   }
 
   /** The number of training tasks per epoch. */
-  int trainings() {
+  int trainingTasks() {
     int perLease = search().minibatchesPerLease();
     return (search().sharedMinibatches() + perLease - 1) / perLease;
   }

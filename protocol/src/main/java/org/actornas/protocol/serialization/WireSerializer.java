@@ -53,7 +53,7 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("C11", ControllerProtocol.ReachedRung.class),
           entry("K1", WorkerProtocol.LeaseGranted.class),
           entry("K2", WorkerProtocol.LeaseRevoked.class),
-          entry("K3", WorkerProtocol.Refused.class),
+          entry("K3", WorkerProtocol.WorkerRejected.class),
           entry("K4", WorkerProtocol.SearchEnded.class),
           entry("K5", WorkerProtocol.Dismissed.class),
           entry("K6", WorkerProtocol.StopEvaluation.class),

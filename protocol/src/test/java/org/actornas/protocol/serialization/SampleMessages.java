@@ -103,7 +103,7 @@ final class SampleMessages {
                 3)),
         new WorkerProtocol.LeaseRevoked(LEASE),
         new WorkerProtocol.StopEvaluation(LEASE),
-        new WorkerProtocol.Refused("another corpus"),
+        new WorkerProtocol.WorkerRejected("another corpus"),
         new WorkerProtocol.SearchEnded(),
         new WorkerProtocol.Dismissed(),
         new ControllerProtocol.GetStatus(ref(refs, "terminal")),

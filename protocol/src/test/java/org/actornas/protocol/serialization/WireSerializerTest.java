@@ -74,7 +74,7 @@ class WireSerializerTest {
 
   @Test
   void a_message_larger_than_a_frame_is_an_overflow() {
-    WorkerProtocol.Refused message = new WorkerProtocol.Refused("x".repeat(100));
+    WorkerProtocol.WorkerRejected message = new WorkerProtocol.WorkerRejected("x".repeat(100));
 
     for (ByteBuffer frame : List.of(ByteBuffer.allocate(99), ByteBuffer.allocateDirect(99))) {
       assertThatThrownBy(() -> serializer.toBinary(message, frame))

@@ -31,10 +31,10 @@ public final class EvaluationGraph {
    * @param run has already been fed the architecture, if that is an input of the graph
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
-  public Evaluation evaluate(Feeds run, Minibatch minibatch, float[] state) {
+  public MinibatchScore evaluate(Feeds run, Minibatch minibatch, float[] state) {
     text.feed(run, minibatch, state);
     try (Result result = run.fetch(totalLoss).fetch(carry).run()) {
-      return new Evaluation(
+      return new MinibatchScore(
           Feeds.scalar(result, 0), minibatch.targets().length, Feeds.array(result, 1));
     }
   }

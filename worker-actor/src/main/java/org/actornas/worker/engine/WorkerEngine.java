@@ -16,7 +16,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.ChoiceGraph;
-import org.actornas.worker.cell.Evaluation;
+import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.cell.TrainingStep;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Minibatch;
@@ -185,7 +185,7 @@ public final class WorkerEngine implements Engine {
         listener.nearlyDone();
       }
       for (int cell : round) {
-        Evaluation evaluation =
+        MinibatchScore evaluation =
             model.evaluate(cells.get(cell), text.get(race.next(cell)), carries.get(cell));
         race.add(cell, evaluation.totalLoss());
         carries.set(cell, evaluation.carry());

@@ -37,7 +37,7 @@ public final class LeasedTask {
   /** The least number of pushes that the store must have applied when it answers the pull. */
   long minStoreVersion;
 
-  /** The trained blocks, with the values that the engine's model has. */
+  /** The engine's values of the blocks after training. */
   List<BlockValue> advanced = List.of();
 
   /** Whether the engine has begun the last part of the work. */

@@ -2,9 +2,7 @@ package org.actornas.worker.lease;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
@@ -18,8 +16,8 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.WorkerProtocol.Dismissed;
 import org.actornas.protocol.WorkerProtocol.LeaseGranted;
 import org.actornas.protocol.WorkerProtocol.LeaseRevoked;
-import org.actornas.protocol.WorkerProtocol.Refused;
 import org.actornas.protocol.WorkerProtocol.StopEvaluation;
+import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Lease;
@@ -50,7 +48,6 @@ import org.slf4j.Logger;
 public final class WorkerCore {
   private static final int MAX_TASKS = 2;
   private static final int MAX_WITHDRAWALS = 3;
-  private static final int ANSWER_PARTS = 4;
 
   /** A program that has printed its last line usually ends within this time. */
   private static final Duration LAST_WORDS = Duration.ofMillis(100);
@@ -61,15 +58,12 @@ public final class WorkerCore {
   private final LongSupplier progress;
   private final Supplier<Logger> log;
   private final Replica replica = new Replica();
-  private List<WorkerAction> actions = new ArrayList<>();
+  private final List<WorkerAction> actions = new ArrayList<>();
 
   /** The leased tasks, the oldest first. The engine works on the first one. */
   private final List<LeasedTask> tasks = new ArrayList<>();
 
-  /** The tasks that wait for an answer of the store, by the number of their request. */
-  private final Map<Long, LeasedTask> awaitingStore = new HashMap<>();
-
-  private long lastStoreRequest;
+  private final StoreRequests store;
 
   /** Whether the worker has requested work, so that a lease may be on its way. */
   private boolean isRequestOpen;
@@ -103,13 +97,14 @@ public final class WorkerCore {
     this.blocksOf = blocksOf;
     this.progress = progress;
     this.log = log;
+    this.store = new StoreRequests(settings.answerTimeout(), actions::add, this::onNoAnswer);
     request();
   }
 
   /** Returns the actions that were decided since the last call of this method. */
   public List<WorkerAction> actions() {
-    List<WorkerAction> decided = actions;
-    actions = new ArrayList<>();
+    List<WorkerAction> decided = List.copyOf(actions);
+    actions.clear();
     return decided;
   }
 
@@ -140,7 +135,7 @@ public final class WorkerCore {
     } else if (message instanceof Dismissed) {
       isRequestOpen = false;
       endIfIdle();
-    } else if (message instanceof Refused rejected) {
+    } else if (message instanceof WorkerRejected rejected) {
       actions.add(new WorkerAction.End(Optional.of(rejected.reason())));
     } else {
       end();
@@ -291,7 +286,7 @@ public final class WorkerCore {
     LogEvent.WORKER_FAILED.log(log.get(), cause, workerId, task.lease.taskId(), reason);
     // after a failure, it is not certain which weights the model and the store have
     replica.forget();
-    awaitingStore.clear();
+    store.closeAll();
     giveBack(task.lease, reason, lost);
     tasks.remove(task);
     tasks.forEach(other -> giveBack(other.lease, "its worker has failed at another task", true));
@@ -311,51 +306,20 @@ public final class WorkerCore {
   private void pull(LeasedTask task) {
     task.stage = Stage.PULLING;
     task.minStoreVersion = task.lease.weightsVersion();
-    actions.add(new WorkerAction.Pull(expectAnswer(task), replica.known(task.blocks)));
+    actions.add(new WorkerAction.Pull(store.open(task), replica.known(task.blocks)));
   }
 
-  private long expectAnswer(LeasedTask task) {
-    long request = ++lastStoreRequest;
-    awaitingStore.put(request, task);
-    awaitAnswer(request, ANSWER_PARTS);
-    return request;
-  }
-
-  /**
-   * Divides the time for an answer into parts. When a suspended process continues, the current part
-   * ends at once, but the other parts do not. So the worker has time to handle an answer that has
-   * already arrived.
-   */
-  private void awaitAnswer(long request, int parts) {
-    remind(
-        "answer " + request,
-        settings.answerTimeout().dividedBy(ANSWER_PARTS),
-        () -> {
-          if (parts == 1) {
-            onNoAnswer(request);
-          } else if (awaitingStore.containsKey(request)) {
-            awaitAnswer(request, parts - 1);
-          }
-        });
-  }
-
-  private void onNoAnswer(long request) {
-    LeasedTask task = awaitingStore.remove(request);
-    if (task != null) {
-      fail(
-          task,
-          "the store of weights does not answer within " + settings.answerTimeout(),
-          null,
-          true);
-    }
+  private void onNoAnswer(LeasedTask task) {
+    String reason = "the store of weights does not answer within " + settings.answerTimeout();
+    fail(task, reason, null, true);
   }
 
   /** Handles an answer of the store. Ignores an answer for which the worker no longer waits. */
   public void onAnswer(Answer answer) {
-    LeasedTask task = awaitingStore.remove(answer.request());
-    if (task == null) {
-      return;
-    }
+    store.close(answer.request()).ifPresent(task -> onAnswer(task, answer));
+  }
+
+  private void onAnswer(LeasedTask task, Answer answer) {
     if (answer instanceof Pulled pulled) {
       compute(task, pulled);
     } else if (answer instanceof Pushed pushed) {
@@ -420,7 +384,7 @@ public final class WorkerCore {
     }
     task.stage = Stage.PUSHING;
     task.advanced = training.advanced();
-    actions.add(new WorkerAction.Push(expectAnswer(task), task.lease.taskId(), training));
+    actions.add(new WorkerAction.Push(store.open(task), task.lease.taskId(), training));
   }
 
   /** Handles the result of an evaluation. */

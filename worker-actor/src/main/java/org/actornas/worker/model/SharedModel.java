@@ -7,10 +7,10 @@ import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.ArchitectureInput;
 import org.actornas.worker.cell.ChoiceGraph;
-import org.actornas.worker.cell.Evaluation;
 import org.actornas.worker.cell.EvaluationGraph;
 import org.actornas.worker.cell.Feeds;
 import org.actornas.worker.cell.GraphScope;
+import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.cell.TrainingGraph;
 import org.actornas.worker.cell.TrainingStep;
 import org.actornas.worker.corpus.Minibatch;
@@ -108,7 +108,7 @@ public final class SharedModel implements AutoCloseable {
    *
    * @param carry the hidden state before the minibatch, [B, H] row-major
    */
-  public Evaluation evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
+  public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
     try (Feeds run = fed(cell)) {
       return evaluation.evaluate(run, minibatch, carry);
     }

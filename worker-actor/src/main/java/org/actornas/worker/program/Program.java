@@ -201,7 +201,7 @@ public final class Program implements EvaluationMethod {
               .formatted(settings.timeoutSeconds()));
     }
     int code = process.exitValue();
-    return code == 0 ? printed.result() : Report.failed(ExitCode.explain(code));
+    return code == 0 ? printed.result() : Report.failed(ProgramExit.explain(code));
   }
 
   /** Says where stderr is, and how it ends. */

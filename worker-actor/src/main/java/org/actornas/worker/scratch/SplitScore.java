@@ -1,6 +1,6 @@
 package org.actornas.worker.scratch;
 
-import org.actornas.worker.cell.Evaluation;
+import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.corpus.Minibatch;
 import org.actornas.worker.corpus.Streams;
 import org.actornas.worker.scratch.model.CellModel;
@@ -35,7 +35,7 @@ public record SplitScore(double totalLoss, long tokensScored, int tokensLeftOut)
     double totalLoss = 0;
     long tokens = 0;
     for (Minibatch minibatch : streams.pass(STEPS)) {
-      Evaluation evaluation = model.evaluate(weights, minibatch, carry);
+      MinibatchScore evaluation = model.evaluate(weights, minibatch, carry);
       totalLoss += evaluation.totalLoss();
       tokens += evaluation.tokens();
       carry = evaluation.carry();

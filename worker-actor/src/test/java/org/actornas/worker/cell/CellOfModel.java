@@ -35,7 +35,7 @@ record CellOfModel(
   }
 
   interface Scoring {
-    Evaluation evaluate(Minibatch minibatch, float[] carry);
+    MinibatchScore evaluate(Minibatch minibatch, float[] carry);
   }
 
   /** Opens a model whose graph looks the cell up in an input. */

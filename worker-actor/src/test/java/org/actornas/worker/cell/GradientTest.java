@@ -195,7 +195,7 @@ class GradientTest {
 
     try (CellOfModel model = wired.open(cell, shape, ALL)) {
       model.weights().accept(weights(shape, cell));
-      Evaluation evaluation =
+      MinibatchScore evaluation =
           model.scoring().evaluate(Drawn.minibatch(4, 6, Drawn.BATCH), Drawn.state(4));
 
       assertThat(evaluation.tokens()).isEqualTo(18);

@@ -30,7 +30,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.Dropouts;
-import org.actornas.worker.cell.Evaluation;
+import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.cell.Penalties;
 import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.corpus.Corpus;
@@ -287,7 +287,7 @@ class WorkerEngineTest {
       assertThat(score.tokens()).isEqualTo(3 * 10);
       assertThat(score.weightsVersion()).isEqualTo(8);
       for (int cell = 0; cell < 2; cell++) {
-        Evaluation whole =
+        MinibatchScore whole =
             model.evaluate(
                 new RecurrentCell(List.of(CHAIN, STAR).get(cell), output),
                 streams.at(0, streams.length()),

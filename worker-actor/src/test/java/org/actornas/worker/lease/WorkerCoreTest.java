@@ -19,9 +19,9 @@ import org.actornas.protocol.WeightsProtocol.Rejected;
 import org.actornas.protocol.WorkerProtocol.Dismissed;
 import org.actornas.protocol.WorkerProtocol.LeaseGranted;
 import org.actornas.protocol.WorkerProtocol.LeaseRevoked;
-import org.actornas.protocol.WorkerProtocol.Refused;
 import org.actornas.protocol.WorkerProtocol.SearchEnded;
 import org.actornas.protocol.WorkerProtocol.StopEvaluation;
+import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.weights.BlockName;
@@ -400,7 +400,7 @@ class WorkerCoreTest {
   void a_rejected_worker_ends_with_the_reason() {
     actions();
 
-    core.onMessage(new Refused("another corpus"));
+    core.onMessage(new WorkerRejected("another corpus"));
 
     assertThat(actions()).containsExactly(new End(Optional.of("another corpus")));
   }

@@ -18,7 +18,7 @@ import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.Drawn;
 import org.actornas.worker.cell.Dropouts;
-import org.actornas.worker.cell.Evaluation;
+import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.cell.Penalties;
 import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.cell.TrainingStep;
@@ -222,10 +222,11 @@ class SharedModelTest {
 
     try (SharedModel model = model(SHAPE)) {
       float[] carry = new float[batch * Drawn.HIDDEN];
-      Evaluation atOnce = model.evaluate(CELL, whole, carry);
+      MinibatchScore atOnce = model.evaluate(CELL, whole, carry);
       double inPieces = 0;
       for (int from = 0; from < 23; from += 10) {
-        Evaluation piece = model.evaluate(CELL, steps(whole, from, Math.min(23, from + 10)), carry);
+        MinibatchScore piece =
+            model.evaluate(CELL, steps(whole, from, Math.min(23, from + 10)), carry);
         inPieces += piece.totalLoss();
         carry = piece.carry();
       }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.SessionSettings;
-import org.actornas.worker.cell.Evaluation;
 import org.actornas.worker.cell.EvaluationGraph;
 import org.actornas.worker.cell.Feeds;
 import org.actornas.worker.cell.FixedArchitecture;
 import org.actornas.worker.cell.GraphScope;
+import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.cell.TrainingGraph;
 import org.actornas.worker.cell.TrainingStep;
@@ -132,7 +132,7 @@ public final class CellModel implements AutoCloseable {
    *
    * @param carry the hidden state before the minibatch, [B, H] row-major
    */
-  public Evaluation evaluate(Weights which, Minibatch minibatch, float[] carry) {
+  public MinibatchScore evaluate(Weights which, Minibatch minibatch, float[] carry) {
     try (Feeds run = new Feeds(session)) {
       return (which == Weights.CURRENT ? scoring : scoringOfAverages)
           .evaluate(run, minibatch, carry);

@@ -3,7 +3,7 @@ package org.actornas.worker.program;
 import java.util.Map;
 
 /** Explains the exit code of a program. */
-final class ExitCode {
+final class ProgramExit {
   /** If a signal ends a program, the exit code is 128 plus the number of the signal. */
   private static final int SIGNAL = 128;
 
@@ -25,7 +25,7 @@ final class ExitCode {
           Map.entry(24, "SIGXCPU"),
           Map.entry(25, "SIGXFSZ"));
 
-  private ExitCode() {}
+  private ProgramExit() {}
 
   static String explain(int code) {
     int signal = code - SIGNAL;

@@ -20,7 +20,7 @@ import org.hipparchus.stat.StatUtils;
  *
  * @param seeds the first run of each seed
  */
-record Strategy(
+record ReportedStrategy(
     String label,
     Look look,
     List<? extends SearchEvidence> runs,
@@ -37,11 +37,11 @@ record Strategy(
           Look.solid("#6a51a3", Marker.DIAMOND),
           Look.solid("#000000", Marker.CIRCLE));
 
-  static <R extends SearchEvidence> List<Strategy> of(List<StrategyRuns<R>> groups) {
-    List<Strategy> strategies = new ArrayList<>();
+  static <R extends SearchEvidence> List<ReportedStrategy> of(List<StrategyRuns<R>> groups) {
+    List<ReportedStrategy> strategies = new ArrayList<>();
     for (StrategyRuns<R> group : groups) {
       strategies.add(
-          new Strategy(
+          new ReportedStrategy(
               group.label(),
               look(group.runs().get(0).strategy(), strategies),
               group.runs(),
@@ -54,7 +54,7 @@ record Strategy(
    * Selects the look of a strategy. Each of the built-in strategies has the same colour in every
    * report. If it occurs again with another form of reconstruction, that form gets another colour.
    */
-  private static Look look(String name, List<Strategy> before) {
+  private static Look look(String name, List<ReportedStrategy> before) {
     boolean isSecond = before.stream().anyMatch(strategy -> strategy.name().equals(name));
     return switch (isSecond ? "" : name) {
       case "random" -> Look.solid("#6b6b6b", Marker.SQUARE);

@@ -6,7 +6,7 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 
 /** An RSA key and its X.509 certificate. */
-record Identity(PrivateKey key, X509Certificate certificate) {
+record CertifiedKey(PrivateKey key, X509Certificate certificate) {
   private static final byte[] TEXT = new byte[32];
 
   /** Whether the key and the certificate belong together. */

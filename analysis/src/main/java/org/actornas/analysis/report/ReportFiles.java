@@ -22,8 +22,8 @@ import org.actornas.checkpoint.FileChanges;
  * folder {@code figures/} has all figures and tables as PNG and CSV. On one machine, the same runs
  * always give the same bytes. On another machine the pictures can differ, because its fonts differ.
  */
-public final class Report {
-  private Report() {}
+public final class ReportFiles {
+  private ReportFiles() {}
 
   /**
    * Writes the report into a folder and creates the folder if necessary. The files of an earlier
@@ -57,10 +57,12 @@ public final class Report {
    */
   public static Path write(Path directory, List<ProgramEvidence> runs, ProgramFindings findings)
       throws IOException {
-    return write(directory, Strategy.of(StrategyRuns.of(runs)), ProgramSections.of(runs, findings));
+    return write(
+        directory, ReportedStrategy.of(StrategyRuns.of(runs)), ProgramSections.of(runs, findings));
   }
 
-  private static Path write(Path directory, List<Strategy> strategies, List<Section> sections)
+  private static Path write(
+      Path directory, List<ReportedStrategy> strategies, List<Section> sections)
       throws IOException {
     Path folder = Files.createDirectories(directory.resolve("figures"));
     Map<String, byte[]> pictures = new HashMap<>();

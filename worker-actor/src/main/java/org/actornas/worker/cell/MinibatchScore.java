@@ -9,7 +9,7 @@ package org.actornas.worker.cell;
  * @param carry h_T, the hidden state for the next minibatch, [B, H] row-major
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention: it is the hot path
-public record Evaluation(double totalLoss, long tokens, float[] carry) {
+public record MinibatchScore(double totalLoss, long tokens, float[] carry) {
 
   /** exp(mean loss). */
   public double perplexity() {

@@ -14,16 +14,16 @@ import org.actornas.protocol.cluster.SearchStage;
  * @param forward a message that is passed on to the controller, if the search has one
  * @param answer the answer to the user, which is sent after the new state has been saved
  */
-record Decision(
+record CommandEffect(
     Optional<HostedSearch> search, Optional<ControllerProtocol> forward, Answered answer) {
 
-  private static Decision granted(
+  private static CommandEffect granted(
       HostedSearch next, Optional<ControllerProtocol> forward, String text) {
-    return new Decision(Optional.of(next), forward, new Answered(true, text));
+    return new CommandEffect(Optional.of(next), forward, new Answered(true, text));
   }
 
-  private static Decision unchanged(boolean done, String text) {
-    return new Decision(Optional.empty(), Optional.empty(), new Answered(done, text));
+  private static CommandEffect unchanged(boolean done, String text) {
+    return new CommandEffect(Optional.empty(), Optional.empty(), new Answered(done, text));
   }
 
   /**
@@ -31,7 +31,7 @@ record Decision(
    *
    * @param hasBegun whether the search has ever started, so that it may have results
    */
-  static Decision of(
+  static CommandEffect of(
       HostProtocol.SearchCommand command, HostedSearch search, Hosting now, boolean hasBegun) {
     if (command instanceof HostProtocol.Stop stop) {
       return stop(search, now, hasBegun, stop.reason());
@@ -68,7 +68,8 @@ record Decision(
    * Lets the leader of the search end it with its results so far. A search ends at once if it has
    * never started, or if it waits after a failure.
    */
-  private static Decision stop(HostedSearch search, Hosting now, boolean hasBegun, String reason) {
+  private static CommandEffect stop(
+      HostedSearch search, Hosting now, boolean hasBegun, String reason) {
     if (now == Hosting.WAITING || (now == Hosting.QUEUED && !hasBegun)) {
       return granted(
           search.over(SearchStage.STOPPED, reason), Optional.empty(), search.run() + " is stopped");

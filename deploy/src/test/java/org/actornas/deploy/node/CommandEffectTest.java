@@ -12,7 +12,7 @@ import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.cluster.SearchStage;
 import org.junit.jupiter.api.Test;
 
-class DecisionTest {
+class CommandEffectTest {
   private static final HostedSearch RUNNING =
       HostedSearch.accepted("run", 0, "2026-01-01T00:00:00Z", "nas {}");
   private static final HostedSearch PAUSED = RUNNING.at(SearchStage.PAUSED);
@@ -24,39 +24,39 @@ class DecisionTest {
 
   @Test
   void a_running_search_can_be_paused_and_a_paused_one_goes_on() {
-    Decision pause = Decision.of(PAUSE, RUNNING, Hosting.WORKING, true);
+    CommandEffect pause = CommandEffect.of(PAUSE, RUNNING, Hosting.WORKING, true);
 
     assertThat(pause.search()).contains(PAUSED);
     assertThat(pause.forward()).contains(new ControllerProtocol.PauseSearch());
     assertThat(pause.answer()).isEqualTo(new Answered(true, "run is paused"));
-    assertThat(Decision.of(RESUME, PAUSED, Hosting.WORKING, true).search()).contains(RUNNING);
+    assertThat(CommandEffect.of(RESUME, PAUSED, Hosting.WORKING, true).search()).contains(RUNNING);
   }
 
   @Test
   void impossible_commands_are_rejected_with_the_reason() {
-    assertThat(Decision.of(PAUSE, PAUSED, Hosting.WORKING, true).answer())
+    assertThat(CommandEffect.of(PAUSE, PAUSED, Hosting.WORKING, true).answer())
         .isEqualTo(new Answered(false, "search run is paused already"));
-    assertThat(Decision.of(RESUME, RUNNING, Hosting.WORKING, true).answer())
+    assertThat(CommandEffect.of(RESUME, RUNNING, Hosting.WORKING, true).answer())
         .isEqualTo(new Answered(false, "search run is not paused"));
   }
 
   @Test
   void a_search_is_stopped_at_once_if_it_has_no_results_or_cannot_save_them() {
     HostedSearch over = RUNNING.over(SearchStage.STOPPED, "enough");
-    assertThat(Decision.of(STOP, RUNNING, Hosting.WAITING, true).search()).contains(over);
-    assertThat(Decision.of(STOP, RUNNING, Hosting.QUEUED, false).search()).contains(over);
+    assertThat(CommandEffect.of(STOP, RUNNING, Hosting.WAITING, true).search()).contains(over);
+    assertThat(CommandEffect.of(STOP, RUNNING, Hosting.QUEUED, false).search()).contains(over);
     for (Hosting now : List.of(Hosting.WORKING, Hosting.QUEUED)) {
-      assertThat(Decision.of(STOP, RUNNING, now, true).search())
+      assertThat(CommandEffect.of(STOP, RUNNING, now, true).search())
           .contains(RUNNING.stopping("enough"));
     }
   }
 
   @Test
   void a_search_is_stopped_once() {
-    for (Decision again :
+    for (CommandEffect again :
         List.of(
-            Decision.of(STOP, RUNNING.stopping("enough"), Hosting.WORKING, true),
-            Decision.of(STOP, RUNNING, Hosting.ENDING, true))) {
+            CommandEffect.of(STOP, RUNNING.stopping("enough"), Hosting.WORKING, true),
+            CommandEffect.of(STOP, RUNNING, Hosting.ENDING, true))) {
       assertThat(again.search()).isEmpty();
       assertThat(again.answer()).isEqualTo(new Answered(true, "run is ending already"));
     }

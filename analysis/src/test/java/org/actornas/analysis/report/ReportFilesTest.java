@@ -27,7 +27,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
-class ReportTest {
+class ReportFilesTest {
   private static final List<RunEvidence> RUNS = runs();
   private static final StudyFindings FINDINGS = findings(RUNS);
 
@@ -36,7 +36,7 @@ class ReportTest {
 
   @BeforeAll
   static void report() throws IOException {
-    page = Files.readString(Report.write(study, FINDINGS));
+    page = Files.readString(ReportFiles.write(study, FINDINGS));
   }
 
   @Test
@@ -157,7 +157,7 @@ class ReportTest {
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-      Report.write(again, FINDINGS);
+      ReportFiles.write(again, FINDINGS);
     } finally {
       Locale.setDefault(before);
     }
@@ -177,7 +177,7 @@ class ReportTest {
     List<RunEvidence> runs =
         List.of(new MadeUpRun("random", 1).build(), new MadeUpRun("enas", 1).nodes(7).build());
 
-    String mixed = Files.readString(Report.write(folder, findings(runs)));
+    String mixed = Files.readString(ReportFiles.write(folder, findings(runs)));
 
     assertThat(Files.readAllLines(folder.resolve("figures/figure1-parents.csv")))
         .anyMatch(line -> line.startsWith("enas,6,"));
@@ -189,7 +189,7 @@ class ReportTest {
   void one_run_says_what_is_missing_and_how_to_get_it(@TempDir Path folder) throws Exception {
     List<RunEvidence> one = List.of(new MadeUpRun("enas", 2).build());
 
-    assertThat(absent(Files.readString(Report.write(folder, findings(one)))))
+    assertThat(absent(Files.readString(ReportFiles.write(folder, findings(one)))))
         .anySatisfy(text -> assertThat(text).contains("no random run", "nas study"))
         .anySatisfy(text -> assertThat(text).contains("one seed", "--seeds 1,2,3"))
         .anySatisfy(
@@ -200,7 +200,7 @@ class ReportTest {
   @Test
   void a_run_without_results_still_has_a_report(@TempDir Path folder) throws Exception {
     List<RunEvidence> none = List.of(new MadeUpRun("enas", 1).empty());
-    String empty = Files.readString(Report.write(folder, findings(none)));
+    String empty = Files.readString(ReportFiles.write(folder, findings(none)));
 
     assertThat(texts(document(empty), "h2")).hasSize(9);
     assertThat(absent(empty))
