@@ -14,6 +14,9 @@ import org.tensorflow.types.TInt32;
  * decoder, or the embedding if the two are tied.
  */
 public final class SoftmaxLoss {
+  /** The largest loss of a token for which the exponentials are far from an overflow, in nats. */
+  private static final float SAFE_LOSS = 60;
+
   private final Ops tf;
   private final Operand<TFloat32> outputs; // o, [T*B, H]
   private final Operand<TFloat32> decoder; // D, [V, H]
@@ -35,39 +38,83 @@ public final class SoftmaxLoss {
 
   /** {@code o D^T + b}: [T*B, V]. */
   public Operand<TFloat32> logits() {
-    return tf.nn.biasAdd(tf.linalg.matMul(outputs, decoder, MatMul.transposeB(true)), bias);
+    return logits(outputs);
+  }
+
+  private Operand<TFloat32> logits(Operand<TFloat32> o) {
+    return tf.nn.biasAdd(tf.linalg.matMul(o, decoder, MatMul.transposeB(true)), bias);
   }
 
   /**
-   * The model's predictions.
+   * The model's predictions. The probabilities are {@code p = e / Z}.
    *
-   * @param probabilities p, [T*B, V]
-   * @param logOfTargets log p(y), [T*B]
+   * @param exponentials e, [T*B, V]
+   * @param sums Z, the sum of each row of e, [T*B]
+   * @param losses -log p(y), [T*B]
    */
-  private record Prediction(Operand<TFloat32> probabilities, Operand<TFloat32> logOfTargets) {}
+  private record Prediction(
+      Operand<TFloat32> exponentials, Operand<TFloat32> sums, Operand<TFloat32> losses) {}
 
   /**
-   * Computes {@code p = softmax(logits)} and {@code log p(y)}. The logarithm of the softmax is
-   * three times as fast as a log-softmax over [T*B, V], but wrong if a probability is too small for
-   * a float. Only then does the log-softmax run.
+   * Predicts relative to the targets. Only if this is unsafe for a token, the slower log-softmax
+   * runs too.
    */
   private Prediction predict() {
-    Operand<TFloat32> logits = logits();
-    Operand<TFloat32> probabilities = tf.nn.softmax(logits);
+    Prediction fast = relativeToTargets();
+    Operand<TBool> safe =
+        tf.all(tf.math.less(tf.math.abs(fast.losses()), tf.constant(SAFE_LOSS)), tf.constant(0));
+    Prediction slow = byLogSoftmax(tf.switchCond(outputs, safe).outputFalse());
+    return new Prediction(
+        either(safe, fast.exponentials(), slow.exponentials()),
+        either(safe, fast.sums(), slow.sums()),
+        either(safe, fast.losses(), slow.losses()));
+  }
+
+  private Operand<TFloat32> either(
+      Operand<TBool> safe, Operand<TFloat32> fast, Operand<TFloat32> slow) {
+    return tf.merge(List.of(tf.switchCond(fast, safe).outputTrue(), slow)).output();
+  }
+
+  /**
+   * Computes {@code e = exp(logits - l)} and {@code -log p(y) = log Z}, where l is the logit of the
+   * target. A single product gives {@code logits - l = [o, 1, -l] [D, b, 1]^T}. This saves most
+   * passes over the matrix [T*B, V].
+   */
+  private Prediction relativeToTargets() {
+    Operand<TFloat32> l =
+        column(tf.math.add(rowSums(tf.math.mul(outputs, ofTargets(decoder))), ofTargets(bias)));
+    Operand<TFloat32> b = column(bias);
+    Operand<TFloat32> left =
+        Recurrence.beside(tf, List.of(outputs, tf.onesLike(l), tf.math.neg(l)));
+    Operand<TFloat32> right = Recurrence.beside(tf, List.of(decoder, b, tf.onesLike(b)));
+    Operand<TFloat32> e = tf.math.exp(tf.linalg.matMul(left, right, MatMul.transposeB(true)));
+    Operand<TFloat32> sums = rowSums(e);
+    return new Prediction(e, sums, tf.math.log(sums));
+  }
+
+  private Prediction byLogSoftmax(Operand<TFloat32> o) {
+    Operand<TFloat32> logs = tf.nn.logSoftmax(logits(o));
     Operand<TInt32> rows = tf.range(tf.constant(0), tf.size(targets), tf.constant(1));
     Operand<TInt32> places = tf.stack(List.of(rows, targets), Stack.axis(1L)); // [T*B, 2]
-    Operand<TFloat32> ofTargets = tf.gatherNd(probabilities, places); // [T*B]
-    Operand<TBool> tooSmall =
-        tf.math.less(tf.min(ofTargets, tf.constant(0)), tf.constant(Float.MIN_NORMAL));
-    Operand<TFloat32> common = tf.math.log(tf.switchCond(ofTargets, tooSmall).outputFalse());
-    Operand<TFloat32> rare =
-        tf.gatherNd(tf.nn.logSoftmax(tf.switchCond(logits, tooSmall).outputTrue()), places);
-    return new Prediction(probabilities, tf.merge(List.of(common, rare)).output());
+    Operand<TFloat32> losses = tf.math.neg(tf.gatherNd(logs, places));
+    return new Prediction(tf.math.exp(logs), tf.onesLike(losses), losses);
+  }
+
+  private Operand<TFloat32> ofTargets(Operand<TFloat32> byWord) {
+    return tf.gather(byWord, targets, tf.constant(0));
+  }
+
+  private Operand<TFloat32> rowSums(Operand<TFloat32> matrix) {
+    return tf.reduceSum(matrix, tf.constant(1));
+  }
+
+  private Operand<TFloat32> column(Operand<TFloat32> vector) {
+    return tf.expandDims(vector, tf.constant(1));
   }
 
   /** {@code - sum of log p(y)}, a scalar. */
   Operand<TFloat32> total() {
-    return tf.math.neg(tf.reduceSum(predict().logOfTargets(), tf.constant(0)));
+    return tf.reduceSum(predict().losses(), tf.constant(0));
   }
 
   /**
@@ -86,13 +133,15 @@ public final class SoftmaxLoss {
 
   /**
    * {@code dlogits = (p - onehot(y)) / (T B)}, {@code do = dlogits D}, {@code dD = dlogits^T o},
-   * {@code db = sum over rows of dlogits}. The two terms of dlogits are multiplied separately, so
-   * that p is the only matrix of size [T*B, V] in memory.
+   * {@code db = sum over rows of dlogits}. The two terms of dlogits are multiplied separately, and
+   * the division by Z is applied to the small matrices. So e is the only matrix of size [T*B, V] in
+   * memory.
    */
   WithGradients meanWithGradients() {
     Prediction prediction = predict();
-    Operand<TFloat32> p = prediction.probabilities();
-    Operand<TFloat32> mean = tf.math.neg(tf.math.mean(prediction.logOfTargets(), tf.constant(0)));
+    Operand<TFloat32> e = prediction.exponentials();
+    Operand<TFloat32> inverse = column(tf.math.reciprocal(prediction.sums())); // 1 / Z, [T*B, 1]
+    Operand<TFloat32> mean = tf.math.mean(prediction.losses(), tf.constant(0));
     Operand<TFloat32> share =
         tf.math.reciprocal(tf.dtypes.cast(tf.size(targets), TFloat32.class)); // 1 / (T B)
     Operand<TFloat32> sharedOutputs = tf.math.mul(outputs, share);
@@ -100,15 +149,17 @@ public final class SoftmaxLoss {
 
     Operand<TFloat32> dOutputs =
         tf.math.mul(
-            tf.math.sub(tf.linalg.matMul(p, decoder), tf.gather(decoder, targets, tf.constant(0))),
+            tf.math.sub(tf.math.mul(tf.linalg.matMul(e, decoder), inverse), ofTargets(decoder)),
             share);
     Operand<TFloat32> dDecoder =
         tf.tensorScatterNdSub(
-            tf.linalg.matMul(p, sharedOutputs, MatMul.transposeA(true)), targetRows, sharedOutputs);
+            tf.linalg.matMul(e, tf.math.mul(sharedOutputs, inverse), MatMul.transposeA(true)),
+            targetRows,
+            sharedOutputs);
     Operand<TFloat32> dBias =
         tf.math.mul(
             tf.tensorScatterNdSub(
-                tf.reduceSum(p, tf.constant(0)),
+                tf.reshape(tf.linalg.matMul(inverse, e, MatMul.transposeA(true)), tf.shape(bias)),
                 targetRows,
                 tf.fill(tf.shape(targets), tf.constant(1f))),
             share);
