@@ -31,6 +31,12 @@ due() {
     -newer "$reference" -print | head -n 1
 }
 
+# waits if another call of this script is building
+if [ "${NAS_BUILD:-}" != never ] && command -v flock >/dev/null; then
+  exec 9<"$root/nas"
+  flock 9 2>/dev/null || true # some file systems have no locks
+fi
+
 if [ "${NAS_BUILD:-}" != never ] && [ -n "$(due)" ]; then
   if [ -x "$distribution/bin/nas" ]; then
     echo "nas: building, because the sources have changed ..." >&2
@@ -50,4 +56,4 @@ if [ "${NAS_BUILD:-}" != never ] && [ -n "$(due)" ]; then
 fi
 
 # the name for commands that the program suggests
-NAS_PROGRAM=$0 exec "$distribution/bin/nas" "$@"
+NAS_PROGRAM=$0 exec "$distribution/bin/nas" "$@" 9<&-

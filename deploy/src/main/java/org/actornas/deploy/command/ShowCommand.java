@@ -73,7 +73,7 @@ final class ShowCommand implements Callable<Integer> {
             "search",
             "%s, seed %d".formatted(config.run().strategy().label(), config.run().seed())));
     record
-        .corpus()
+        .sharedCorpus()
         .ifPresent(
             text ->
                 facts.add(
@@ -165,7 +165,8 @@ final class ShowCommand implements Callable<Integer> {
               columns,
               Integer.toString(epoch.epoch()),
               metric ->
-                  record.isByProgram() && Metric.REWARDS.contains(metric)
+                  metric.decimals() == 0
+                          || (record.isByProgram() && Metric.REWARDS.contains(metric))
                       ? NumberText.fourDigits(epoch.value(metric))
                       : NumberText.decimal(epoch.value(metric), metric.decimals()),
               Numbers.duration(Duration.ofSeconds((long) epoch.seconds()))));

@@ -29,6 +29,18 @@ public record Note(String kind, String text) {
     }
     if (record.isByProgram()) {
       failures(record.history()).ifPresent(notes::add);
+      long stopped =
+          record.history().stream()
+              .flatMap(line -> line.report().stream())
+              .filter(Report::stopped)
+              .count();
+      if (stopped > 0) {
+        notes.add(
+            new Note(
+                "info",
+                "%d of %d evaluations were stopped early."
+                    .formatted(stopped, record.history().size())));
+      }
     }
     List<EvaluatedArchitecture> candidates = record.candidates().toList();
     Candidate.repetition(

@@ -284,6 +284,8 @@ class ProgramRunTest {
         .contains("evaluation-stopped", "evaluation-promoted");
     List<String> history = Files.readAllLines(folder.resolve("a").resolve("history.jsonl"));
     assertThat(history).hasSize(8);
+    assertThat(SmallSearch.plain("show", folder.resolve("a").toString()).out())
+        .contains("of 8 evaluations were stopped early");
     assertThat(history)
         .anyMatch(line -> line.contains("\"step\":6.0") && line.contains("\"promotions\":1"));
     assertThat(history)

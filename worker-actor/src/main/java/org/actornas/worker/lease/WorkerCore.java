@@ -1,5 +1,6 @@
 package org.actornas.worker.lease;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -410,12 +411,12 @@ public final class WorkerCore {
   }
 
   /**
-   * Returns the root cause of a failure. If the device's memory is exhausted, returns the exception
-   * that says so.
+   * Returns the root cause of a failure. Stops at an exception that names the device or the file.
    */
   private static Throwable root(Throwable failure) {
     Throwable root = failure;
-    while (root.getCause() != null && !(root instanceof DeviceMemoryException)) {
+    while (root.getCause() != null
+        && !(root instanceof DeviceMemoryException || root instanceof UncheckedIOException)) {
       root = root.getCause();
     }
     return root;

@@ -2,6 +2,8 @@ package org.actornas.worker.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -316,6 +318,15 @@ class WorkerCoreTest {
                 training(2, CHAIN).id(), "java.lang.IllegalStateException: device lost", false));
     assertThat(due("request")).containsExactly(new Request(Optional.empty()));
     assertThat(grant(training(3, CHAIN))).containsExactly(new Pull(4, versions(CHAIN_BLOCKS, -1)));
+  }
+
+  @Test
+  void a_failure_to_write_names_the_folder() {
+    core.onEngineFailed(
+        begin(evaluation(1)).task(),
+        new UncheckedIOException("evaluations/7 can't be written", new IOException("no space")));
+
+    assertThat(only(GiveBack.class).reason()).contains("evaluations/7");
   }
 
   @Test
