@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges.Content;
 import org.junit.jupiter.api.Test;
@@ -204,5 +205,28 @@ class CheckpointFolderTest {
     assertThatThrownBy(() -> new CheckpointFolder(dir, 8).restore(parts -> parts))
         .isInstanceOf(UnfitFilesException.class)
         .hasMessageEndingWith("has format 7, but this version of the program reads format 8");
+  }
+
+  @Test
+  void parts_that_are_read_together_keep_their_order_and_are_checked(@TempDir Path other)
+      throws IOException {
+    SavedParts saved =
+        new CheckpointFolder(other, 1)
+            .save(
+                Map.of(
+                    "a",
+                    Content.of(List.of(new float[] {1, 2})),
+                    "b",
+                    Content.of(List.of(new float[] {3}))),
+                FileChanges.unfenced());
+    Map<String, List<Integer>> lengths = new TreeMap<>(Map.of("a", List.of(1, 1), "b", List.of(1)));
+
+    assertThat(saved.floats(lengths))
+        .containsExactly(new float[] {1}, new float[] {2}, new float[] {3});
+
+    Files.write(other.resolve(saved.hash("b") + ".bin"), new byte[Float.BYTES]);
+    assertThatThrownBy(() -> saved.floats(lengths))
+        .isInstanceOf(DamagedFileException.class)
+        .hasMessageContaining(saved.hash("b"));
   }
 }
