@@ -382,7 +382,7 @@ components:
       type: [object, "null"]
       description: of the program that evaluated the architecture; null with shared weights
       additionalProperties: false
-      required: [reward, numbers, failure, stopped]
+      required: [reward, numbers, failure, stopped, promotions]
       properties:
         reward: {$ref: "#/components/schemas/Number", description: higher is better; null if the program failed}
         numbers:
@@ -394,6 +394,7 @@ components:
             properties: {name: {type: string}, value: {$ref: "#/components/schemas/Number"}}
         failure: {type: string, description: "why the program failed, and where its output is; empty if it succeeded"}
         stopped: {type: boolean, description: "whether it was stopped early, because others were better"}
+        promotions: {type: integer, description: the number of early-stopping comparisons that it passed}
     Evaluation:
       type: object
       unevaluatedProperties: false
