@@ -11,6 +11,7 @@ import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.LocalSearch;
+import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.terminal.Progress;
@@ -63,9 +64,7 @@ final class ActorsProcess {
           new LocalSearch()
               .start(
                   new SearchRequest(
-                      "benchmark",
-                      "benchmark",
-                      folder.path(),
+                      new RunDirectory("benchmark", folder.path()),
                       config,
                       ConfiguredCorpus.loadForSearch(config),
                       System.nanoTime(),
@@ -73,7 +72,7 @@ final class ActorsProcess {
                       new Unwatched()))
               .await();
     }
-    return summary.phases().entrySet().stream()
+    return summary.cost().phases().entrySet().stream()
             .filter(phase -> phase.getKey() != ShownPhase.PREPARING)
             .map(Map.Entry::getValue)
             .mapToLong(Duration::toNanos)

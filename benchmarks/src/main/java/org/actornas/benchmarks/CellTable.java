@@ -95,7 +95,7 @@ final class CellTable {
         new Work.TrainShared(
             Collections.nCopies(MINIBATCHES, cell),
             cursor,
-            search.config().search().learningRate().at(1),
+            search.config().search().shared().learningRate().at(1),
             0),
         List.of(),
         () -> {});

@@ -42,20 +42,20 @@ import org.actornas.weights.WeightsStore;
  */
 final class CheckpointProcess {
   private final SearchParts parts;
-  private final SearchCore.Holdings holdings;
+  private final SearchCore.Resources resources;
   private final PolicySnapshot policy;
   private final ActorSystem<WeightsProtocol> store;
   private long pushes;
 
   private CheckpointProcess(SearchParts parts, Path run) throws IOException {
     this.parts = parts;
-    this.holdings = SearchCore.Holdings.open(parts, run, "benchmark");
+    this.resources = SearchCore.Resources.open(parts, run, "benchmark");
     try (SearchStrategy strategy = parts.strategy(Optional.empty())) {
       this.policy = strategy.snapshot();
     }
     this.store =
         ActorSystem.create(
-            WeightsStore.create(holdings.weights()), "store", ProductSettings.akka());
+            WeightsStore.create(resources.weights()), "store", ProductSettings.akka());
   }
 
   static List<Result> measure(int rounds, int searches) throws Exception {
@@ -135,7 +135,7 @@ final class CheckpointProcess {
     WeightsSnapshot weights = ask(TakeSnapshot::new);
     return Rounds.seconds(
         () ->
-            holdings
+            resources
                 .storage()
                 .save(
                     parts.controllerSettings().newSearch().snapshot(),

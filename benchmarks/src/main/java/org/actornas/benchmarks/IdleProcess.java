@@ -29,21 +29,22 @@ final class IdleProcess {
 
   private final SearchParts parts;
   private final IdleLoad load;
-  private final SearchCore.Holdings holdings;
+  private final SearchCore.Resources resources;
   private final Queue<IdleShare.Busy> calls = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<List<IdleShare.Busy>> result = new CompletableFuture<>();
 
-  private IdleProcess(SearchParts parts, IdleLoad load, SearchCore.Holdings holdings) {
+  private IdleProcess(SearchParts parts, IdleLoad load, SearchCore.Resources resources) {
     this.parts = parts;
     this.load = load;
-    this.holdings = holdings;
+    this.resources = resources;
   }
 
   static List<Result> measure(IdleLoad load, int workers) throws Exception {
     SearchParts parts = ProductSettings.parts(load.config(workers));
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       IdleProcess search =
-          new IdleProcess(parts, load, SearchCore.Holdings.open(parts, folder.path(), "benchmark"));
+          new IdleProcess(
+              parts, load, SearchCore.Resources.open(parts, folder.path(), "benchmark"));
       ActorSystem<Controller.News> system =
           ActorSystem.create(search.guardian(workers), "benchmark", ProductSettings.akka());
       system.getWhenTerminated().thenRun(() -> search.fail("The actors ended."));
@@ -63,7 +64,7 @@ final class IdleProcess {
   private Behavior<Controller.News> guardian(int workers) {
     return Behaviors.setup(
         context -> {
-          SearchCore core = SearchCore.start(context, parts, holdings, context.getSelf());
+          SearchCore core = SearchCore.start(context, parts, resources, context.getSelf());
           for (int number = 1; number <= workers; number++) {
             startWorker(context, core, "worker-" + number);
           }
@@ -85,11 +86,10 @@ final class IdleProcess {
             new Worker.Partners(
                 core.controller(),
                 core.store(),
-                holdings
+                resources
                     .natives()
                     .open(name, Device.CPU, () -> load.engine(parts, progress, calls)),
-                progress,
-                new BusyTime(),
+                new Worker.Meters(progress, new BusyTime()),
                 parts::blocksOf,
                 nobody,
                 System::nanoTime)),

@@ -102,7 +102,7 @@ final class RankingProcess {
 
   private Engine.Training train(List<Architecture> cells, StreamCursor from) {
     engine.install(List.copyOf(weights.values()));
-    float rate = parts.config().search().learningRate().at(1);
+    float rate = parts.config().search().shared().learningRate().at(1);
     return engine.train(
         new Work.TrainShared(cells, from, rate, steps),
         parts.shape().orElseThrow().touchedBy(cells).stream()

@@ -65,8 +65,8 @@ final class SequentialSearch {
     this.settings = parts.config().search();
     this.usesMemory = parts.config().run().strategy().usesMemory();
     this.rewardEntropyWeight = parts.controllerSettings().rewardEntropyWeight();
-    int length = parts.controllerSettings().streamLength();
-    int minibatch = parts.controllerSettings().streamSteps();
+    int length = parts.controllerSettings().text().streamLength();
+    int minibatch = parts.controllerSettings().text().streamSteps();
     cursors.add(new StreamCursor(0, 0, new float[0]));
     cursors.add(new StreamCursor(1, length / 2 / minibatch * minibatch, new float[0]));
     this.buffer = BufferState.empty(settings.memory().capacity(), parts.random());
@@ -114,13 +114,17 @@ final class SequentialSearch {
   }
 
   private void trainShared(SearchStrategy strategy, Engine engine, int epoch) {
-    List<Architecture> cells = sample(strategy, settings.sharedMinibatches());
-    for (int from = 0; from < cells.size(); from += settings.minibatchesPerLease()) {
+    List<Architecture> cells = sample(strategy, settings.shared().minibatches());
+    for (int from = 0; from < cells.size(); from += settings.shared().minibatchesPerLease()) {
       List<Architecture> lease =
-          cells.subList(from, Math.min(from + settings.minibatchesPerLease(), cells.size()));
+          cells.subList(
+              from, Math.min(from + settings.shared().minibatchesPerLease(), cells.size()));
       Work.TrainShared work =
           new Work.TrainShared(
-              lease, cursors.removeFirst(), settings.learningRate().at(epoch), minibatches);
+              lease,
+              cursors.removeFirst(),
+              settings.shared().learningRate().at(epoch),
+              minibatches);
       Engine.Training training =
           engine.train(work, values(parts.shape().orElseThrow().touchedBy(lease)), () -> {});
       for (BlockDelta delta : training.deltas()) {
@@ -141,9 +145,9 @@ final class SequentialSearch {
   }
 
   private void trainController(SearchStrategy strategy, Engine engine, int epoch) {
-    for (int step = 0; step < settings.controllerSteps(); step++) {
+    for (int step = 0; step < settings.controller().steps(); step++) {
       List<SampledArchitecture> samples =
-          strategy.propose(nextArchitecture, settings.architecturesPerStep());
+          strategy.propose(nextArchitecture, settings.controller().architecturesPerStep());
       nextArchitecture += samples.size();
       List<Architecture> cells = samples.stream().map(SampledArchitecture::architecture).toList();
       List<Double> perplexities =
@@ -153,12 +157,12 @@ final class SequentialSearch {
       for (int k = 0; k < rewards.length; k++) {
         history.add(new Evaluated(cells.get(k), perplexities.get(k)));
         rewards[k] =
-            settings.rewardScale() / perplexities.get(k)
+            settings.controller().rewardScale() / perplexities.get(k)
                 + rewardEntropyWeight * samples.get(k).entropy();
         sum += rewards[k];
       }
       double mean = sum / rewards.length;
-      double decay = settings.baselineDecay();
+      double decay = settings.controller().baselineDecay();
       baseline = steps == 0 ? mean : decay * baseline + (1 - decay) * mean;
       List<Double> advantages =
           Arrays.stream(rewards).mapToObj(reward -> reward - baseline).toList();
@@ -166,7 +170,9 @@ final class SequentialSearch {
       strategy.learn(
           new Results(
               cells,
-              perplexities.stream().map(each -> settings.rewardScale() / each).toList(),
+              perplexities.stream()
+                  .map(each -> settings.controller().rewardScale() / each)
+                  .toList(),
               advantages,
               Optional.empty()),
           buffer.sample(steps, remembered));

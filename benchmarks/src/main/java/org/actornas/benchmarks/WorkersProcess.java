@@ -95,8 +95,8 @@ final class WorkersProcess {
       search.train();
       return List.of(
           Result.of("Shared training by several workers", workers + " worker(s)")
-              .with("minibatches per lease", search.settings.minibatchesPerLease())
-              .with("learning rate", search.settings.learningRate().at(1))
+              .with("minibatches per lease", search.settings.shared().minibatchesPerLease())
+              .with("learning rate", search.settings.shared().learningRate().at(1))
               .with("mean perplexity", search.meanPerplexity()));
     }
   }
@@ -104,18 +104,18 @@ final class WorkersProcess {
   /** Returns where a worker starts to read. The workers start at equal distances in the text. */
   private StreamCursor cursor(int worker, int workers) {
     ControllerSettings stream = parts.controllerSettings();
-    long at = (long) stream.streamLength() * worker / workers;
-    int start = (int) (at / stream.streamSteps()) * stream.streamSteps();
+    long at = (long) stream.text().streamLength() * worker / workers;
+    int start = (int) (at / stream.text().streamSteps()) * stream.text().streamSteps();
     return new StreamCursor(worker, start, new float[0]);
   }
 
   private void train() {
     long step = 0;
     for (int epoch = 1; epoch <= settings.epochs(); epoch++) {
-      List<Architecture> cells = sample(step, settings.sharedMinibatches());
-      for (int from = 0; from < cells.size(); from += settings.minibatchesPerLease()) {
-        int to = Math.min(from + settings.minibatchesPerLease(), cells.size());
-        train(cells.subList(from, to), settings.learningRate().at(epoch), step + from);
+      List<Architecture> cells = sample(step, settings.shared().minibatches());
+      for (int from = 0; from < cells.size(); from += settings.shared().minibatchesPerLease()) {
+        int to = Math.min(from + settings.shared().minibatchesPerLease(), cells.size());
+        train(cells.subList(from, to), settings.shared().learningRate().at(epoch), step + from);
       }
       step += cells.size();
     }

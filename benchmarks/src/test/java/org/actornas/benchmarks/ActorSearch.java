@@ -94,8 +94,7 @@ final class ActorSearch implements AutoCloseable {
                 controller,
                 store,
                 new NativeCalls<>(() -> parts.engine(Device.CPU, progress), nativeThreads),
-                progress,
-                new BusyTime(),
+                new Worker.Meters(progress, new BusyTime()),
                 parts::blocksOf,
                 rejections.ref(),
                 System::nanoTime)));
@@ -139,7 +138,7 @@ final class ActorSearch implements AutoCloseable {
 
   private List<SequentialSearch.Evaluated> history() {
     int epochs = parts.config().search().epochs();
-    int steps = parts.config().search().controllerSteps();
+    int steps = parts.config().search().controller().steps();
     int raceSize = parts.config().search().candidates().raceSize();
     int races = (parts.config().search().candidates().count() + raceSize - 1) / raceSize;
     int messages = epochs * steps + races;

@@ -20,7 +20,6 @@ import org.actornas.controller.search.ControllerAction;
 import org.actornas.controller.search.ControllerCore;
 import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.Effort;
-import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.search.SearchLog;
@@ -67,7 +66,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   public record Evaluated(List<EvaluatedArchitecture> lines) implements News {}
 
   /** An epoch has ended. */
-  public record EpochFinished(EpochSummary epoch, Duration took) implements News {}
+  public record EpochFinished(Standing standing, Duration took) implements News {}
 
   /**
    * The search is over; {@link Saved} follows.
@@ -205,9 +204,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
   private void onReceived(ControllerProtocol message) {
     if (message instanceof RequestWork request) {
-      core.onRequest(request.worker(), request.holding(), request.replyTo(), now());
+      core.onRequest(request.worker(), request.currentLease(), request.replyTo(), now());
     } else if (message instanceof WithdrawRequest withdrawal) {
-      core.onWithdraw(withdrawal.workerId(), withdrawal.holding(), withdrawal.replyTo());
+      core.onWithdraw(withdrawal.workerId(), withdrawal.currentLease(), withdrawal.replyTo());
     } else if (message instanceof RenewLease renewal) {
       core.onRenew(renewal.lease(), renewal.workerId(), renewal.replyTo(), now());
     } else if (message instanceof ReachedRung reached) {
@@ -306,7 +305,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       partners.listener().tell(new Evaluated(record.lines()));
     } else if (action instanceof ControllerAction.RecordEpoch<ActorRef<WorkerProtocol>> record) {
       partners.recorder().tell(new RunRecorder.RecordEpoch(record.epoch(), record.took()));
-      partners.listener().tell(new EpochFinished(record.epoch(), record.took()));
+      partners.listener().tell(new EpochFinished(record.standing(), record.took()));
     } else if (action instanceof ControllerAction.Save<ActorRef<WorkerProtocol>> save) {
       save(save);
     } else if (action instanceof ControllerAction.Rest<ActorRef<WorkerProtocol>>) {

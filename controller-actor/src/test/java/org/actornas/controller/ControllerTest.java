@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.ControllerSettings;
-import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.LeaseDesk;
+import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.search.SearchSettings;
@@ -29,6 +29,7 @@ import org.actornas.protocol.ControllerProtocol.WorkDone;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.WorkerDescription;
@@ -65,8 +66,8 @@ class ControllerTest {
     // two epochs of one lease of training and one step, and two candidates
     assertThat(tasks).isEqualTo(2 * 2 + 2);
     assertThat(evaluated.receiveMessage().lines()).hasSize(2);
-    EpochSummary epoch = listener.expectMessageClass(Controller.EpochFinished.class).epoch();
-    assertThat(epoch.standing().bufferSize()).isEqualTo(5);
+    Standing epoch = listener.expectMessageClass(Controller.EpochFinished.class).standing();
+    assertThat(Metric.BUFFER_SIZE.of(epoch)).isEqualTo(5);
     listener.expectMessageClass(Controller.EpochFinished.class);
     assertThat(listener.expectMessageClass(Controller.Ended.class).how())
         .isInstanceOf(SearchEnd.Completed.class);
@@ -86,8 +87,8 @@ class ControllerTest {
 
     doOneTask(controller(Optional.of(saved)));
 
-    assertThat(saved.phase()).isEqualTo(Phase.CONTROLLER);
-    assertThat(listener.expectMessageClass(Controller.EpochFinished.class).epoch().epoch())
+    assertThat(saved.point().phase()).isEqualTo(Phase.CONTROLLER);
+    assertThat(listener.expectMessageClass(Controller.EpochFinished.class).standing().epoch())
         .isEqualTo(1);
   }
 
@@ -232,9 +233,7 @@ class ControllerTest {
                 SmallSchedule.of(2, 3, 1, 2, new SearchSettings.Candidates(2, 1, 0)),
                 true,
                 0,
-                1000,
-                10,
-                2000,
+                new ControllerSettings.TextSizes(1000, 10, 2000),
                 new LeaseDesk.Rules("corpus-1", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5))),
             1,

@@ -30,7 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RunRecorderTest {
   private static final EvaluatedArchitecture LINE =
-      new EvaluatedArchitecture(Phase.CONTROLLER, 1, 0, Cells.cell(0), 50, 1.6, 3, "w", 0, 0);
+      new EvaluatedArchitecture(
+          new EvaluatedArchitecture.Position(Phase.CONTROLLER, 1, 0),
+          Cells.cell(0),
+          50,
+          1.6,
+          new EvaluatedArchitecture.Origin(3, "w", 0, 0));
 
   @TempDir Path folder;
   private final ActorTestKit kit = ActorTestKit.create();

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.controller.search.Metric;
 import org.actornas.deploy.terminal.Progress;
 import org.actornas.deploy.terminal.ProgressListener;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -52,8 +53,8 @@ final class EventQueue implements ProgressListener {
     add(
         new Event.EpochEnded(
             end.standing().epoch(),
-            end.standing().meanReward(),
-            end.standing().bestReward().orElse(Double.NaN)));
+            Metric.MEAN_REWARD.of(end.standing()).doubleValue(),
+            Metric.BEST_REWARD.of(end.standing()).doubleValue()));
   }
 
   private void add(Event event) {

@@ -20,7 +20,6 @@ import org.actornas.deploy.run.RunningSearch;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchParts.JavaParts;
 import org.actornas.deploy.run.SearchRequest;
-import org.actornas.deploy.run.Version;
 import org.actornas.deploy.run.WarmStart;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.worker.program.ProgramSettings;
@@ -130,9 +129,7 @@ public final class SearchBuilder {
       ProgramSettings limits = config.settings().evaluation().program();
       SearchRequest request =
           new SearchRequest(
-              run.id(),
-              Version.current(),
-              run.path(),
+              run,
               config.settings(),
               Optional.empty(),
               started,

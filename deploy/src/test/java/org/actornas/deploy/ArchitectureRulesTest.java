@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -197,5 +198,37 @@ class ArchitectureRulesTest {
     assertThat(all.stream().filter(JavaClass::isTopLevelClass).map(JavaClass::getSimpleName))
         .filteredOn(name -> !name.equals("package-info"))
         .doesNotHaveDuplicates();
+  }
+
+  /**
+   * Classes whose records list the keys of a file, a message or an answer. The format decides their
+   * number.
+   */
+  private static final Set<String> FORMATS =
+      Set.of(
+          "BestCellFolder",
+          "CellRow",
+          "ClusterStatus",
+          "CorpusFacts",
+          "HistoryFile",
+          "HostProtocol",
+          "HostedSearch",
+          "JsonView",
+          "NodeStatus",
+          "RunDetails",
+          "RunFacts",
+          "RunSummary",
+          "SearchConfig",
+          "Standing");
+
+  @ArchTest
+  static void a_record_has_at_most_seven_components_unless_it_mirrors_a_format(JavaClasses all) {
+    assertThat(
+            all.stream()
+                .filter(JavaClass::isRecord)
+                .map(JavaClass::reflect)
+                .filter(type -> type.getRecordComponents().length > 7)
+                .map(type -> type.getNestHost().getSimpleName()))
+        .hasSameElementsAs(FORMATS);
   }
 }

@@ -19,22 +19,22 @@ public sealed interface ControllerProtocol extends WireMessage {
    * the worker's corpus differs from the search's, and with {@link WorkerProtocol.SearchEnded}
    * after the end of the search. Idle workers are served first.
    *
-   * @param holding the lease that the worker has nearly done; empty if it is idle. The controller
-   *     ends all other leases of the worker, because the worker has not received them or has given
-   *     them up
+   * @param currentLease the lease that the worker has nearly done; empty if it is idle. The
+   *     controller ends all other leases of the worker, because the worker has not received them or
+   *     has given them up
    */
   record RequestWork(
-      WorkerDescription worker, Optional<LeaseId> holding, ActorRef<WorkerProtocol> replyTo)
+      WorkerDescription worker, Optional<LeaseId> currentLease, ActorRef<WorkerProtocol> replyTo)
       implements ControllerProtocol {}
 
   /**
    * A worker withdraws its request. Answered by {@link WorkerProtocol.Dismissed}, unless a lease is
    * on its way to the worker. The worker must then complete that lease.
    *
-   * @param holding the lease that the worker still works on; empty if it is idle
+   * @param currentLease the lease that the worker still works on; empty if it is idle
    */
   record WithdrawRequest(
-      String workerId, Optional<LeaseId> holding, ActorRef<WorkerProtocol> replyTo)
+      String workerId, Optional<LeaseId> currentLease, ActorRef<WorkerProtocol> replyTo)
       implements ControllerProtocol {}
 
   /**

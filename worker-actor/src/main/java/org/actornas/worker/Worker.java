@@ -38,11 +38,17 @@ import org.actornas.worker.lease.WorkerSettings;
 public final class Worker extends AbstractBehavior<Worker.Command> {
 
   /**
+   * Counters that other threads read.
+   *
+   * @param progress a number that the engine increases while it computes
+   * @param busy counts the time of the engine's calls
+   */
+  public record Meters(AtomicLong progress, BusyTime busy) {}
+
+  /**
    * The actors and the engine that a worker uses.
    *
    * @param engine does the computations; the worker closes it
-   * @param progress a number that the engine increases while it computes
-   * @param busy counts the time of the engine's calls
    * @param blocksOf returns the blocks of the shared weights that the work of a lease needs
    * @param owner receives a message if the controller rejects the worker
    * @param nanoTime a steady clock
@@ -51,8 +57,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       ActorRef<ControllerProtocol> controller,
       ActorRef<WeightsProtocol> store,
       NativeCalls<? extends Engine> engine,
-      AtomicLong progress,
-      BusyTime busy,
+      Meters meters,
       Function<Work, List<BlockName>> blocksOf,
       ActorRef<Rejection> owner,
       LongSupplier nanoTime) {}
@@ -123,7 +128,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
             description.id(),
             settings,
             partners.blocksOf(),
-            partners.progress()::get,
+            partners.meters().progress()::get,
             context::getLog);
     this.idleSince = partners.nanoTime().getAsLong();
     act();
@@ -254,9 +259,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private ControllerProtocol toController(WorkerAction action) {
     if (action instanceof WorkerAction.Request request) {
-      return new ControllerProtocol.RequestWork(description, request.holding(), self);
+      return new ControllerProtocol.RequestWork(description, request.currentLease(), self);
     } else if (action instanceof WorkerAction.Withdraw withdraw) {
-      return new ControllerProtocol.WithdrawRequest(description.id(), withdraw.holding(), self);
+      return new ControllerProtocol.WithdrawRequest(
+          description.id(), withdraw.currentLease(), self);
     } else if (action instanceof WorkerAction.Renew renew) {
       return new ControllerProtocol.RenewLease(renew.lease(), description.id(), self);
     } else if (action instanceof WorkerAction.ReportRung reached) {
@@ -311,18 +317,18 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private Command measuredCall(
       Engine engine, Work work, WorkerAction.Compute compute, Engine.Listener listener) {
-    partners.busy().begin(partners.nanoTime().getAsLong());
+    partners.meters().busy().begin(partners.nanoTime().getAsLong());
     try {
       return call(engine, work, compute, listener);
     } finally {
-      partners.busy().end(partners.nanoTime().getAsLong());
+      partners.meters().busy().end(partners.nanoTime().getAsLong());
     }
   }
 
   private Command call(
       Engine engine, Work work, WorkerAction.Compute compute, Engine.Listener listener) {
     long began = partners.nanoTime().getAsLong();
-    long tokens = partners.progress().get();
+    long tokens = partners.meters().progress().get();
     engine.install(compute.pulled().changed());
     long version = compute.pulled().storeVersion();
     if (work instanceof Work.TrainShared train) {
@@ -345,6 +351,6 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private Effort effort(long began, long tokensBefore) {
     return new Effort(
-        began, partners.nanoTime().getAsLong(), partners.progress().get() - tokensBefore);
+        began, partners.nanoTime().getAsLong(), partners.meters().progress().get() - tokensBefore);
   }
 }

@@ -94,8 +94,7 @@ class WorkerTest {
                     controller.ref(),
                     store.ref(),
                     new NativeCalls<>(() -> engine, nativeThread::add),
-                    new AtomicLong(),
-                    busy,
+                    new Worker.Meters(new AtomicLong(), busy),
                     work -> SHAPE.touchedBy(work.architectures()),
                     owner.ref(),
                     clock::get)));

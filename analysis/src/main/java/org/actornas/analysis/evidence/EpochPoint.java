@@ -1,7 +1,5 @@
 package org.actornas.analysis.evidence;
 
-import java.util.OptionalDouble;
-
 /** Values of a row of epochs.csv. docs/files.md describes each column. */
 public record EpochPoint(
     int epoch,
@@ -10,5 +8,8 @@ public record EpochPoint(
     double meanReward,
     double baseline,
     double meanEntropy,
-    double policyLoss,
-    OptionalDouble reconstructionLoss) {}
+    Losses losses) {
+
+  /** The mean losses of the policy updates. A loss that no update had is NaN. */
+  public record Losses(double policy, double reconstruction) {}
+}

@@ -1,7 +1,6 @@
 package org.actornas.analysis.evidence;
 
 import java.util.List;
-import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.work.Report;
@@ -14,15 +13,10 @@ import org.actornas.protocol.work.Report;
  * @param decisions how sure the controller was in each epoch
  */
 public record ProgramEvidence(
-    String id,
-    String strategy,
-    Optional<String> reconstruction,
-    long seed,
+    SearchEvidence.Run run,
     SearchSpace space,
     List<Evaluation> evaluations,
-    List<EpochDecisions> decisions,
-    List<EpochPoint> epochs,
-    Provenance provenance)
+    List<EpochDecisions> decisions)
     implements SearchEvidence {
 
   /** An architecture and what the program reported about it. */
@@ -39,13 +33,11 @@ public record ProgramEvidence(
   public ProgramEvidence {
     evaluations = List.copyOf(evaluations);
     decisions = List.copyOf(decisions);
-    epochs = List.copyOf(epochs);
   }
 
   /** A copy with another id. */
   public ProgramEvidence named(String name) {
-    return new ProgramEvidence(
-        name, strategy, reconstruction, seed, space, evaluations, decisions, epochs, provenance);
+    return new ProgramEvidence(run.named(name), space, evaluations, decisions);
   }
 
   /**

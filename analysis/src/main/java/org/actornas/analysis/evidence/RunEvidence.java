@@ -11,34 +11,31 @@ import org.actornas.protocol.architecture.SearchSpace;
 /**
  * Everything that the analysis reads from a finished run that searched for cells.
  *
- * @param strategy such as {@code enas} (the paper's "unsupervised") or {@code enas-memory} (its
- *     "supervised")
- * @param reconstruction the form and weight of the reconstruction loss, such as {@code nll x 1};
- *     empty if the strategy has no such loss
  * @param output the nodes whose mean is a cell's output
  * @param candidates distinct cells, in the order of sampling
- * @param untrained the trace of the run's initial policy, for architectures that this policy
- *     sampled
- * @param trained the trace of the final policy, for the candidates. If the strategy has no policy
- *     network, an untrained one was fed the candidates
  * @param retrained the candidates that were trained from scratch, if any
  * @param best the best cell after full training from scratch, if there was one
  */
 public record RunEvidence(
-    String id,
-    String strategy,
-    Optional<String> reconstruction,
-    long seed,
+    SearchEvidence.Run run,
     CorpusEvidence corpus,
     CellOutput output,
     List<Candidate> candidates,
-    ControllerTrace untrained,
-    ControllerTrace trained,
-    List<EpochPoint> epochs,
+    Traces traces,
     List<Retrained> retrained,
-    Optional<TrainedBest> best,
-    Provenance provenance)
+    Optional<TrainedBest> best)
     implements SearchEvidence {
+
+  /**
+   * The hidden states of the policy before and after the search.
+   *
+   * @param untrained the trace of the run's initial policy, for architectures that this policy
+   *     sampled
+   * @param trained the trace of the final policy, for the candidates. If the strategy has no policy
+   *     network, an untrained one was fed the candidates
+   */
+  public record Traces(ControllerTrace untrained, ControllerTrace trained) {}
+
   /**
    * Sorts runs by their best cells, the best run first. The best candidate of each run is judged by
    * its perplexity after the short training from scratch. Perplexities under the shared weights of
@@ -52,7 +49,6 @@ public record RunEvidence(
 
   public RunEvidence {
     candidates = List.copyOf(candidates);
-    epochs = List.copyOf(epochs);
     retrained = List.copyOf(retrained);
   }
 
@@ -95,19 +91,6 @@ public record RunEvidence(
 
   /** A copy with another id. */
   public RunEvidence named(String name) {
-    return new RunEvidence(
-        name,
-        strategy,
-        reconstruction,
-        seed,
-        corpus,
-        output,
-        candidates,
-        untrained,
-        trained,
-        epochs,
-        retrained,
-        best,
-        provenance);
+    return new RunEvidence(run.named(name), corpus, output, candidates, traces, retrained, best);
   }
 }

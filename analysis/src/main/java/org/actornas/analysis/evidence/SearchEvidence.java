@@ -8,20 +8,56 @@ import java.util.Optional;
  * other architectures.
  */
 public interface SearchEvidence {
-  /** The name of the run. */
-  String id();
+  /**
+   * The facts that every run has.
+   *
+   * @param id the name of the run
+   * @param strategy such as {@code enas} (the paper's "unsupervised") or {@code enas-memory} (its
+   *     "supervised")
+   * @param reconstruction the form and weight of the reconstruction loss, such as {@code nll x 1};
+   *     empty if the strategy has no such loss
+   */
+  record Run(
+      String id,
+      String strategy,
+      Optional<String> reconstruction,
+      long seed,
+      List<EpochPoint> epochs,
+      Provenance provenance) {
+    public Run {
+      epochs = List.copyOf(epochs);
+    }
 
-  /** The strategy, such as {@code enas-memory}. */
-  String strategy();
+    Run named(String name) {
+      return new Run(name, strategy, reconstruction, seed, epochs, provenance);
+    }
+  }
 
-  /** The form and weight of the reconstruction loss; empty if the strategy has no such loss. */
-  Optional<String> reconstruction();
+  Run run();
 
-  long seed();
+  default String id() {
+    return run().id();
+  }
 
-  List<EpochPoint> epochs();
+  default String strategy() {
+    return run().strategy();
+  }
 
-  Provenance provenance();
+  default Optional<String> reconstruction() {
+    return run().reconstruction();
+  }
+
+  default long seed() {
+    return run().seed();
+  }
+
+  default List<EpochPoint> epochs() {
+    return run().epochs();
+  }
+
+  default Provenance provenance() {
+    return run().provenance();
+  }
 
   /** The strategy and, if there is one, the form of reconstruction. */
   default String label() {

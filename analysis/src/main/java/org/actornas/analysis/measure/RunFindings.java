@@ -29,15 +29,16 @@ public record RunFindings(
     Correlation ranking) {
 
   static RunFindings of(RunEvidence run, MeasureSettings settings) {
-    ControllerState untrained = ControllerState.untrained(run.untrained());
+    ControllerState untrained = ControllerState.untrained(run.traces().untrained());
     double[] scratch = run.retrained().stream().mapToDouble(Retrained::perplexity).toArray();
     return new RunFindings(
         run,
         untrained,
-        ControllerState.trained(run.trained(), untrained),
+        ControllerState.trained(run.traces().trained(), untrained),
         Distribution.of(run.candidates().stream().mapToDouble(Candidate::perplexity).toArray()),
         Distribution.of(scratch),
-        new StateDistances(run.trained(), run.output(), settings).correlations(run.candidates()),
+        new StateDistances(run.traces().trained(), run.output(), settings)
+            .correlations(run.candidates()),
         RankTests.kendall(
             run.retrained().stream().mapToDouble(Retrained::sharedPerplexity).toArray(), scratch));
   }

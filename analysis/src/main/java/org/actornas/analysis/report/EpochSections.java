@@ -90,14 +90,14 @@ final class EpochSections {
             "Policy loss",
             "Mean policy-gradient loss per epoch, a line for each trained strategy.",
             Axis.linear("L_PG"),
-            lines(trained, EpochPoint::policyLoss));
+            lines(trained, epoch -> epoch.losses().policy()));
     List<Figure> reconstructionLoss =
         figure(
                 "health-reconstruction-loss",
                 "Reconstruction loss",
                 "Mean reconstruction loss per epoch, a line for each strategy that has one.",
                 Axis.linear("L_Sup, nats per decision"),
-                lines(trained, epoch -> epoch.reconstructionLoss().orElse(Double.NaN)))
+                lines(trained, epoch -> epoch.losses().reconstruction()))
             .toList();
     List<Figure> figures =
         Stream.of(entropy, reward, policyLoss, reconstructionLoss.stream())

@@ -62,7 +62,7 @@ final class MemorySection {
   }
 
   private static ControllerTrace trace(Group group) {
-    return group.first().evidence().trained();
+    return group.first().evidence().traces().trained();
   }
 
   private static List<Figure> figure3(List<Group> shown) {

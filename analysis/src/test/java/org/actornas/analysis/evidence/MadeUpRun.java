@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -149,22 +148,22 @@ public final class MadeUpRun {
       ControllerTrace trained,
       Provenance provenance) {
     return new RunEvidence(
-        strategy + "-" + seed,
-        strategy,
-        reconstruction,
-        seed,
+        new SearchEvidence.Run(
+            strategy + "-" + seed,
+            strategy,
+            reconstruction,
+            seed,
+            IntStream.rangeClosed(1, epochs).mapToObj(this::epoch).toList(),
+            provenance),
         corpus,
         CellOutput.LEAVES,
         scored,
-        untrained,
-        trained,
-        IntStream.rangeClosed(1, epochs).mapToObj(this::epoch).toList(),
+        new RunEvidence.Traces(untrained, trained),
         scored.stream()
             .limit(retrained)
             .map(c -> new Retrained(c.architecture(), c.perplexity(), c.perplexity() / 2))
             .toList(),
-        best,
-        provenance);
+        best);
   }
 
   private ControllerTrace trace(List<Architecture> cells, double scale, double noise) {
@@ -188,8 +187,8 @@ public final class MadeUpRun {
   }
 
   private EpochPoint epoch(int epoch) {
-    OptionalDouble loss =
-        reconstruction.isPresent() ? OptionalDouble.of(1.5) : OptionalDouble.empty();
-    return new EpochPoint(epoch, 300.0 + seed, 200, 0.5, 0.4, entropy, 0.1, loss);
+    double loss = reconstruction.isPresent() ? 1.5 : Double.NaN;
+    return new EpochPoint(
+        epoch, 300.0 + seed, 200, 0.5, 0.4, entropy, new EpochPoint.Losses(0.1, loss));
   }
 }

@@ -40,19 +40,14 @@ class RunEvidenceTest {
   private static RunEvidence run(String id, double perplexity, Retrained... retrained) {
     RunEvidence run = new MadeUpRun("enas", 1).build();
     return new RunEvidence(
-        id,
-        run.strategy(),
-        run.reconstruction(),
-        run.seed(),
+        new SearchEvidence.Run(
+            id, run.strategy(), run.reconstruction(), run.seed(), run.epochs(), run.provenance()),
         run.corpus(),
         run.output(),
         List.of(new Candidate(BAD, perplexity + 1), new Candidate(GOOD, perplexity)),
-        run.untrained(),
-        run.trained(),
-        run.epochs(),
+        run.traces(),
         List.of(retrained),
-        run.best(),
-        run.provenance());
+        run.best());
   }
 
   private static Retrained row(Architecture cell, double perplexity) {

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import org.actornas.analysis.evidence.EpochPoint;
 import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.evidence.ProgramEvidence.EpochDecisions;
 import org.actornas.analysis.evidence.ProgramEvidence.Evaluation;
 import org.actornas.analysis.evidence.Provenance;
+import org.actornas.analysis.evidence.SearchEvidence;
 import org.actornas.analysis.measure.ProgramFindings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -47,15 +47,17 @@ class ProgramReportTest {
               Architecture.of(1, units), Report.of(highest * (units + 1) / 8, List.of())));
     }
     return new ProgramEvidence(
-        strategy + "-" + seed,
-        strategy,
-        Optional.empty(),
-        seed,
+        new SearchEvidence.Run(
+            strategy + "-" + seed,
+            strategy,
+            Optional.empty(),
+            seed,
+            List.of(
+                new EpochPoint(1, 0, 0, highest / 2, 0, 2, new EpochPoint.Losses(0, Double.NaN))),
+            new Provenance("program sh train.sh", Map.of(), "nas {}")),
         SPACE,
         evaluations,
-        List.of(new EpochDecisions(1, List.of(0.5, 1.5), List.of(0.6, 0.2))),
-        List.of(new EpochPoint(1, 0, 0, highest / 2, 0, 2, 0, OptionalDouble.empty())),
-        new Provenance("program sh train.sh", Map.of(), "nas {}"));
+        List.of(new EpochDecisions(1, List.of(0.5, 1.5), List.of(0.6, 0.2))));
   }
 
   private String report(List<ProgramEvidence> runs) throws IOException {

@@ -107,7 +107,7 @@ class ReportFilesTest {
     RunEvidence enas = RUNS.get(1);
     assertThat(enas.strategy()).isEqualTo("enas");
     assertThat(lines).hasSize(1 + MadeUpRun.CELLS);
-    assertThat(first).isEqualTo(enas.trained().finalHidden()[0]);
+    assertThat(first).isEqualTo(enas.traces().trained().finalHidden()[0]);
   }
 
   @Test

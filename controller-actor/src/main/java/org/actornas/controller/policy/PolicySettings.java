@@ -8,10 +8,6 @@ package org.actornas.controller.policy;
  * @param tanhConstant c in {@code c * tanh(logits / temperature)}, 2.5 in ENAS
  * @param initialRange the initial weights are uniform in [-initialRange, initialRange]; 0.1 in ENAS
  * @param learningRate the learning rate of Adam
- * @param entropyUse where the entropy is used
- * @param entropyWeight factor of the entropy; 0 turns it off
- * @param reconstructionForm how L_Sup is computed
- * @param reconstructionWeight w in {@code L = L_PG + w * L_Sup}
  */
 public record PolicySettings(
     int hidden,
@@ -19,7 +15,22 @@ public record PolicySettings(
     float tanhConstant,
     float initialRange,
     float learningRate,
-    EntropyUse entropyUse,
-    float entropyWeight,
-    ReconstructionForm reconstructionForm,
-    float reconstructionWeight) {}
+    EntropyTerm entropy,
+    ReconstructionTerm reconstruction) {
+
+  /**
+   * The entropy term, which makes the policy try more architectures.
+   *
+   * @param use where the entropy is used
+   * @param weight factor of the entropy; 0 turns it off
+   */
+  public record EntropyTerm(EntropyUse use, float weight) {}
+
+  /**
+   * The reconstruction loss L_Sup.
+   *
+   * @param form how L_Sup is computed
+   * @param weight w in {@code L = L_PG + w * L_Sup}
+   */
+  public record ReconstructionTerm(ReconstructionForm form, float weight) {}
+}

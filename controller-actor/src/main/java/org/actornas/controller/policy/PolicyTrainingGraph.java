@@ -1,15 +1,13 @@
 package org.actornas.controller.policy;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.actornas.controller.policy.PolicyBatch.Rows;
 import org.actornas.controller.policy.PolicyUpdate.Outcome;
 import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
@@ -18,10 +16,8 @@ import org.tensorflow.Output;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.Tensor;
-import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Gradients;
-import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.op.core.PlaceholderWithDefault;
 import org.tensorflow.op.core.ReduceSum;
 import org.tensorflow.types.TBool;
@@ -41,12 +37,7 @@ final class PolicyTrainingGraph {
   private final Ops tf;
   private final DecisionLayout layout;
   private final PolicySettings settings;
-
-  private final Placeholder<TInt32> inputs; // [D, R] rows of the embedding
-  private final Placeholder<TInt32> decisions; // [D, R]
-  private final Placeholder<TFloat32> advantages; // [R] advantage / K; 0 if remembered
-  private final Placeholder<TFloat32> sampled; // [R] 1 / K; 0 if remembered
-  private final Placeholder<TFloat32> remembered; // [R] 1 / M; 0 if sampled
+  private final PolicyBatch batch;
 
   private final Operand<TFloat32> policyGradientLoss; // []
   private final Operand<TFloat32> reconstructionLoss; // []
@@ -76,37 +67,32 @@ final class PolicyTrainingGraph {
     this.tf = tf;
     this.layout = layout;
     this.settings = settings;
-    Shape matrix = Shape.of(layout.decisions(), Shape.UNKNOWN_SIZE);
-    Shape vector = Shape.of(Shape.UNKNOWN_SIZE);
-    this.inputs = tf.placeholder(TInt32.class, Placeholder.shape(matrix));
-    this.decisions = tf.placeholder(TInt32.class, Placeholder.shape(matrix));
-    this.advantages = tf.placeholder(TFloat32.class, Placeholder.shape(vector));
-    this.sampled = tf.placeholder(TFloat32.class, Placeholder.shape(vector));
-    this.remembered = tf.placeholder(TFloat32.class, Placeholder.shape(vector));
+    this.batch = PolicyBatch.add(tf, layout);
 
     OutputLayers layers =
         new OutputLayers(tf, layout, settings, policy.output(), policy.outputBias());
     boolean reconstructs = auxiliary == AuxiliaryTask.RECONSTRUCTION;
     List<Operand<TFloat32>> hidden =
         hidden(
-            policy, reconstructs && settings.reconstructionForm() == ReconstructionForm.SOFTMAX_CE);
+            policy,
+            reconstructs && settings.reconstruction().form() == ReconstructionForm.SOFTMAX_CE);
     Distributions distributions = Distributions.of(tf, masked(layers.logits(tf.stack(hidden))));
-    Operand<TFloat32> oneHot = Distributions.oneHot(tf, decisions, layout.width());
+    Operand<TFloat32> oneHot = Distributions.oneHot(tf, batch.decisions(), layout.width());
     this.logProbabilities = distributions.logProbabilitiesOf(oneHot);
     this.entropies = distributions.entropies();
     this.argmaxProbabilities = distributions.maxima();
     this.finalHidden = hidden.get(hidden.size() - 1);
-    this.meanEntropy = total(tf.math.mul(entropies, sampled));
+    this.meanEntropy = total(tf.math.mul(entropies, batch.sampled()));
     this.policyGradientLoss = policyGradientLoss();
     this.reconstructionLoss =
         !reconstructs || layout.decisions() == 1
             ? tf.constant(0f) // with a single decision, no hidden state has read any
-            : switch (settings.reconstructionForm()) {
+            : switch (settings.reconstruction().form()) {
               case NLL ->
-                  new ReconstructionLoss(tf, remembered)
+                  new ReconstructionLoss(tf, batch.remembered())
                       .negativeLogLikelihood(distributions, oneHot, layout.decisions());
               case SOFTMAX_CE ->
-                  new ReconstructionLoss(tf, remembered)
+                  new ReconstructionLoss(tf, batch.remembered())
                       .softmaxCrossEntropy(
                           distributions, oneHot, layers.mask(), layout.decisions());
               case AUTOENCODE -> autoencodeLoss(variables, oneHot);
@@ -115,8 +101,8 @@ final class PolicyTrainingGraph {
     Operand<TFloat32> auxiliaryLoss =
         auxiliary == AuxiliaryTask.REWARD
             ? RewardReadout.add(variables, settings.hidden())
-                .loss(tf, finalHidden, advantages, sampled)
-            : tf.math.mul(tf.constant(settings.reconstructionWeight()), reconstructionLoss);
+                .loss(tf, finalHidden, batch.advantages(), batch.sampled())
+            : tf.math.mul(tf.constant(settings.reconstruction().weight()), reconstructionLoss);
     Operand<TFloat32> loss = tf.math.add(policyGradientLoss, auxiliaryLoss);
     this.learned =
         variables.all().stream()
@@ -148,7 +134,7 @@ final class PolicyTrainingGraph {
       return logits;
     }
     Conditions conditions = new Conditions(tf, layout);
-    List<Output<TInt32>> made = tf.unstack(decisions, (long) layout.decisions()).output();
+    List<Output<TInt32>> made = tf.unstack(batch.decisions(), (long) layout.decisions()).output();
     return tf.stack(
         tf.unstack(logits, (long) layout.decisions()).output().stream()
             .map(each -> conditions.mask(made, each))
@@ -164,13 +150,13 @@ final class PolicyTrainingGraph {
   private List<Operand<TFloat32>> hidden(PolicyVariables policy, boolean cutsRemembered) {
     Lstm lstm = new Lstm(tf, policy.recurrent().value());
     Operand<TFloat32> projections =
-        tf.gather(policy.projectedEmbedding(tf), inputs, tf.constant(0)); // [D, R, 4H]
+        tf.gather(policy.projectedEmbedding(tf), batch.inputs(), tf.constant(0)); // [D, R, 4H]
     List<Output<TFloat32>> projected = tf.unstack(projections, (long) layout.decisions()).output();
     Lstm.State state = lstm.first(projected.get(0));
     List<Operand<TFloat32>> hidden = new ArrayList<>(List.of(state.hidden()));
     if (cutsRemembered) {
       Operand<TFloat32> isSampled =
-          tf.dtypes.cast(tf.math.equal(remembered, tf.constant(0f)), TFloat32.class);
+          tf.dtypes.cast(tf.math.equal(batch.remembered(), tf.constant(0f)), TFloat32.class);
       Operand<TFloat32> kept = tf.expandDims(isSampled, tf.constant(1)); // [R, 1]
       state = new Lstm.State(tf.math.mul(state.hidden(), kept), tf.math.mul(state.cell(), kept));
     }
@@ -186,9 +172,10 @@ final class PolicyTrainingGraph {
    * the entropy is a regularizer.
    */
   private Operand<TFloat32> policyGradientLoss() {
-    Operand<TFloat32> reinforce = tf.math.neg(total(tf.math.mul(logProbabilities, advantages)));
-    return settings.entropyUse() == EntropyUse.REGULARIZER
-        ? tf.math.sub(reinforce, tf.math.mul(tf.constant(settings.entropyWeight()), meanEntropy))
+    Operand<TFloat32> reinforce =
+        tf.math.neg(total(tf.math.mul(logProbabilities, batch.advantages())));
+    return settings.entropy().use() == EntropyUse.REGULARIZER
+        ? tf.math.sub(reinforce, tf.math.mul(tf.constant(settings.entropy().weight()), meanEntropy))
         : reinforce;
   }
 
@@ -196,7 +183,7 @@ final class PolicyTrainingGraph {
   private Operand<TFloat32> autoencodeLoss(Variables variables, Operand<TFloat32> oneHot) {
     Operand<TFloat32> logits =
         AutoencodeDecoder.add(variables, layout, settings.hidden()).logits(tf, layout, finalHidden);
-    return new ReconstructionLoss(tf, remembered)
+    return new ReconstructionLoss(tf, batch.remembered())
         .negativeLogLikelihood(
             Distributions.of(tf, logits), withoutLast(oneHot), layout.decisions() - 1);
   }
@@ -205,7 +192,8 @@ final class PolicyTrainingGraph {
   private Operand<TFloat32> recallLoss(
       Variables variables, List<Operand<TFloat32>> hidden, Operand<TFloat32> oneHot) {
     return RecallReadout.add(variables, layout, settings.hidden())
-        .loss(tf, layout, hidden.subList(1, hidden.size()), withoutLast(oneHot), remembered);
+        .loss(
+            tf, layout, hidden.subList(1, hidden.size()), withoutLast(oneHot), batch.remembered());
   }
 
   /** Selects the first D-1 decisions, [D-1, R, C]. */
@@ -236,7 +224,7 @@ final class PolicyTrainingGraph {
 
   /** Computes L_Sup and its gradient. The policy does not change. */
   Reconstruction reconstruct(Session session, List<Architecture> remembered) {
-    return run(
+    return batch.run(
         session,
         Rows.remembered(remembered),
         (runner, fed) -> {
@@ -254,7 +242,7 @@ final class PolicyTrainingGraph {
    */
   PolicyUpdate update(
       Session session, long step, Rows rows, Optional<Reconstruction> reconstruction) {
-    return run(
+    return batch.run(
         session,
         rows,
         (runner, fed) -> {
@@ -280,7 +268,7 @@ final class PolicyTrainingGraph {
     if (reconstruction.isPresent()) {
       for (int i = 0; i < learned.size(); i++) {
         float[] gradient = reconstruction.get().gradients().get(i);
-        feed(runner, earlier.get(i), Tensors.of(learned.get(i).shape(), gradient), fed);
+        PolicyBatch.feed(runner, earlier.get(i), Tensors.of(learned.get(i).shape(), gradient), fed);
       }
     }
   }
@@ -294,7 +282,7 @@ final class PolicyTrainingGraph {
   /** Computes the policy's distributions for given architectures. */
   List<SampledArchitecture> trace(Session session, List<Architecture> architectures) {
     Rows rows = Rows.sampled(architectures, new float[architectures.size()]);
-    return run(
+    return batch.run(
         session,
         rows,
         (runner, fed) ->
@@ -323,7 +311,7 @@ final class PolicyTrainingGraph {
   /** Returns the gradient of L by variable, row-major. The policy does not change. */
   Map<String, float[]> gradients(
       Session session, Rows rows, Optional<Reconstruction> reconstruction) {
-    return run(
+    return batch.run(
         session,
         rows,
         (runner, fed) -> {
@@ -340,81 +328,7 @@ final class PolicyTrainingGraph {
         });
   }
 
-  /**
-   * Runs the graph on some architectures.
-   *
-   * @param request adds outputs and inputs to the run. It adds the tensors of its inputs to the
-   *     list, so that this method closes them
-   * @param read copies values from the result, which is closed afterwards
-   */
-  private <T> T run(
-      Session session,
-      Rows rows,
-      BiConsumer<Session.Runner, List<Tensor>> request,
-      Function<Result, T> read) {
-    List<Tensor> fed = new ArrayList<>();
-    try {
-      Session.Runner runner = session.runner();
-      feed(runner, rows, fed);
-      request.accept(runner, fed);
-      try (Result result = runner.run()) {
-        return read.apply(result);
-      }
-    } finally {
-      fed.forEach(Tensor::close);
-    }
-  }
-
   private static double scalar(Result result, int index) {
     return ((TFloat32) result.get(index)).getFloat();
-  }
-
-  private void feed(Session.Runner runner, Rows rows, List<Tensor> fed) {
-    int count = rows.architectures().size();
-    int[] decisionsOf = layout.decisionsOf(rows.architectures(), count);
-    float[] advantageOf = new float[count];
-    for (int row = 0; row < rows.advantages().length; row++) {
-      advantageOf[row] = rows.advantages()[row] / count;
-    }
-    float[] share = new float[count];
-    Arrays.fill(share, 1f / count);
-    float[] none = new float[count];
-
-    Shape matrix = Shape.of(layout.decisions(), count);
-    Shape vector = Shape.of(count);
-    feed(runner, inputs, Tensors.of(matrix, layout.inputsOf(decisionsOf, count)), fed);
-    feed(runner, decisions, Tensors.of(matrix, decisionsOf), fed);
-    feed(runner, advantages, Tensors.of(vector, advantageOf), fed);
-    feed(runner, sampled, Tensors.of(vector, rows.areRemembered() ? none : share), fed);
-    feed(runner, remembered, Tensors.of(vector, rows.areRemembered() ? share : none), fed);
-  }
-
-  private static void feed(
-      Session.Runner runner, Operand<?> placeholder, Tensor tensor, List<Tensor> fed) {
-    fed.add(tensor);
-    runner.feed(placeholder, tensor);
-  }
-
-  /**
-   * The architectures of a run.
-   *
-   * @param advantages one for each sampled architecture; empty if they are remembered
-   */
-  @SuppressWarnings("ArrayRecordComponent")
-  record Rows(List<Architecture> architectures, float[] advantages, boolean areRemembered) {
-
-    static Rows remembered(List<Architecture> architectures) {
-      return new Rows(architectures, new float[0], true);
-    }
-
-    static Rows sampled(List<Architecture> architectures, float[] advantages) {
-      if (architectures.isEmpty() || architectures.size() != advantages.length) {
-        throw new IllegalArgumentException(
-            "an update takes at least one sampled architecture and an advantage for each, but has "
-                + "%d architectures and %d advantages"
-                    .formatted(architectures.size(), advantages.length));
-      }
-      return new Rows(architectures, advantages, false);
-    }
   }
 }

@@ -69,7 +69,7 @@ final class Curves {
         lines.stream().filter(line -> Double.isFinite(line.perplexity())).toList();
     values.put("controller/perplexity", mean(finite, EvaluatedArchitecture::perplexity));
     values.put("controller/reward", mean(lines, EvaluatedArchitecture::reward));
-    values.put("controller/entropy", mean(lines, EvaluatedArchitecture::entropy));
+    values.put("controller/entropy", mean(lines, each -> each.origin().entropy()));
     events.scalars(first.step(), values);
   }
 

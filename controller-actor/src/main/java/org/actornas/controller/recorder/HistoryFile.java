@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,10 +95,10 @@ public final class HistoryFile {
                 evaluated.step(),
                 made(evaluated.architecture(), space),
                 evaluated.reward(),
-                numbers(evaluated.report().get()),
-                evaluated.entropy(),
-                evaluated.worker(),
-                evaluated.policyVersion(),
+                evaluated.report().get().numbersByName(),
+                evaluated.origin().entropy(),
+                evaluated.origin().worker(),
+                evaluated.origin().policyVersion(),
                 time,
                 evaluated.report().get().failure(),
                 evaluated.report().get().stopped(),
@@ -111,10 +110,10 @@ public final class HistoryFile {
                 evaluated.architecture().decisions(),
                 evaluated.perplexity(),
                 evaluated.reward(),
-                evaluated.entropy(),
-                evaluated.worker(),
-                evaluated.policyVersion(),
-                evaluated.weightsVersion(),
+                evaluated.origin().entropy(),
+                evaluated.origin().worker(),
+                evaluated.origin().policyVersion(),
+                evaluated.origin().weightsVersion(),
                 time);
     try {
       return (JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
@@ -129,12 +128,6 @@ public final class HistoryFile {
       decisions.add(made ? architecture.decision(decisions.size()) : null);
     }
     return decisions;
-  }
-
-  private static Map<String, Double> numbers(Report report) {
-    Map<String, Double> numbers = new LinkedHashMap<>();
-    report.numbers().forEach(number -> numbers.put(number.name(), number.value()));
-    return numbers;
   }
 
   private static Report report(ProgramLine line) {
@@ -185,31 +178,23 @@ public final class HistoryFile {
   }
 
   private static EvaluatedArchitecture evaluated(CellLine line, SearchSpace space) {
+// the name of the worker is interned, because a few names occur in up to millions of lines
     return new EvaluatedArchitecture(
-        Phase.labelled(line.stage),
-        line.epoch,
-        line.step,
+        new EvaluatedArchitecture.Position(Phase.labelled(line.stage), line.epoch, line.step),
         architecture(line.decisions, space),
         line.perplexity,
         line.reward,
-        line.entropy,
-        line.worker.intern(), // a few names in up to millions of lines
-        line.policyVersion,
-        line.weightsVersion);
+        new EvaluatedArchitecture.Origin(
+            line.entropy, line.worker.intern(), line.policyVersion, line.weightsVersion));
   }
 
   private static EvaluatedArchitecture evaluated(ProgramLine line, SearchSpace space) {
     return new EvaluatedArchitecture(
-        Phase.labelled(line.stage),
-        line.epoch,
-        line.step,
+        new EvaluatedArchitecture.Position(Phase.labelled(line.stage), line.epoch, line.step),
         chosen(line.decisions, space),
         Double.NaN,
         line.reward,
-        line.entropy,
-        line.worker.intern(),
-        line.policyVersion,
-        0,
+        new EvaluatedArchitecture.Origin(line.entropy, line.worker.intern(), line.policyVersion, 0),
         Optional.of(report(line)));
   }
 

@@ -1,9 +1,11 @@
 package org.actornas.controller.recorder;
+import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.protocol.wire.VariablesRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code checkpoints/policy.json}, which a search writes when it ends: the number of updates that
@@ -30,6 +33,10 @@ public final class PolicyFile {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private final Path file;
+
+  @JsonNaming(SnakeCaseStrategy.class)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  private record Keys(@Nullable Integer version, @Nullable Long policyVersion, @Nullable String variables) {}
 
   /**
    * @param run the run's folder
@@ -45,11 +52,9 @@ public final class PolicyFile {
    * @param hash SHA-256 of the file with the variables, which is part of a checkpoint
    */
   void write(long version, String hash, FileChanges changes) throws IOException {
-    ObjectNode text = JSON.createObjectNode();
-    text.put("version", FORMAT);
-    text.put("policy_version", version);
-    text.put(VARIABLES, hash);
-    changes.write(file, (text.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8));
+    String text =
+        JSON.writerWithDefaultPrettyPrinter().writeValueAsString(new Keys(FORMAT, version, hash));
+    changes.write(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /** Deletes the file, because the search is resumed. */
@@ -63,26 +68,27 @@ public final class PolicyFile {
    * @throws DamagedFileException if a file is damaged
    */
   public PolicySnapshot read() throws IOException {
-    JsonNode text;
+    Keys keys;
     try {
-      text = JSON.readTree(Files.readString(file));
+      keys = JSON.readValue(Files.readString(file), Keys.class);
     } catch (JsonProcessingException e) {
-      throw new DamagedFileException(file, "it is not JSON: " + e.getOriginalMessage(), e);
-    }
-    if (text.path("version").asInt() != FORMAT) {
       throw new DamagedFileException(
-          file,
-          "it has version %s. This program reads version %d"
-              .formatted(text.path("version"), FORMAT));
+          file, "it is not JSON with the right keys: " + e.getOriginalMessage(), e);
     }
-    String hash = text.path(VARIABLES).asText();
-    if (!text.path("policy_version").isIntegralNumber() || !hash.matches("[0-9a-f]{64}")) {
+    if (keys != null && !Objects.equals(keys.version, FORMAT)) {
+      throw new DamagedFileException(
+          file, "it has version %s. This program reads version %d".formatted(keys.version, FORMAT));
+    }
+    if (keys == null
+        || keys.policyVersion == null
+        || keys.variables == null
+        || !keys.variables.matches("[0-9a-f]{64}")) {
       throw new DamagedFileException(
           file, "it should have a number 'policy_version' and a SHA-256 'variables'");
     }
     return new PolicySnapshot(
-        text.path("policy_version").asLong(),
-        variables(new SavedParts(file, Map.of(VARIABLES, hash)), VARIABLES));
+        keys.policyVersion,
+        variables(new SavedParts(file, Map.of(VARIABLES, keys.variables)), VARIABLES));
   }
 
   static byte[] bytes(PolicySnapshot policy) {

@@ -160,7 +160,9 @@ public final class RunFiles implements AutoCloseable {
     return HistoryFile.read(run.resolve(HISTORY), space).lines().stream()
         .filter(
             line ->
-                line.epoch() > ended || (line.epoch() == ended && line.stage() == Phase.DERIVATION))
+                line.epoch() > ended
+                    || (line.epoch() == ended
+                        && line.stage() == Phase.DERIVATION))
         .toList();
   }
 

@@ -40,7 +40,7 @@ import org.actornas.protocol.work.Outcome;
  */
 final class SavedSearchFormat {
   /** The version of the format. Checkpoints of other versions are rejected. */
-  static final int VERSION = 9;
+  static final int VERSION = 10;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";
@@ -63,15 +63,16 @@ final class SavedSearchFormat {
 
   private SavedSearchFormat() {}
 
+  /** A {@link WeightsSnapshot} without the values of its blocks. */
+  private record Weights(long version, List<Block> blocks, Map<Long, Outcome.Trained> lastPushes) {}
+
   /** The part {@code state}. */
   private record State(
       Identity identity,
       SearchSnapshot search,
       long policyVersion,
       BufferSnapshot buffer,
-      long weightsVersion,
-      List<Block> blocks,
-      Map<Long, Outcome.Trained> lastPushes,
+      Weights weights,
       Map<String, Extent> files) {}
 
   private record Block(BlockName name, long version, int size) {}
@@ -88,11 +89,12 @@ final class SavedSearchFormat {
             saved.search(),
             saved.policy().version(),
             saved.buffer(),
-            saved.weights().version(),
-            blocks.stream()
-                .map(block -> new Block(block.name(), block.version(), block.values().length))
-                .toList(),
-            saved.weights().lastPushes(),
+            new Weights(
+                saved.weights().version(),
+                blocks.stream()
+                    .map(block -> new Block(block.name(), block.version(), block.values().length))
+                    .toList(),
+                saved.weights().lastPushes()),
             saved.files());
     parts.put(STATE, Content.of(JSON.writeValueAsBytes(state)));
     return parts;
@@ -120,16 +122,17 @@ final class SavedSearchFormat {
     State state = parts.json(STATE, JSON, State.class);
     state.identity().requireSame(identity);
     List<float[]> values =
-        parts.floats(byPart(state.blocks().stream().map(Block::size).toList(), size -> size));
+        parts.floats(
+            byPart(state.weights().blocks().stream().map(Block::size).toList(), size -> size));
     List<BlockValue> blocks = new ArrayList<>();
-    for (Block block : state.blocks()) {
+    for (Block block : state.weights().blocks()) {
       blocks.add(new BlockValue(block.name(), block.version(), values.get(blocks.size())));
     }
     return new SavedSearch(
         state.search(),
         new PolicySnapshot(state.policyVersion(), PolicyFile.variables(parts, POLICY)),
         state.buffer(),
-        new WeightsSnapshot(state.weightsVersion(), blocks, state.lastPushes()),
+        new WeightsSnapshot(state.weights().version(), blocks, state.weights().lastPushes()),
         state.files());
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import org.actornas.controller.strategy.Results;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.status.Standing;
 
 /**
  * An instruction of {@link ControllerCore} to the actor around it.
@@ -42,7 +43,8 @@ public sealed interface ControllerAction<W> {
   record RecordHistory<W>(List<EvaluatedArchitecture> lines) implements ControllerAction<W> {}
 
   /** Record the numbers of an epoch and the time that it took. */
-  record RecordEpoch<W>(EpochSummary epoch, Duration took) implements ControllerAction<W> {}
+  record RecordEpoch<W>(EpochSummary epoch, Standing standing, Duration took)
+      implements ControllerAction<W> {}
 
   /**
    * Save a checkpoint of the search, together with the present state of the policy, the memory

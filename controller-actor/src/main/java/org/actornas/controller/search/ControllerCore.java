@@ -78,11 +78,11 @@ public final class ControllerCore<W> {
     this.now = now;
     this.state = settings.newSearch();
     this.samplesOnDemand = !settings.search().usesSharedWeights();
-    this.architecturesPerStep = settings.search().architecturesPerStep();
+    this.architecturesPerStep = settings.search().controller().architecturesPerStep();
     saved.ifPresent(state::restore);
     this.earlierUpdates = state.updatesInSearch();
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
-    this.health = new SearchHealth(log, settings.vocabulary());
+    this.health = new SearchHealth(log, settings.text().vocabulary());
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
     this.clock = new PhaseClock(state.phase(), effort.nanos(), now);
     this.checkpoints = new CheckpointSchedule(settings.checkpoints(), now);
@@ -139,19 +139,20 @@ public final class ControllerCore<W> {
   /**
    * Handles a request for work.
    *
-   * @param holding the only lease that the worker has, which is nearly done; empty if it has none
+   * @param currentLease the only lease that the worker has, which is nearly done; empty if it has
+   *     none
    */
-  public void onRequest(WorkerDescription worker, Optional<LeaseId> holding, W ref, long now) {
+  public void onRequest(WorkerDescription worker, Optional<LeaseId> currentLease, W ref, long now) {
     this.now = now;
-    if (desk.request(worker, holding, ref, now)) {
+    if (desk.request(worker, currentLease, ref, now)) {
       actions.add(new ControllerAction.Watch<>(worker.id(), ref));
     }
     proceed();
   }
 
   /** Handles a worker that withdraws its request for work. */
-  public void onWithdraw(String workerId, Optional<LeaseId> holding, W ref) {
-    desk.withdraw(workerId, holding, ref);
+  public void onWithdraw(String workerId, Optional<LeaseId> currentLease, W ref) {
+    desk.withdraw(workerId, currentLease, ref);
   }
 
   /** Extends a lease. */
@@ -475,7 +476,7 @@ public final class ControllerCore<W> {
 
   private void endEpoch(EpochSummary epoch) {
     Duration took = clock.epochEnded(now);
-    actions.add(new ControllerAction.RecordEpoch<>(epoch, took));
+    actions.add(new ControllerAction.RecordEpoch<>(epoch, state.standing(), took));
     log.epochFinished(epoch, took);
     health.epochEnded(epoch);
     happened(new SearchEvent.EpochEnded());

@@ -8,9 +8,6 @@ import java.time.Duration;
  * @param search the schedule
  * @param usesMemory whether the strategy fills and reads the memory buffer
  * @param rewardEntropyWeight factor of a cell's entropy in its reward
- * @param streamLength number of positions in a training stream
- * @param streamSteps T, the number of time steps in a minibatch of shared training
- * @param vocabulary number of words in the vocabulary
  * @param leases rules for workers
  * @param checkpoints when the search is saved
  */
@@ -18,11 +15,18 @@ public record ControllerSettings(
     SearchSettings search,
     boolean usesMemory,
     float rewardEntropyWeight,
-    int streamLength,
-    int streamSteps,
-    int vocabulary,
+    TextSizes text,
     LeaseDesk.Rules leases,
     Checkpoints checkpoints) {
+
+  /**
+   * The sizes of the training text and of its minibatches.
+   *
+   * @param streamLength number of positions in a training stream
+   * @param streamSteps T, the number of time steps in a minibatch of shared training
+   * @param vocabulary number of words in the vocabulary
+   */
+  public record TextSizes(int streamLength, int streamSteps, int vocabulary) {}
 
   /**
    * When a search is saved.
@@ -35,7 +39,8 @@ public record ControllerSettings(
 
   /** Creates the state of a new search. */
   public SearchState newSearch() {
-    return new SearchState(search, usesMemory, rewardEntropyWeight, streamLength, streamSteps);
+    return new SearchState(
+        search, usesMemory, rewardEntropyWeight, text.streamLength(), text.streamSteps());
   }
 
   /** How often the controller checks leases and checkpoints. */

@@ -115,16 +115,12 @@ final class ControllerSteps {
           outcome.reports().isEmpty() ? Optional.empty() : Optional.of(outcome.reports().get(k));
       history.add(
           new EvaluatedArchitecture(
-              Phase.CONTROLLER,
-              epoch,
-              step.task.step(),
+              new EvaluatedArchitecture.Position(Phase.CONTROLLER, epoch, step.task.step()),
               step.task.architectures().get(k),
               outcome.perplexity(k),
               reward(outcome, k, entropy),
-              entropy,
-              event.worker(),
-              step.drawn.policyVersion(),
-              outcome.weightsVersion(),
+              new EvaluatedArchitecture.Origin(
+                  entropy, event.worker(), step.drawn.policyVersion(), outcome.weightsVersion()),
               report));
     }
     return history;

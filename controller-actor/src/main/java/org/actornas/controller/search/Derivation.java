@@ -67,16 +67,15 @@ final class Derivation {
       int candidate = first + i;
       lines.add(
           new EvaluatedArchitecture(
-              Phase.DERIVATION,
-              epoch,
-              candidate,
+              new EvaluatedArchitecture.Position(Phase.DERIVATION, epoch, candidate),
               drawn.architectures().get(candidate),
               event.outcome().perplexity(i),
               0,
-              drawn.entropies().get(candidate),
-              event.worker(),
-              drawn.policyVersion(),
-              event.outcome().weightsVersion()));
+              new EvaluatedArchitecture.Origin(
+                  drawn.entropies().get(candidate),
+                  event.worker(),
+                  drawn.policyVersion(),
+                  event.outcome().weightsVersion())));
     }
     scored.addAll(lines);
     return lines;

@@ -53,11 +53,11 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
   /** Adds an architecture. */
   EpochStatistics evaluated(EvaluatedArchitecture line) {
     if (line.report().isEmpty()) {
-      return evaluated(line.perplexity(), line.reward(), line.entropy());
+      return evaluated(line.perplexity(), line.reward(), line.origin().entropy());
     }
     return plus(Sum.EVALUATIONS, 1)
         .plus(line.succeeded() ? Sum.REWARD : Sum.FAILED, line.succeeded() ? line.reward() : 1)
-        .plus(Sum.ENTROPY, line.entropy());
+        .plus(Sum.ENTROPY, line.origin().entropy());
   }
 
   /** Adds a cell. A perplexity of NaN counts as infinite, as it does in the reward. */

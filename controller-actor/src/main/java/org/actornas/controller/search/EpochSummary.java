@@ -1,25 +1,42 @@
 package org.actornas.controller.search;
 
-import org.actornas.protocol.status.Standing;
+import java.util.Optional;
 
 /**
- * A summary of an epoch that has ended. Each {@link Metric} computes one number from it.
+ * A summary of an epoch, which may still be running. Each {@link Metric} computes one number from
+ * it.
  *
- * @param standing the status of the search at the epoch's end
+ * @param epoch the number of the epoch, from 1
  * @param learningRate the learning rate of the shared weights
  * @param training sums over the shared training
  * @param statistics sums over the controller steps
- * @param policyVersion the version of the policy at the epoch's end
+ * @param best see {@link SearchState#best}
  */
 public record EpochSummary(
-    Standing standing,
+    int epoch,
     double learningRate,
     TrainingTally training,
     EpochStatistics statistics,
-    long policyVersion) {
+    Policy policy,
+    Optional<EvaluatedArchitecture> best) {
 
-  /** The number of the epoch, from 1. */
-  public int epoch() {
-    return standing.epoch();
+  /**
+   * The state of the policy.
+   *
+   * @param version the number of updates that were applied
+   * @param baseline the moving average of the rewards; NaN before the first reward
+   * @param bufferSize the number of entries in the memory buffer
+   */
+  public record Policy(long version, double baseline, int bufferSize) {}
+
+  double bestPerplexity() {
+    return best.map(EvaluatedArchitecture::perplexity).orElse(Double.NaN);
+  }
+
+  /** The highest reward that a program has reported; NaN with shared weights. */
+  double bestReward() {
+    return best.filter(line -> line.report().isPresent())
+        .map(EvaluatedArchitecture::reward)
+        .orElse(Double.NaN);
   }
 }

@@ -12,36 +12,44 @@ import org.actornas.protocol.work.Report;
 /**
  * An evaluated architecture: one line of a run's history.
  *
- * @param stage how the architecture was evaluated. {@link Phase#CONTROLLER}: on one validation
- *     minibatch. {@link Phase#DERIVATION}: on the whole validation split. {@link Phase#RETRAINING}:
- *     on the whole validation split, after training from scratch
- * @param epoch the number of the epoch, from 1
- * @param step the number of the controller step in the whole search, from 0. In the other stages,
- *     the number of the candidate, from 0
  * @param architecture the cell
  * @param perplexity under the shared weights, or after training from scratch; NaN if a program has
  *     evaluated the architecture
  * @param reward the reward, including the entropy term; 0 for a candidate. If a program has
  *     evaluated the architecture, the reward that it reported, or NaN if it failed
- * @param entropy the entropy of the policy when it sampled the architecture, nats
- * @param worker the worker that evaluated the architecture
- * @param policyVersion the version of the policy that sampled the architecture
- * @param weightsVersion the version of the shared weights
  * @param report the report of the program that evaluated the architecture; empty with shared
  *     weights
  */
 public record EvaluatedArchitecture(
-    Phase stage,
-    int epoch,
-    long step,
+    Position position,
     Architecture architecture,
     double perplexity,
     double reward,
-    double entropy,
-    String worker,
-    long policyVersion,
-    long weightsVersion,
+    Origin origin,
     Optional<Report> report) {
+
+  /**
+   * The point of the search at which an architecture was evaluated.
+   *
+   * @param stage how the architecture was evaluated. {@link Phase#CONTROLLER}: on one validation
+   *     minibatch. {@link Phase#DERIVATION}: on the whole validation split. {@link
+   *     Phase#RETRAINING}: on the whole validation split, after training from scratch
+   * @param epoch the number of the epoch, from 1
+   * @param step the number of the controller step in the whole search, from 0. In the other stages,
+   *     the number of the candidate, from 0
+   */
+  public record Position(Phase stage, int epoch, long step) {}
+
+  /**
+   * The policy, the worker and the weights that led to a result.
+   *
+   * @param entropy the entropy of the policy when it sampled the architecture, nats
+   * @param worker the worker that evaluated the architecture
+   * @param policyVersion the version of the policy that sampled the architecture
+   * @param weightsVersion the version of the shared weights
+   */
+  public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {}
+
   /**
    * Puts the best architecture first: by perplexity or, if a program has evaluated the
    * architectures, by reward. NaN comes last.
@@ -53,28 +61,12 @@ public record EvaluatedArchitecture(
 
   /** An architecture that was evaluated with shared weights. */
   public EvaluatedArchitecture(
-      Phase stage,
-      int epoch,
-      long step,
+      Position position,
       Architecture architecture,
       double perplexity,
       double reward,
-      double entropy,
-      String worker,
-      long policyVersion,
-      long weightsVersion) {
-    this(
-        stage,
-        epoch,
-        step,
-        architecture,
-        perplexity,
-        reward,
-        entropy,
-        worker,
-        policyVersion,
-        weightsVersion,
-        Optional.empty());
+      Origin origin) {
+    this(position, architecture, perplexity, reward, origin, Optional.empty());
   }
 
   /**
@@ -93,7 +85,13 @@ public record EvaluatedArchitecture(
         .toList();
   }
 
-  /** The result as text for people: a perplexity, or a reward such as {@code reward 0.9713}. */
+  public Phase stage() { return position.stage(); }
+
+public int epoch() { return position.epoch(); }
+
+public long step() { return position.step(); }
+
+/** The result as text for people: a perplexity, or a reward such as {@code reward 0.9713}. */
   public String result() {
     return report.isPresent()
         ? "reward " + NumberText.fourDigits(reward)

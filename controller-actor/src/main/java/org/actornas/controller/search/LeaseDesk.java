@@ -96,10 +96,11 @@ public final class LeaseDesk<W> {
   /**
    * Handles a request for work. A worker whose text differs from that of the search is rejected.
    *
-   * @param holding the only lease that the worker has; empty if it has none
+   * @param currentLease the only lease that the worker has; empty if it has none
    * @return whether the worker is new, so that its end must be watched
    */
-  public boolean request(WorkerDescription worker, Optional<LeaseId> holding, W ref, long now) {
+  public boolean request(
+      WorkerDescription worker, Optional<LeaseId> currentLease, W ref, long now) {
     String id = worker.id();
     if (!worker.corpusHash().equals(rules.corpusHash())) {
       String reason =
@@ -122,7 +123,7 @@ public final class LeaseDesk<W> {
       log.workerJoined(worker);
     }
     // the worker does not have its other leases: they did not arrive, or it has given them up
-    lost(leases.workerLost(id, holding), "its worker asked for work again", now);
+    lost(leases.workerLost(id, currentLease), "its worker asked for work again", now);
     workers.waits(id);
     grant(now);
     return isNew;
@@ -131,12 +132,12 @@ public final class LeaseDesk<W> {
   /**
    * Handles a worker that withdraws its request. A lease that is already on its way stays valid.
    *
-   * @param holding the lease that the worker still has; empty if it has none
+   * @param currentLease the lease that the worker still has; empty if it has none
    */
-  public void withdraw(String workerId, Optional<LeaseId> holding, W ref) {
+  public void withdraw(String workerId, Optional<LeaseId> currentLease, W ref) {
     if (!workers.isThere(workerId, ref)) {
       search.tell(ref, new WorkerProtocol.Dismissed());
-    } else if (!leases.holdsOther(workerId, holding)) {
+    } else if (!leases.holdsOther(workerId, currentLease)) {
       workers.waitsNoMore(workerId);
       search.tell(ref, new WorkerProtocol.Dismissed());
     }

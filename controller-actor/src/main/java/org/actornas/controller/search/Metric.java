@@ -1,10 +1,14 @@
 package org.actornas.controller.search;
+import java.util.stream.Stream;
 
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.Standing;
 
@@ -28,7 +32,12 @@ public enum Metric {
   /** Cells evaluated for rewards. */
   EVALUATIONS("evaluations", "", epoch -> epoch.statistics().count(Sum.EVALUATIONS)),
   /** Arithmetic mean over the evaluated cells with a finite perplexity. */
-  MEAN_PERPLEXITY("mean_perplexity", "mean_perplexity", "mean ppl", 2, Standing::meanPerplexity),
+  MEAN_PERPLEXITY(
+      "mean_perplexity",
+      "mean_perplexity",
+      "mean ppl",
+      2,
+      epoch -> epoch.statistics().meanPerplexity()),
   /**
    * Lowest perplexity of a cell that the epoch evaluated. While a search runs, its status shows the
    * perplexity of the best cell so far.
@@ -39,16 +48,16 @@ public enum Metric {
       "best_perplexity",
       "best ppl",
       2,
-      Standing::bestPerplexity,
+      EpochSummary::bestPerplexity,
       epoch -> epoch.statistics().bestPerplexity()),
   /** Highest perplexity of an evaluated cell. */
   WORST_PERPLEXITY("worst_perplexity", "", epoch -> epoch.statistics().worstPerplexity()),
   /** Mean reward of the evaluated cells. */
-  MEAN_REWARD("mean_reward", "reward", "reward", 3, Standing::meanReward),
+  MEAN_REWARD("mean_reward", "reward", "reward", 3, epoch -> epoch.statistics().meanReward()),
   /** Moving average of the rewards. */
-  BASELINE("baseline", "baseline", "baseline", 3, Standing::baseline),
+  BASELINE("baseline", "baseline", "baseline", 3, epoch -> epoch.policy().baseline()),
   /** Mean entropy of the policy for an evaluated cell, nats. */
-  MEAN_ENTROPY("mean_entropy", "entropy", "entropy", 2, Standing::meanEntropy),
+  MEAN_ENTROPY("mean_entropy", "entropy", "entropy", 2, epoch -> epoch.statistics().meanEntropy()),
   /** Mean policy gradient loss L_PG of the updates that were applied. */
   POLICY_LOSS(
       "policy_loss",
@@ -60,13 +69,13 @@ public enum Metric {
       "reconstruction_loss",
       "recon",
       3,
-      now -> now.reconstructionLoss().orElse(Double.NaN)),
+      epoch -> epoch.statistics().reconstructionLoss().orElse(Double.NaN)),
   /** Policy updates that were not applied, because a loss or the gradient was not finite. */
   DROPPED_UPDATES("dropped_updates", "", epoch -> epoch.statistics().count(Sum.DROPPED_UPDATES)),
   /** Cells in the memory buffer. */
-  BUFFER_SIZE("buffer_size", "buffer_size", "buffer", 0, Standing::bufferSize),
+  BUFFER_SIZE("buffer_size", "buffer_size", "buffer", 0, epoch -> epoch.policy().bufferSize()),
   /** Policy updates of the whole search. */
-  POLICY_VERSION("policy_version", "", EpochSummary::policyVersion),
+  POLICY_VERSION("policy_version", "", epoch -> epoch.policy().version()),
   /** Controller steps that were given up, because their rewards came too late. */
   STALE_STEPS(
       "stale_steps", "epoch/stale_steps", epoch -> epoch.statistics().count(Sum.STALE_STEPS)),
@@ -85,8 +94,7 @@ public enum Metric {
   /** Evaluated cells without a finite perplexity. The mean perplexity leaves them out. */
   INFINITE_EVALUATIONS("infinite_evaluations", "", epoch -> epoch.statistics().count(Sum.INFINITE)),
   /** Highest reward that a program has reported so far. */
-  BEST_REWARD(
-      "best_reward", "best_reward", "best reward", 4, now -> now.bestReward().orElse(Double.NaN)),
+  BEST_REWARD("best_reward", "best_reward", "best reward", 4, EpochSummary::bestReward),
   /** Architectures whose program failed. The mean reward leaves them out. */
   FAILED_EVALUATIONS("failed_evaluations", "", epoch -> epoch.statistics().count(Sum.FAILED));
 
@@ -118,29 +126,37 @@ public enum Metric {
     return byProgram ? OF_PROGRAM : OF_CELLS;
   }
 
+  /** Computes {@link Standing#metrics} from the running epoch. */
+  static Map<String, Number> current(EpochSummary epoch, boolean byProgram) {
+    // the message between nodes has the metrics of cells for every search
+return Stream.concat(OF_CELLS.stream(), ofStatus(byProgram).stream()).distinct()
+        .collect(Collectors.toMap(Metric::column, metric -> metric.now.apply(epoch)));
+  }
+
+  /** The metrics of a status by their keys in JSON, in the order of the console's table. */
+  public static Map<String, Number> byKey(Standing status) {
+    Map<String, Number> values = new LinkedHashMap<>();
+    ofStatus(status.isByProgram()).forEach(metric -> values.put(metric.key, metric.of(status)));
+    return values;
+  }
+
   private final String column;
   private final String curve;
   private final String key;
   private final String heading;
   private final int decimals;
-  private final Function<Standing, Number> now;
+  private final Function<EpochSummary, Number> now;
   private final Function<EpochSummary, Number> ofEpoch;
 
   /** Creates a metric that is known only when an epoch has ended. */
   Metric(String column, String curve, Function<EpochSummary, Number> ofEpoch) {
-    this(column, curve, "", "", 0, now -> Double.NaN, ofEpoch);
+    this(column, curve, "", "", 0, ofEpoch, ofEpoch);
   }
 
   /** Creates a metric that is known at any time. */
-  Metric(String column, String key, String heading, int decimals, Function<Standing, Number> now) {
-    this(
-        column,
-        "epoch/" + column,
-        key,
-        heading,
-        decimals,
-        now,
-        epoch -> now.apply(epoch.standing()));
+  Metric(
+      String column, String key, String heading, int decimals, Function<EpochSummary, Number> now) {
+    this(column, "epoch/" + column, key, heading, decimals, now, now);
   }
 
   Metric(
@@ -149,7 +165,7 @@ public enum Metric {
       String key,
       String heading,
       int decimals,
-      Function<Standing, Number> now,
+      Function<EpochSummary, Number> now,
       Function<EpochSummary, Number> ofEpoch) {
     this.column = column;
     this.curve = curve;
@@ -187,7 +203,7 @@ public enum Metric {
 
   /** The value for a running search, an integer or a double. A mean over nothing is NaN. */
   public Number of(Standing status) {
-    return now.apply(status);
+    return status.metrics().getOrDefault(column, Double.NaN);
   }
 
   /** The value for an epoch that has ended. */

@@ -20,7 +20,7 @@ final class PolicyProgress {
   PolicyProgress(SearchSettings settings, ControllerSteps.Rewards rewards) {
     this.settings = settings;
     this.steps = new ControllerSteps(rewards, settings.asynchrony());
-    this.baseline = Baseline.empty(settings.baselineDecay());
+    this.baseline = Baseline.empty(settings.controller().baselineDecay());
   }
 
   /**
@@ -30,10 +30,11 @@ final class PolicyProgress {
    */
   boolean stepIsDue(long paced) {
     if (!settings.usesSharedWeights()) { // steps do not wait for the end of an epoch
-      return updatesInSearch + steps.size() < (long) settings.epochs() * settings.controllerSteps();
+      return updatesInSearch + steps.size()
+          < (long) settings.epochs() * settings.controller().steps();
     }
     int drawn = updatesInPhase + steps.size();
-    return drawn < settings.controllerSteps()
+    return drawn < settings.controller().steps()
         && steps.size() <= settings.asynchrony().maxLag()
         && drawn <= paced;
   }

@@ -65,16 +65,13 @@ final class Retraining {
     EvaluatedArchitecture candidate =
         Objects.requireNonNull(open.remove(event.taskId())).candidate();
     return new EvaluatedArchitecture(
-        Phase.RETRAINING,
-        candidate.epoch(),
-        candidate.step(),
+        new EvaluatedArchitecture.Position(
+            Phase.RETRAINING, candidate.epoch(), candidate.step()),
         candidate.architecture(),
         event.outcome().perplexity(0),
         0,
-        candidate.entropy(),
-        event.worker(),
-        candidate.policyVersion(),
-        0);
+        new EvaluatedArchitecture.Origin(
+            candidate.origin().entropy(), event.worker(), candidate.origin().policyVersion(), 0));
   }
 
   /** The tasks that are not done, in the order of planning. */

@@ -52,7 +52,7 @@ public record SampledDecisions(
     return of(
         space,
         lines.stream().map(EvaluatedArchitecture::architecture).toList(),
-        lines.stream().mapToDouble(EvaluatedArchitecture::entropy).average().orElseThrow());
+        lines.stream().mapToDouble(each -> each.origin().entropy()).average().orElseThrow());
   }
 
   /**

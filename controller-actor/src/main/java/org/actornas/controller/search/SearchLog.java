@@ -108,7 +108,7 @@ public final class SearchLog {
         LogEvent.REWARD_ACCEPTED,
         task,
         line.step(),
-        line.worker(),
+        line.origin().worker(),
         known(line.perplexity()),
         line.reward());
   }
@@ -122,7 +122,13 @@ public final class SearchLog {
   }
 
   private void candidate(LogEvent event, long task, EvaluatedArchitecture line) {
-    log(event, task, line.step(), line.worker(), line.perplexity(), line.architecture().text());
+    log(
+        event,
+        task,
+        line.step(),
+        line.origin().worker(),
+        line.perplexity(),
+        line.architecture().text());
   }
 
   void rewardStale(StaleStep stale) {
@@ -183,7 +189,7 @@ public final class SearchLog {
         known(rounded(Metric.BEST_PERPLEXITY.of(epoch))),
         rounded(Metric.MEAN_REWARD.of(epoch)),
         rounded(Metric.MEAN_ENTROPY.of(epoch)),
-        epoch.standing().reconstructionLoss().isPresent()
+        epoch.statistics().reconstructionLoss().isPresent()
             ? rounded(Metric.RECONSTRUCTION_LOSS.of(epoch))
             : "none",
         Metric.BUFFER_SIZE.of(epoch),

@@ -6,31 +6,39 @@ import org.actornas.protocol.buffer.MemorySchedule;
  * The schedule of a search.
  *
  * @param epochs number of epochs
- * @param sharedMinibatches S: minibatches of shared training per epoch, each with its own cell; 0
- *     if a program evaluates the architectures
- * @param minibatchesPerLease minibatches in one lease of shared training
- * @param learningRate the learning rate of the shared weights
- * @param controllerSteps C: policy updates per epoch
- * @param architecturesPerStep number of cells in a controller step. The policy update averages over
- *     them
  * @param asynchrony what runs in parallel
- * @param rewardScale the reward of a cell is {@code rewardScale / perplexity}; 80 in the paper
- * @param baselineDecay the decay of the moving average of the rewards, 0.95 in the paper
  * @param memory when the buffer is filled and sampled
  * @param candidates cells sampled at the end
  */
 public record SearchSettings(
     int epochs,
-    int sharedMinibatches,
-    int minibatchesPerLease,
-    LearningRate learningRate,
-    int controllerSteps,
-    int architecturesPerStep,
+    SharedPhase shared,
+    ControllerPhase controller,
     Asynchrony asynchrony,
-    float rewardScale,
-    float baselineDecay,
     MemorySchedule memory,
     Candidates candidates) {
+
+  /**
+   * The training of the shared weights.
+   *
+   * @param minibatches S: minibatches of shared training per epoch, each with its own cell; 0 if a
+   *     program evaluates the architectures
+   * @param minibatchesPerLease minibatches in one lease of shared training
+   * @param learningRate the learning rate of the shared weights
+   */
+  public record SharedPhase(int minibatches, int minibatchesPerLease, LearningRate learningRate) {}
+
+  /**
+   * The controller steps.
+   *
+   * @param steps C: policy updates per epoch
+   * @param architecturesPerStep number of cells in a controller step. The policy update averages
+   *     over them
+   * @param rewardScale the reward of a cell is {@code rewardScale / perplexity}; 80 in the paper
+   * @param baselineDecay the decay of the moving average of the rewards, 0.95 in the paper
+   */
+  public record ControllerPhase(
+      int steps, int architecturesPerStep, float rewardScale, float baselineDecay) {}
 
   /**
    * Returns the settings for a search whose architectures are evaluated by a program. There is no
@@ -40,24 +48,19 @@ public record SearchSettings(
   public SearchSettings byProgram() {
     return new SearchSettings(
         epochs,
-        0,
-        minibatchesPerLease,
-        learningRate,
-        controllerSteps,
-        architecturesPerStep,
+        new SharedPhase(0, shared.minibatchesPerLease(), shared.learningRate()),
+        controller,
         new Asynchrony(
             Schedule.OVERLAPPED,
             Integer.MAX_VALUE,
             Integer.MAX_VALUE,
             asynchrony.maxImportanceWeight()),
-        rewardScale,
-        baselineDecay,
         memory,
         new Candidates(0, 1, 0));
   }
 
   boolean usesSharedWeights() {
-    return sharedMinibatches > 0;
+    return shared.minibatches() > 0;
   }
 
   /**

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
@@ -66,7 +65,8 @@ public final class SearchState {
     this.training = new SharedTraining(settings, new CursorPool(streamLength, streamSteps));
     this.policy =
         new PolicyProgress(
-            settings, new ControllerSteps.Rewards(settings.rewardScale(), rewardEntropyWeight));
+            settings,
+            new ControllerSteps.Rewards(settings.controller().rewardScale(), rewardEntropyWeight));
     this.derivation = new Derivation(settings.candidates().raceSize());
     this.retraining = new Retraining(settings.candidates().retrained());
     this.phase = firstPhase();
@@ -98,7 +98,7 @@ public final class SearchState {
   }
 
   private Next drawTraining() {
-    return draw(Next.Purpose.TRAINING, settings.sharedMinibatches());
+    return draw(Next.Purpose.TRAINING, settings.shared().minibatches());
   }
 
   private Next draw(Next.Purpose purpose, int count) {
@@ -123,7 +123,9 @@ public final class SearchState {
     if (update.isPresent() && (settings.asynchrony().isOverlapped() || !stepIsDue())) {
       return update.get();
     }
-    return stepIsDue() ? draw(Next.Purpose.STEP, settings.architecturesPerStep()) : new Next.Wait();
+    return stepIsDue()
+        ? draw(Next.Purpose.STEP, settings.controller().architecturesPerStep())
+        : new Next.Wait();
   }
 
   /** Returns the next update if its rewards have arrived. */
@@ -151,9 +153,9 @@ public final class SearchState {
 
   /** C m / S: the controller steps that belong to m trained minibatches. */
   private long stepsPaced() {
-    return (long) settings.controllerSteps()
+    return (long) settings.controller().steps()
         * training.tally().minibatches()
-        / settings.sharedMinibatches();
+        / settings.shared().minibatches();
   }
 
   /**
@@ -263,7 +265,7 @@ public final class SearchState {
     boolean othersDone =
         phase == Phase.CONTROLLER
             || (phase == Phase.OVERLAPPED && training.isDone() && training.isPlannedAhead());
-    if (othersDone && policy.updatesInPhase() == settings.controllerSteps()) {
+    if (othersDone && policy.updatesInPhase() == settings.controller().steps()) {
       boolean stores = usesMemory && settings.memory().wanted(epoch, bufferSize) > 0;
       enter(stores ? Phase.MEMORY : Phase.EPOCH_END);
     }
@@ -296,11 +298,15 @@ public final class SearchState {
 
   private EpochSummary summary() {
     return new EpochSummary(
-        standing(),
-        settings.learningRate().at(epoch),
+        epoch,
+        settings.shared().learningRate().at(epoch),
         training.tally(),
         statistics,
-        policy.version());
+        new EpochSummary.Policy(
+            policy.version(),
+            baseline().rewards() == 0 ? Double.NaN : baseline().value(),
+            bufferSize),
+        best());
   }
 
   private Effects planScoring(SearchEvent.CandidatesSampled event) {
@@ -316,10 +322,10 @@ public final class SearchState {
     if (!derivation.isDone()) {
       return Effects.ofHistory(lines, List.of());
     }
-    List<Task.ScratchTraining> trainings = retraining.plan(derivation.scored(), nextTask);
-    nextTask += trainings.size();
-    enter(trainings.isEmpty() ? Phase.DONE : Phase.RETRAINING);
-    return new Effects(List.copyOf(trainings), lines, List.of());
+    List<Task.ScratchTraining> tasks = retraining.plan(derivation.scored(), nextTask);
+    nextTask += tasks.size();
+    enter(tasks.isEmpty() ? Phase.DONE : Phase.RETRAINING);
+    return new Effects(List.copyOf(tasks), lines, List.of());
   }
 
   private Effects finishRetraining(SearchEvent.CandidateRetrained event) {
@@ -357,16 +363,11 @@ public final class SearchState {
   /** Returns a copy of the state. */
   public SearchSnapshot snapshot() {
     return new SearchSnapshot(
-        epoch,
-        phase,
-        nextTask,
-        nextArchitecture,
+        new SearchSnapshot.Point(epoch, phase, nextTask, nextArchitecture),
         bufferSize,
         statistics,
-        training.snapshot(),
-        policy.snapshot(),
-        derivation.snapshot(),
-        retraining.snapshot(),
+        new SearchSnapshot.Phases(
+            training.snapshot(), policy.snapshot(), derivation.snapshot(), retraining.snapshot()),
         best,
         halving.snapshot(),
         Effort.NONE);
@@ -377,21 +378,21 @@ public final class SearchState {
    * search has more epochs, it continues with the next one.
    */
   public void restore(SearchSnapshot snapshot) {
-    epoch = snapshot.epoch();
-    phase = snapshot.phase();
-    nextTask = snapshot.nextTask();
-    nextArchitecture = snapshot.nextArchitecture();
+    epoch = snapshot.point().epoch();
+    phase = snapshot.point().phase();
+    nextTask = snapshot.point().nextTask();
+    nextArchitecture = snapshot.point().nextArchitecture();
     bufferSize = snapshot.bufferSize();
     statistics = snapshot.statistics();
-    training.restore(snapshot.training());
-    policy.restore(snapshot.policy());
+    training.restore(snapshot.phases().training());
+    policy.restore(snapshot.phases().policy());
     best = snapshot.best();
     halving.restore(snapshot.rungs());
     if (epochsDone() == epoch && epoch < settings.epochs()) {
       beginNextEpoch();
     } else {
-      derivation.restore(snapshot.derivation());
-      retraining.restore(snapshot.retraining());
+      derivation.restore(snapshot.phases().derivation());
+      retraining.restore(snapshot.phases().retraining());
     }
   }
 
@@ -475,12 +476,12 @@ public final class SearchState {
   /** The progress of the search, for users. */
   public Standing standing() {
     return switch (phase) {
-      case SHARED -> standing(training.tally().minibatches(), settings.sharedMinibatches());
-      case CONTROLLER -> standing(policy.updatesInPhase(), settings.controllerSteps());
+      case SHARED -> standing(training.tally().minibatches(), settings.shared().minibatches());
+      case CONTROLLER -> standing(policy.updatesInPhase(), settings.controller().steps());
       case OVERLAPPED ->
           standing(
               training.tally().minibatches() + policy.updatesInPhase(),
-              settings.sharedMinibatches() + settings.controllerSteps());
+              settings.shared().minibatches() + settings.controller().steps());
       case DERIVATION -> standing(derivation.scored().size(), settings.candidates().count());
       case RETRAINING ->
           standing(retraining.planned() - retraining.openTasks().size(), retraining.planned());
@@ -496,16 +497,7 @@ public final class SearchState {
         done,
         total,
         training.tally().loss(),
-        statistics.meanPerplexity(),
-        best().map(EvaluatedArchitecture::perplexity).orElse(Double.NaN),
-        statistics.meanReward(),
-        policy.baseline().rewards() == 0 ? Double.NaN : policy.baseline().value(),
-        statistics.meanEntropy(),
-        statistics.reconstructionLoss(),
-        bufferSize,
         usesMemory ? settings.memory().capacity() : 0,
-        settings.usesSharedWeights()
-            ? OptionalDouble.empty()
-            : OptionalDouble.of(best().map(EvaluatedArchitecture::reward).orElse(Double.NaN)));
+        Metric.current(summary(), !settings.usesSharedWeights()));
   }
 }

@@ -58,15 +58,15 @@ final class SharedTraining {
   List<Task.Training> plan(List<Architecture> cells, long firstTask, long policyVersion) {
     plannedEpochs++;
     List<Task.Training> tasks = new ArrayList<>();
-    for (int from = 0; from < cells.size(); from += settings.minibatchesPerLease()) {
-      int to = Math.min(from + settings.minibatchesPerLease(), cells.size());
+    for (int from = 0; from < cells.size(); from += settings.shared().minibatchesPerLease()) {
+      int to = Math.min(from + settings.shared().minibatchesPerLease(), cells.size());
       tasks.add(
           new Task.Training(
               firstTask + tasks.size(),
               cells.subList(from, to),
               policyVersion,
               plannedEpochs,
-              settings.learningRate().at(plannedEpochs),
+              settings.shared().learningRate().at(plannedEpochs),
               plannedMinibatches + from));
     }
     plannedMinibatches += cells.size();
@@ -125,11 +125,17 @@ final class SharedTraining {
   }
 
   /**
+   * The amount of training for which tasks were planned.
+   *
+   * @param epochs epochs whose cells have been sampled
+   * @param minibatches minibatches planned in the whole search
+   */
+  record Planned(int epochs, long minibatches) {}
+
+  /**
    * Shared training at one moment.
    *
    * @param epoch counted from 1
-   * @param plannedEpochs epochs whose cells have been sampled
-   * @param plannedMinibatches minibatches planned in the whole search
    * @param tasksDone tasks done in the whole search
    * @param tally sums over the epoch so far
    * @param tallyAhead sums over the next epoch, whose training may begin early
@@ -138,8 +144,7 @@ final class SharedTraining {
    */
   record Snapshot(
       int epoch,
-      int plannedEpochs,
-      long plannedMinibatches,
+      Planned planned,
       long tasksDone,
       TrainingTally tally,
       TrainingTally tallyAhead,
@@ -149,8 +154,7 @@ final class SharedTraining {
   Snapshot snapshot() {
     return new Snapshot(
         epoch,
-        plannedEpochs,
-        plannedMinibatches,
+        new Planned(plannedEpochs, plannedMinibatches),
         tasksDone,
         tally,
         tallyAhead,
@@ -161,8 +165,8 @@ final class SharedTraining {
   /** Restores a snapshot. */
   void restore(Snapshot snapshot) {
     epoch = snapshot.epoch();
-    plannedEpochs = snapshot.plannedEpochs();
-    plannedMinibatches = snapshot.plannedMinibatches();
+    plannedEpochs = snapshot.planned().epochs();
+    plannedMinibatches = snapshot.planned().minibatches();
     tasksDone = snapshot.tasksDone();
     tally = snapshot.tally();
     tallyAhead = snapshot.tallyAhead();

@@ -83,7 +83,7 @@ public sealed interface Task {
 
     @Override
     public long policyVersion() {
-      return candidate.policyVersion();
+      return candidate.origin().policyVersion();
     }
 
     @Override

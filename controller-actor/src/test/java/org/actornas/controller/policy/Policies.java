@@ -24,7 +24,13 @@ final class Policies {
       ReconstructionForm form,
       float reconstructionWeight) {
     return new PolicySettings(
-        hidden, 5, 2.5f, 2, 0.01f, entropyUse, entropyWeight, form, reconstructionWeight);
+        hidden,
+        5,
+        2.5f,
+        2,
+        0.01f,
+        new PolicySettings.EntropyTerm(entropyUse, entropyWeight),
+        new PolicySettings.ReconstructionTerm(form, reconstructionWeight));
   }
 
   static PolicyNetwork network(PolicySettings settings, int nodes, long seed) {

@@ -96,6 +96,13 @@ class ReconstructionLossTest {
   }
 
   private static PolicySettings learning(ReconstructionForm form) {
-    return new PolicySettings(32, 5, 2.5f, 0.1f, 0.01f, EntropyUse.REWARD, 0, form, 1);
+    return new PolicySettings(
+        32,
+        5,
+        2.5f,
+        0.1f,
+        0.01f,
+        new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
+        new PolicySettings.ReconstructionTerm(form, 1));
   }
 }

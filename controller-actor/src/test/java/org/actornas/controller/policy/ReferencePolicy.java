@@ -148,11 +148,11 @@ final class ReferencePolicy {
     for (int k = 0; k < sampled.size(); k++) {
       Trace trace = trace(sampled.get(k));
       loss -= advantages[k] * trace.logProbability(sampled.get(k)) / sampled.size();
-      if (settings.entropyUse() == EntropyUse.REGULARIZER) {
-        loss -= settings.entropyWeight() * trace.entropy() / sampled.size();
+      if (settings.entropy().use() == EntropyUse.REGULARIZER) {
+        loss -= settings.entropy().weight() * trace.entropy() / sampled.size();
       }
     }
-    return loss + settings.reconstructionWeight() * reconstruction(remembered);
+    return loss + settings.reconstruction().weight() * reconstruction(remembered);
   }
 
   /** L_Sup. */
@@ -160,7 +160,7 @@ final class ReferencePolicy {
     double loss = 0;
     for (Architecture architecture : remembered) {
       loss +=
-          switch (settings.reconstructionForm()) {
+          switch (settings.reconstruction().form()) {
             case NLL -> -trace(architecture).logProbability(architecture) / space.size();
             case SOFTMAX_CE -> softmaxCrossEntropy(architecture);
             case AUTOENCODE -> autoencode(architecture);

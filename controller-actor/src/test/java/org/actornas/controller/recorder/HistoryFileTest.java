@@ -107,16 +107,11 @@ class HistoryFileTest {
 
   private static EvaluatedArchitecture byProgram(Architecture architecture, Report report) {
     return new EvaluatedArchitecture(
-        Phase.CONTROLLER,
-        1,
-        0,
+        new EvaluatedArchitecture.Position(Phase.CONTROLLER, 1, 0),
         architecture,
         Double.NaN,
         report.reward(),
-        1.5,
-        "worker-1",
-        3,
-        0,
+        new EvaluatedArchitecture.Origin(1.5, "worker-1", 3, 0),
         Optional.of(report));
   }
 

@@ -127,7 +127,11 @@ class RunFilesTest {
 
   private static EvaluatedArchitecture candidate(int epoch, long step, double perplexity) {
     return new EvaluatedArchitecture(
-        Phase.DERIVATION, epoch, step, Cells.cell(step), perplexity, 0, 3.25, "worker-1", 7, 21);
+        new EvaluatedArchitecture.Position(Phase.DERIVATION, epoch, step),
+        Cells.cell(step),
+        perplexity,
+        0,
+        new EvaluatedArchitecture.Origin(3.25, "worker-1", 7, 21));
   }
 
   @Test

@@ -247,7 +247,9 @@ class ControllerCoreTest {
     assertThat(status.standing().phase()).isEqualTo("shared");
     assertThat(status.standing().done()).isEqualTo(2);
     assertThat(status.standing().total()).isEqualTo(3);
-    assertThat(status.standing().baseline()).as("before the first reward").isNaN();
+    assertThat(Metric.BASELINE.of(status.standing()).doubleValue())
+        .as("before the first reward")
+        .isNaN();
     assertThat(status.workers())
         .extracting(WorkerStatus::id, WorkerStatus::device, WorkerStatus::tasksDone)
         .containsExactly(tuple("w1", "cpu", 1L), tuple("w2", "cpu", 0L), tuple("w3", "cpu", 0L));
@@ -417,7 +419,8 @@ class ControllerCoreTest {
     List<String> recorded = new ArrayList<>();
     for (ControllerAction<FakeWorker> action : news) {
       if (action instanceof ControllerAction.RecordHistory<FakeWorker> history) {
-        recorded.add(history.lines().get(0).stage().label() + " " + history.lines().size());
+        recorded.add(
+            history.lines().get(0).stage().label() + " " + history.lines().size());
       } else if (action instanceof ControllerAction.RecordEpoch<FakeWorker> record) {
         recorded.add("epoch " + record.epoch().epoch());
         // two leases of training and two of evaluation
@@ -449,7 +452,7 @@ class ControllerCoreTest {
 
     assertThat(strategy.learned.get(1).remembered()).isEmpty();
     assertThat(strategy.learned.get(2).remembered()).isEqualTo(Cells.cells(7, 4));
-    assertThat(core.status().standing().bufferSize()).isEqualTo(10);
+    assertThat(Metric.BUFFER_SIZE.of(core.status().standing())).isEqualTo(10);
   }
 
   @Test
@@ -544,7 +547,7 @@ class ControllerCoreTest {
     FakeWorker worker = worker("w1");
     worker.doTasks(4);
     assertThat(saves).hasSize(1);
-    assertThat(saves.getLast().save().search().epoch()).isEqualTo(2);
+    assertThat(saves.getLast().save().search().point().epoch()).isEqualTo(2);
 
     core.onPause(now);
     act();
@@ -555,7 +558,7 @@ class ControllerCoreTest {
 
     assertThat(saves).hasSize(4);
     assertThat(saves.getLast().save().isLast()).isTrue();
-    assertThat(saves.getLast().save().search().phase()).isEqualTo(Phase.DONE);
+    assertThat(saves.getLast().save().search().point().phase()).isEqualTo(Phase.DONE);
   }
 
   @Test
@@ -801,9 +804,7 @@ class ControllerCoreTest {
             SmallSchedule.of(2, 2, 2, 2, new SearchSettings.Candidates(3, 1, retrained)),
             usesMemory,
             0,
-            1000,
-            10,
-            2000,
+            new ControllerSettings.TextSizes(1000, 10, 2000),
             new LeaseDesk.Rules(
                 "corpus-1", TIMEOUT, Integer.MAX_VALUE, MAX_ATTEMPTS, STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE)),

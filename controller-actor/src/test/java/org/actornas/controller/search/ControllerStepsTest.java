@@ -86,9 +86,17 @@ class ControllerStepsTest {
     assertThat(lines)
         .containsExactly(
             new EvaluatedArchitecture(
-                Phase.CONTROLLER, 9, 3, Cells.cell(50), 160, 0.5 + 1, 2, "w", 7, 21),
+                new EvaluatedArchitecture.Position(Phase.CONTROLLER, 9, 3),
+                Cells.cell(50),
+                160,
+                0.5 + 1,
+                new EvaluatedArchitecture.Origin(2, "w", 7, 21)),
             new EvaluatedArchitecture(
-                Phase.CONTROLLER, 9, 3, Cells.cell(51), 80, 1 + 2, 4, "w", 7, 21));
+                new EvaluatedArchitecture.Position(Phase.CONTROLLER, 9, 3),
+                Cells.cell(51),
+                80,
+                1 + 2,
+                new EvaluatedArchitecture.Origin(4, "w", 7, 21)));
   }
 
   @Test

@@ -31,7 +31,7 @@ class LeaseDeskTest {
     add(0, 1);
     ask("a");
 
-    askHolding("a", 0, 1);
+    askAhead("a", 0, 1);
 
     assertThat(decisions).containsExactly("a does 0/1", "a does 1/1");
   }
@@ -41,8 +41,8 @@ class LeaseDeskTest {
     add(0, 1);
     ask("a");
     ask("b");
-    askHolding("a", 0, 1);
-    askHolding("b", 1, 1);
+    askAhead("a", 0, 1);
+    askAhead("b", 1, 1);
     ask("c");
     decisions.clear();
 
@@ -61,7 +61,7 @@ class LeaseDeskTest {
     assertThat(decisions).containsExactly("a does 0/1", "b does 1/1");
     decisions.clear();
 
-    askHolding("a", 0, 1);
+    askAhead("a", 0, 1);
 
     assertThat(decisions).containsExactly("a does 2/1");
   }
@@ -97,10 +97,10 @@ class LeaseDeskTest {
   void a_request_ends_all_leases_that_the_worker_does_not_know() {
     add(0, 1, 2);
     ask("a");
-    askHolding("a", 0, 1); // the answer, 1/1, is lost
+    askAhead("a", 0, 1); // the answer, 1/1, is lost
     decisions.clear();
 
-    askHolding("a", 0, 1);
+    askAhead("a", 0, 1);
 
     assertThat(decisions).containsExactly("a does 1/2");
   }
@@ -112,7 +112,7 @@ class LeaseDeskTest {
     ask("a");
     decisions.clear();
 
-    askHolding("a", 0, 1);
+    askAhead("a", 0, 1);
 
     assertThat(decisions).isEmpty();
     assertThat(held("a")).contains(new LeaseId(0, 2, 2));
@@ -123,7 +123,7 @@ class LeaseDeskTest {
     add(0, 1);
     ask("a");
     ask("b");
-    askHolding("a", 0, 1);
+    askAhead("a", 0, 1);
     decisions.clear();
 
     desk.fail(new LeaseId(0, 1, 2), "a", "broken", false, NOW);
@@ -142,7 +142,7 @@ class LeaseDeskTest {
 
     desk.fail(new LeaseId(0, 1, 2), "a", "late", true, NOW);
     add(1);
-    askHolding("a", 0, 2);
+    askAhead("a", 0, 2);
 
     assertThat(decisions).containsExactly("a does 1/1");
   }
@@ -151,13 +151,13 @@ class LeaseDeskTest {
   void a_request_can_be_withdrawn_unless_a_lease_is_on_its_way() {
     add(0);
     ask("a");
-    askHolding("a", 0, 1);
+    askAhead("a", 0, 1);
     desk.withdraw("a", Optional.of(new LeaseId(0, 1, 2)), "a");
     add(1);
     desk.grant(NOW);
     assertThat(decisions).containsExactly("a does 0/1", "a is dismissed");
 
-    askHolding("a", 0, 1);
+    askAhead("a", 0, 1);
     desk.withdraw("a", Optional.of(new LeaseId(0, 1, 2)), "a");
 
     assertThat(decisions).containsExactly("a does 0/1", "a is dismissed", "a does 1/1");
@@ -169,7 +169,7 @@ class LeaseDeskTest {
     ask("b");
     ask("a");
     desk.leave("b", "b", NOW);
-    askHolding("a", 1, 1);
+    askAhead("a", 1, 1);
 
     assertThat(decisions).endsWith("a does 0/2");
     assertThat(held("a")).contains(new LeaseId(1, 1, 2));
@@ -191,7 +191,7 @@ class LeaseDeskTest {
     desk.request(new WorkerDescription(worker, "cpu", "corpus-1"), Optional.empty(), worker, NOW);
   }
 
-  private void askHolding(String worker, long task, int attempt) {
+  private void askAhead(String worker, long task, int attempt) {
     desk.request(
         new WorkerDescription(worker, "cpu", "corpus-1"),
         Optional.of(new LeaseId(task, attempt, 2)),

@@ -53,9 +53,9 @@ class OverlappedScheduleTest {
       assertThat(search.epochs).hasSize(EPOCHS);
       for (EpochSummary epoch : search.epochs) {
         assertThat(epoch.training().minibatches()).isEqualTo(MINIBATCHES);
-        assertThat(epoch.standing().trainLoss()).isEqualTo(4);
+        assertThat(epoch.training().loss()).isEqualTo(4);
         assertThat(Metric.EVALUATIONS.of(epoch)).isEqualTo(STEPS * CELLS);
-        assertThat(epoch.policyVersion()).isEqualTo((long) STEPS * epoch.epoch());
+        assertThat(epoch.policy().version()).isEqualTo((long) STEPS * epoch.epoch());
       }
       assertThat(search.tasks(Task.Training.class)).hasSize(3 * EPOCHS);
       assertThat(search.tasks(Task.Training.class))

@@ -103,8 +103,9 @@ class PolicyScheduleTest {
         .hasSize(STEPS * EPOCHS * CELLS)
         .allSatisfy(
             line -> {
-              assertThat(line.entropy()).isEqualTo(line.perplexity() / 100);
-              assertThat(line.reward()).isEqualTo(80 / line.perplexity() + 0.25 * line.entropy());
+              assertThat(line.origin().entropy()).isEqualTo(line.perplexity() / 100);
+              assertThat(line.reward())
+                  .isEqualTo(80 / line.perplexity() + 0.25 * line.origin().entropy());
             });
   }
 
@@ -117,7 +118,7 @@ class PolicyScheduleTest {
         .extracting(Next.Sample::count)
         .containsExactly(3, 3, 1, 2, 2);
     assertThat(search.epochs)
-        .extracting(epoch -> epoch.standing().bufferSize())
+        .extracting(epoch -> epoch.policy().bufferSize())
         .containsExactly(0, 3, 6, 7, 7, 7);
   }
 
@@ -135,7 +136,7 @@ class PolicyScheduleTest {
         .extracting(Next.Update::remembered)
         .containsExactlyElementsOf(expected);
     assertThat(search.epochs)
-        .extracting(epoch -> epoch.standing().reconstructionLoss())
+        .extracting(epoch -> epoch.statistics().reconstructionLoss())
         .containsExactly(
             OptionalDouble.empty(),
             OptionalDouble.empty(),

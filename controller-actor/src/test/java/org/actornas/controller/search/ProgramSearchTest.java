@@ -61,9 +61,7 @@ class ProgramSearchTest {
                 .byProgram(),
             false,
             0,
-            0,
-            1,
-            0,
+            new ControllerSettings.TextSizes(0, 1, 0),
             new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2))),
         1,
@@ -154,7 +152,7 @@ class ProgramSearchTest {
 
     assertThat(sampledAfter).isEqualTo(ScriptedSearch.range(EPOCHS * 10));
     assertThat(history)
-        .extracting(EvaluatedArchitecture::policyVersion)
+        .extracting(each -> each.origin().policyVersion())
         .isEqualTo(ScriptedSearch.range(EPOCHS * 10));
   }
 
@@ -166,7 +164,7 @@ class ProgramSearchTest {
     assertThat(completed.best().reward())
         .isEqualTo(history.stream().mapToDouble(EvaluatedArchitecture::reward).max().orElseThrow());
     assertThat(completed.candidates()).isEmpty();
-    assertThat(epochs.get(EPOCHS - 1).standing().bestReward()).hasValue(completed.best().reward());
+    assertThat(Metric.BEST_REWARD.of(epochs.get(EPOCHS - 1))).isEqualTo(completed.best().reward());
   }
 
   @Test

@@ -77,6 +77,10 @@ class RetrainingTest {
   /** One of the 16 cells with two nodes. */
   private static EvaluatedArchitecture candidate(int i, double perplexity) {
     return new EvaluatedArchitecture(
-        Phase.DERIVATION, 1, i, Architecture.of(i / 4, 0, i % 4), perplexity, 0, 1, "w", 0, 0);
+        new EvaluatedArchitecture.Position(Phase.DERIVATION, 1, i),
+        Architecture.of(i / 4, 0, i % 4),
+        perplexity,
+        0,
+        new EvaluatedArchitecture.Origin(1, "w", 0, 0));
   }
 }

@@ -85,14 +85,9 @@ public final class ScriptedSearch {
   static SearchSettings settings(int epochs, Asynchrony asynchrony, int retrained) {
     return new SearchSettings(
         epochs,
-        MINIBATCHES,
-        2,
-        new SearchSettings.LearningRate(20, 0.5f, 2),
-        STEPS,
-        CELLS,
+        new SearchSettings.SharedPhase(MINIBATCHES, 2, new SearchSettings.LearningRate(20, 0.5f, 2)),
+        new SearchSettings.ControllerPhase(STEPS, CELLS, 80, 0.95f),
         asynchrony,
-        80,
-        0.95f,
         MEMORY,
         new SearchSettings.Candidates(CANDIDATES, 3, retrained));
   }

@@ -7,8 +7,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
-import java.util.OptionalDouble;
-import org.actornas.protocol.status.Standing;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -79,9 +78,12 @@ class SearchHealthTest {
     for (double perplexity : perplexities) {
       statistics = statistics.evaluated(perplexity, 0, entropy);
     }
-    Standing standing =
-        new Standing(
-            number, 9, "epoch-end", 1, 1, 2, 0, 0, 0, 0, entropy, OptionalDouble.empty(), 0, 0);
-    return new EpochSummary(standing, 10, TrainingTally.NONE, statistics, 0);
+    return new EpochSummary(
+        number,
+        10,
+        TrainingTally.NONE,
+        statistics,
+        new EpochSummary.Policy(0, 0, 0),
+        Optional.empty());
   }
 }

@@ -1,4 +1,6 @@
 package org.actornas.controller.search;
+import org.actornas.protocol.wire.StandingWire;
+import java.util.Optional;
 
 import static org.actornas.controller.search.ScriptedSearch.CANDIDATES;
 import static org.actornas.controller.search.ScriptedSearch.CELLS;
@@ -112,20 +114,23 @@ class SearchStateTest {
     for (EpochSummary epoch : search.epochs) {
       List<EvaluatedArchitecture> lines =
           search.history.stream()
-              .filter(line -> line.stage() == Phase.CONTROLLER && line.epoch() == epoch.epoch())
+              .filter(
+                  line ->
+                      line.stage() == Phase.CONTROLLER
+                          && line.epoch() == epoch.epoch())
               .toList();
       assertThat(lines).hasSize(STEPS * CELLS);
       assertThat(epoch.training().minibatches()).isEqualTo(MINIBATCHES);
-      assertThat(epoch.standing().trainLoss()).isEqualTo(4);
+      assertThat(epoch.training().loss()).isEqualTo(4);
       assertThat(Metric.EVALUATIONS.of(epoch)).isEqualTo(STEPS * CELLS);
-      assertThat(epoch.standing().meanPerplexity())
+      assertThat(Metric.MEAN_PERPLEXITY.of(epoch).doubleValue())
           .isCloseTo(
               lines.stream().mapToDouble(EvaluatedArchitecture::perplexity).average().orElseThrow(),
               within(1e-9));
-      assertThat(epoch.standing().bestPerplexity())
+      assertThat(epoch.bestPerplexity())
           .isEqualTo(
               lines.stream().mapToDouble(EvaluatedArchitecture::perplexity).min().orElseThrow());
-      assertThat(epoch.policyVersion()).isEqualTo((long) STEPS * epoch.epoch());
+      assertThat(epoch.policy().version()).isEqualTo((long) STEPS * epoch.epoch());
     }
   }
 
@@ -144,7 +149,7 @@ class SearchStateTest {
               int candidate = (int) line.step();
               assertThat(line.stage()).isEqualTo(Phase.DERIVATION);
               assertThat(line.architecture()).isEqualTo(drawn.architectures().get(candidate));
-              assertThat(line.entropy()).isEqualTo(drawn.entropies().get(candidate));
+              assertThat(line.origin().entropy()).isEqualTo(drawn.entropies().get(candidate));
               assertThat(line.reward()).isZero();
             });
     assertThat(scored)
@@ -227,7 +232,7 @@ class SearchStateTest {
     search.state.apply(new SearchEvent.RewardAccepted(open.get(1).id(), "w", evaluated(90, 80)));
 
     assertThat(search.state.best().orElseThrow().perplexity()).isEqualTo(80);
-    assertThat(search.state.standing().bestPerplexity()).isEqualTo(80);
+    assertThat(Metric.BEST_PERPLEXITY.of(search.state.standing()).doubleValue()).isEqualTo(80);
   }
 
   @Test
@@ -328,7 +333,15 @@ class SearchStateTest {
     assertThat(search.state.standing().phase()).isEqualTo("derivation");
     assertThat(search.state.standing().done()).isEqualTo(3);
     assertThat(search.state.standing().total()).isEqualTo(CANDIDATES);
-    assertThat(search.state.standing().bufferSize()).isEqualTo(7);
+    assertThat(Metric.BUFFER_SIZE.of(search.state.standing())).isEqualTo(7);
     assertThat(search.state.standing().bufferCapacity()).isEqualTo(7);
   }
+
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void each_metric_of_the_status_has_a_field_of_its_type_in_the_message_between_nodes(boolean byProgram) {
+EpochSummary epoch = new EpochSummary(1, 1, TrainingTally.NONE, EpochStatistics.NONE, new EpochSummary.Policy(0, 0, 0), Optional.empty());
+
+assertThat(Metric.current(epoch, byProgram)).isNotEmpty().allSatisfy((name, value) -> assertThat(StandingWire.getDescriptor().findFieldByName(name).getDefaultValue()).hasSameClassAs(value));
+}
 }

@@ -21,14 +21,9 @@ public final class SmallSchedule {
       int epochs, int minibatches, int steps, int cells, SearchSettings.Candidates candidates) {
     return new SearchSettings(
         epochs,
-        3,
-        minibatches,
-        new SearchSettings.LearningRate(20, 1, 1),
-        steps,
-        cells,
+        new SearchSettings.SharedPhase(3, minibatches, new SearchSettings.LearningRate(20, 1, 1)),
+        new SearchSettings.ControllerPhase(steps, cells, 80, 0.95f),
         new Asynchrony(Schedule.ALTERNATING, 0, 0, 2),
-        80,
-        0.95f,
         new MemorySchedule(1, 5, 10, 5, 2, 4),
         candidates);
   }

@@ -21,7 +21,14 @@ import org.junit.jupiter.api.Test;
 
 class EnasTest {
   private static final PolicySettings SETTINGS =
-      new PolicySettings(8, 5, 2.5f, 0.1f, 0.05f, EntropyUse.REWARD, 0, ReconstructionForm.NLL, 1);
+      new PolicySettings(
+          8,
+          5,
+          2.5f,
+          0.1f,
+          0.05f,
+          new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
+          new PolicySettings.ReconstructionTerm(ReconstructionForm.NLL, 1));
 
   @Test
   void a_weight_is_the_truncated_ratio_of_probabilities() {

@@ -150,7 +150,13 @@ class SearchStrategyTest {
   private static SearchStrategy open(StrategyName name, SearchSpace space, long seed) {
     PolicySettings settings =
         new PolicySettings(
-            16, 5, 2.5f, 0.1f, 0.03f, EntropyUse.REWARD, 0, ReconstructionForm.RECALL, 0.1f);
+            16,
+            5,
+            2.5f,
+            0.1f,
+            0.03f,
+            new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
+            new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0.1f));
     return SearchStrategy.open(
         name, settings, space, new CounterRandom(seed), SessionSettings.singleThreaded());
   }

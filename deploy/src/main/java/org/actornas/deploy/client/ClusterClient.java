@@ -1,10 +1,6 @@
 package org.actornas.deploy.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -16,11 +12,13 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.StreamSupport;
+import java.util.Map;
+import org.actornas.deploy.client.CommandBody.Answer;
+import org.actornas.deploy.json.JsonText;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the web server of a node. */
 public final class ClusterClient {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Duration CONNECT = Duration.ofSeconds(5);
 
   /**
@@ -56,11 +54,13 @@ public final class ClusterClient {
    *
    * @param run the search to show in detail; if empty, the first one in the queue
    */
-  public JsonNode status(String run) throws ClusterException, InterruptedException {
+  public ClusterStatus status(String run) throws ClusterException, InterruptedException { return read(statusJson(run), ClusterStatus.class); }
+
+/** Returns the text of {@link #status}, including keys that only a newer node knows. */
+public String statusJson(String run) throws ClusterException, InterruptedException {
     return send(
         HttpRequest.newBuilder(
-                node.resolve("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8)))
-            .GET());
+            node.resolve("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
   }
 
   /**
@@ -69,10 +69,11 @@ public final class ClusterClient {
    */
   public List<Double> curve(String run) throws ClusterException, InterruptedException {
     String name = URLEncoder.encode(run, StandardCharsets.UTF_8);
-    JsonNode curve =
-        send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name)).GET()).path("curve");
-    return StreamSupport.stream(curve.spliterator(), false)
-        .map(mean -> mean.asDouble(Double.NaN))
+    record Run(List<@Nullable Double> curve) {}
+    return read(send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name))), Run.class)
+        .curve()
+        .stream()
+        .map(mean -> mean == null ? Double.NaN : mean)
         .toList();
   }
 
@@ -88,10 +89,7 @@ public final class ClusterClient {
    */
   public String submit(String run, String config, int priority, int weight)
       throws ClusterException, InterruptedException {
-    return message(
-        post(
-            "/search",
-            search(run).put("config", config).put("priority", priority).put("weight", weight)));
+    return post("/search", new CommandBody(run, config, priority, weight));
   }
 
   /**
@@ -102,22 +100,17 @@ public final class ClusterClient {
    * @return the node's answer, as text for the user
    */
   public String command(String what, String run) throws ClusterException, InterruptedException {
-    return message(post("/search/" + what, search(run)));
+    return post("/search/" + what, new CommandBody(run, null, null, null));
   }
 
-  /**
-   * Changes the priority or the weight of a search.
-   *
-   * @param what {@code priority} or {@code weight}
-   * @return the node's answer, as text for the user
-   */
-  public String change(String run, String what, int value)
-      throws ClusterException, InterruptedException {
-    return message(post("/search/" + what, search(run).put(what, value)));
+  /** Changes the priority of a search. Returns the node's answer, as text for the user. */
+  public String prioritize(String run, int priority) throws ClusterException, InterruptedException {
+    return post("/search/priority", new CommandBody(run, null, priority, null));
   }
 
-  private static ObjectNode search(String run) {
-    return JsonNodeFactory.instance.objectNode().put("run", run);
+  /** Changes the weight of a search. Returns the node's answer, as text for the user. */
+  public String weigh(String run, int weight) throws ClusterException, InterruptedException {
+    return post("/search/weight", new CommandBody(run, null, null, weight));
   }
 
   /**
@@ -126,24 +119,22 @@ public final class ClusterClient {
    * @return the node's answer, as text for the user
    */
   public String drain(String nodeName) throws ClusterException, InterruptedException {
-    return message(
-        post(
-            "/nodes/" + URLEncoder.encode(nodeName, StandardCharsets.UTF_8) + "/drain",
-            JsonNodeFactory.instance.objectNode()));
+    return post(
+        "/nodes/" + URLEncoder.encode(nodeName, StandardCharsets.UTF_8) + "/drain", Map.of());
   }
 
-  private JsonNode post(String path, ObjectNode body)
-      throws ClusterException, InterruptedException {
+  private String post(String path, Object body) throws ClusterException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(node.resolve(path))
             .header("User-Agent", PROGRAM)
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+            .POST(HttpRequest.BodyPublishers.ofString(JsonText.write(body)));
     token.value().ifPresent(known -> request.header("Authorization", "Bearer " + known));
-    return send(request);
+    return read(send(request), Answer.class).message();
   }
 
-  private JsonNode send(HttpRequest.Builder request) throws ClusterException, InterruptedException {
+  private String send(HttpRequest.Builder request)
+      throws ClusterException, InterruptedException {
     HttpResponse<String> response;
     try {
       response = http.send(request.timeout(ANSWER).build(), HttpResponse.BodyHandlers.ofString());
@@ -153,21 +144,19 @@ public final class ClusterClient {
           "no node of a cluster answers at %s (%s). Start a core node there, or name another one by --core or NAS_CORE"
               .formatted(node, reason(e)));
     }
-    JsonNode body = json(response.body());
-    switch (response.statusCode()) {
-      case OK -> {
-        return body;
-      }
+    
+    String message = read(response.body(), Answer.class).message();
+    switch (response.statusCode()) { case OK -> { return response.body().strip(); }
       case UNAVAILABLE ->
           throw new ClusterException(
               ClusterException.Reason.UNREACHABLE,
-              "%s can't answer at the moment: %s".formatted(node, message(body)));
+              "%s can't answer at the moment: %s".formatted(node, message));
       case UNAUTHORIZED ->
-          throw new ClusterException(ClusterException.Reason.REJECTED, token.refused(node));
+          throw new ClusterException(ClusterException.Reason.REJECTED, token.rejection(node));
       default ->
           throw new ClusterException(
               ClusterException.Reason.REJECTED,
-              body.path("message").asText("%s answers %d".formatted(node, response.statusCode())));
+              message.isEmpty() ? "%s answers %d".formatted(node, response.statusCode()) : message);
     }
   }
 
@@ -187,17 +176,13 @@ public final class ClusterClient {
     return "connection refused";
   }
 
-  private JsonNode json(String body) throws ClusterException {
+  private <T extends Record> T read(String body, Class<T> type) throws ClusterException {
     try {
-      return JSON.readTree(body);
+      return JsonText.read(body, type);
     } catch (JsonProcessingException e) {
       throw new ClusterException(
           ClusterException.Reason.UNREACHABLE,
           "the server at %s is not a node of a cluster".formatted(node));
     }
-  }
-
-  private static String message(JsonNode answer) {
-    return answer.path("message").asText();
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record Token(Optional<String> value, String source) {
   /** Explains to the user that the token is wrong or missing. */
-  String refused(URI node) {
+  String rejection(URI node) {
     return value.isPresent()
         ? ("%s rejects the token of %s. The token of a core node is nas.cluster.http.token, or the"
                 + " file http-token in its nas.cluster.directory. --token-file FILE or NAS_TOKEN"

@@ -1,12 +1,13 @@
 package org.actornas.deploy.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.client.ClusterClient;
+import org.actornas.deploy.client.ClusterStatus;
 import org.actornas.deploy.client.QueueView;
 import org.actornas.deploy.client.StatusView;
+import org.actornas.deploy.json.JsonText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -40,10 +41,10 @@ abstract class ClusterCommand implements Callable<Integer> {
 
     @Override
     String send(ClusterClient client) throws Exception {
-      JsonNode status = client.status(search.run());
+      
       return json
-          ? status.toString()
-          : String.join(System.lineSeparator(), StatusView.lines(status));
+          ? client.statusJson(search.run())
+          : String.join(System.lineSeparator(), StatusView.lines(client.status(search.run())));
     }
   }
 
@@ -134,10 +135,10 @@ abstract class ClusterCommand implements Callable<Integer> {
     private static String change(ClusterClient client, Change change) throws Exception {
       List<String> answers = new ArrayList<>();
       if (change.priority != null) {
-        answers.add(client.change(change.run, "priority", change.priority));
+        answers.add(client.prioritize(change.run, change.priority));
       }
       if (change.weight != null) {
-        answers.add(client.change(change.run, "weight", change.weight));
+        answers.add(client.weigh(change.run, change.weight));
       }
       if (answers.isEmpty()) {
         throw new CommandException(

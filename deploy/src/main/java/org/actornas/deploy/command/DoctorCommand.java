@@ -1,13 +1,13 @@
 package org.actornas.deploy.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.terminal.TerminalProbe;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +38,7 @@ final class DoctorCommand implements Callable<Integer> {
     show(tensorFlow);
     checks.addAll(tensorFlow);
     if (json) {
-      spec.commandLine().getOut().println(new ObjectMapper().writeValueAsString(checks));
+      spec.commandLine().getOut().println(JsonText.write(checks));
     }
     boolean fit = checks.stream().noneMatch(check -> check.state() == Check.State.BAD);
     return (fit ? ExitCode.OK : ExitCode.UNFIT_MACHINE).code();

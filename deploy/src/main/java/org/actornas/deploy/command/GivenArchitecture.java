@@ -31,7 +31,9 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     return nodeForm
         .map(form -> new ArchitectureJson(architecture, form))
         .orElseGet(
-            () -> new ArchitectureJson(model.cell(architecture.architecture()), model.nodeForm()));
+            () ->
+                new ArchitectureJson(
+                    model.cell(architecture.architecture()), model.cells().nodeForm()));
   }
 
   /**

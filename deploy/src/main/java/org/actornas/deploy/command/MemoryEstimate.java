@@ -43,7 +43,8 @@ final class MemoryEstimate {
     double positions = (double) model.batch() * model.bpttSteps();
     double step =
         positions
-            * (VALUES_A_WORD * words + VALUES_A_UNIT * model.nodes() * (double) model.hidden());
+            * (VALUES_A_WORD * words
+                + VALUES_A_UNIT * model.cells().nodes() * (double) model.hidden());
     int workers = settings.workers().count();
     // one copy in the store, and two in each worker: the pulled blocks and the model's variables
     double floats = weights * (1 + 2.0 * workers) + step * workers;

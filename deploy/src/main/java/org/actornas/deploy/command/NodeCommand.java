@@ -71,7 +71,7 @@ final class NodeCommand implements Callable<Integer> {
         RunLogging logging =
             RunLogging.open(
                 settings.log(),
-                cluster.directory(),
+                cluster.storage().directory(),
                 new LogOrigin(name, roles(cluster), ""),
                 probe.style(),
                 Set.of(),
@@ -145,18 +145,19 @@ final class NodeCommand implements Callable<Integer> {
         new RunPages(
             system,
             runs,
-            settings.cluster().directory().resolve("logs"),
+            settings.cluster().storage().directory().resolve("logs"),
             new RunPages.Place(runs.toString(), Version.current(), true),
             InstantSource.system());
-    return new KnownHosts(settings.cluster().http().host()).only(pages.route());
+    return new KnownHosts(settings.cluster().access().http().host()).only(pages.route());
   }
 
   private static String name(ClusterConfig cluster) {
     if (!cluster.name().isEmpty()) {
       return cluster.name();
     }
-    long number = cluster.port() == 0 ? ProcessHandle.current().pid() : cluster.port();
-    String host = cluster.host().replaceAll("[^A-Za-z0-9.-]", "_");
+    long number =
+        cluster.address().port() == 0 ? ProcessHandle.current().pid() : cluster.address().port();
+    String host = cluster.address().host().replaceAll("[^A-Za-z0-9.-]", "_");
     return roles(cluster) + "-" + host + "-" + number;
   }
 

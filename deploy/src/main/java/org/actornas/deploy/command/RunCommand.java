@@ -21,7 +21,6 @@ import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.SearchRunner;
-import org.actornas.deploy.run.Version;
 import org.actornas.deploy.run.WarmStart;
 import org.actornas.deploy.terminal.LineScreen;
 import org.actornas.deploy.terminal.LiveScreen;
@@ -187,9 +186,7 @@ final class RunCommand implements Callable<Integer> {
     ResolvedConfig resolved = prepared.config();
     SearchRequest request =
         new SearchRequest(
-            run.id(),
-            Version.current(),
-            run.path(),
+            run,
             resolved.settings(),
             prepared.corpus(),
             prepared.started(),
@@ -201,11 +198,11 @@ final class RunCommand implements Callable<Integer> {
         run.write(resolved); // only now is it certain that the search can continue
       }
       if (!quiet) {
-        screen.log("run " + request.id() + " in " + request.directory());
+        screen.log("run " + run.id() + " in " + run.path());
         if (!inStudy) {
           screen.log(
               "watch it in a browser: "
-                  + SuggestedCommand.of("web", String.valueOf(request.directory().getParent())));
+                  + SuggestedCommand.of("web", String.valueOf(run.path().getParent())));
         }
       }
       interruption.onInterrupt(cause -> search.stop(cause.name()));

@@ -108,7 +108,7 @@ final class SubmitCommand implements Callable<Integer> {
    */
   private static String message(ClusterClient client, String run) throws InterruptedException {
     try {
-      return client.status(run).path("message").asText();
+      return client.status(run).message();
     } catch (ClusterException e) {
       return ""; // the search is submitted all the same
     }

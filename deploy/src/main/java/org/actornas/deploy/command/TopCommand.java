@@ -1,6 +1,6 @@
 package org.actornas.deploy.command;
+import java.io.IOException;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +9,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.client.ClusterException;
+import org.actornas.deploy.client.ClusterStatus;
 import org.actornas.deploy.client.QueueView;
 import org.actornas.deploy.client.StatusView;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.terminal.Sparkline;
 import org.actornas.deploy.terminal.Style;
 import org.actornas.deploy.terminal.Terminal;
@@ -61,7 +63,7 @@ final class TopCommand implements Callable<Integer> {
       do {
         if (probe.live() && !json) {
           terminal.show(read(client, search.run(), probe.style()));
-        } else if (isLast(print(client.status(search.run())))) {
+        } else if (isLast(print(client.statusJson(search.run())))) {
           break;
         }
       } while (!end.await(interval, TimeUnit.SECONDS));
@@ -70,9 +72,9 @@ final class TopCommand implements Callable<Integer> {
   }
 
   /** Prints the state of the cluster for a script or a file. */
-  private JsonNode print(JsonNode status) {
+  private ClusterStatus print(String answer) throws IOException { ClusterStatus status = JsonText.read(answer, ClusterStatus.class);
     if (json) {
-      out.println(status);
+      out.println(answer);
     } else {
       StatusView.lines(status).forEach(out::println);
       out.println();
@@ -81,8 +83,8 @@ final class TopCommand implements Callable<Integer> {
   }
 
   /** Whether the search that the user has named is over. */
-  private boolean isLast(JsonNode status) {
-    return !search.run().isEmpty() && QueueView.isOver(status);
+  private boolean isLast(ClusterStatus status) {
+    return !search.run().isEmpty() && QueueView.isOver(status.stage());
   }
 
   /**
@@ -114,9 +116,9 @@ final class TopCommand implements Callable<Integer> {
       throws InterruptedException {
     Style style = terminal.withWidth(terminal.width() - 1); // some terminals wrap a full line
     try {
-      JsonNode status = client.status(run);
+      ClusterStatus status = client.status(run);
       List<String> lines = new ArrayList<>(StatusView.lines(status, style));
-      lines.addAll(curve(client, status.path("run").asText(), style));
+      lines.addAll(curve(client, status.run(), style));
       return lines;
     } catch (ClusterException e) {
       return StatusView.wrapped(String.valueOf(e.getMessage()), style.width());

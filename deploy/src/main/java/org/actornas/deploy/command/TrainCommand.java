@@ -286,8 +286,8 @@ final class TrainCommand implements Callable<Integer> {
         Locale.ROOT,
         "  validation           %10s%n  test                 %10s%n"
             + "  epochs               %10d%s%n  files                %s%n",
-        NumberText.perplexity(cell.valid().perplexity()),
-        NumberText.perplexity(cell.test().perplexity()),
+        NumberText.perplexity(cell.scores().valid().perplexity()),
+        NumberText.perplexity(cell.scores().test().perplexity()),
         cell.epochs(),
         ended(cell.ended(), limits),
         directory.resolve(BEST));
@@ -316,7 +316,7 @@ final class TrainCommand implements Callable<Integer> {
               Optional.of(
                   "Word frequencies alone reach a perplexity of %s, so the model has learned too little. %s"
                       .formatted(
-                          NumberText.perplexity(cell.unigramPerplexity()),
+                          NumberText.perplexity(cell.scores().unigramPerplexity()),
                           Remedy.SHORT_TRAINING.sentence()));
           case GUESSING ->
               Optional.of(
@@ -324,6 +324,8 @@ final class TrainCommand implements Callable<Integer> {
                       .formatted(
                           Remedy.DIVERGED_TRAINING.sentence(), Remedy.SHORT_TRAINING.text()));
         };
-    return Stream.of(quality, cell.unknownWords().warning()).flatMap(Optional::stream).toList();
+    return Stream.of(quality, cell.scores().unknownWords().warning())
+        .flatMap(Optional::stream)
+        .toList();
   }
 }

@@ -9,19 +9,27 @@ import org.actornas.protocol.log.Labelled;
 public record ClusterConfig(
     List<Role> roles,
     String name,
-    String host,
-    int port,
-    int weightsPort,
-    Discovery discovery,
-    int coreNodes,
+    Address address,
+    Joining joining,
     int searchesAtOnce,
-    List<String> seeds,
-    Path directory,
-    String corpusPath,
-    Http http,
-    Tls tls,
-    boolean trustedNetwork,
-    boolean allowPrograms) {
+    Storage storage,
+    Access access) {
+
+  /** The address at which other nodes reach this node. */
+  public record Address(String host, int port, int weightsPort) {}
+
+  /** The settings for finding and forming the cluster. */
+  public record Joining(Discovery discovery, int coreNodes, List<String> seeds) {
+    public Joining {
+      seeds = List.copyOf(seeds);
+    }
+  }
+
+  /** The node's own folder, and its copy of the text. */
+  public record Storage(Path directory, String corpusPath) {}
+
+  /** The settings that decide who may use the node, and for what. */
+  public record Access(Http http, Tls tls, boolean trustedNetwork, boolean allowPrograms) {}
 
   /** What a node does. The labels are also the roles in Akka's cluster. */
   public enum Role implements Labelled {
@@ -47,7 +55,6 @@ public record ClusterConfig(
 
   public ClusterConfig {
     roles = roles.stream().distinct().toList();
-    seeds = List.copyOf(seeds);
   }
 
   public boolean isCore() {

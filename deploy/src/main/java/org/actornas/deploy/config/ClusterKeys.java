@@ -33,36 +33,44 @@ final class ClusterKeys {
               "cluster.name",
               SearchConfig.Run.ID,
               name -> name.isEmpty() || SearchConfig.Run.isId(name)),
-          host("cluster.host"),
-          whole("cluster.port", 0, MAX_PORT),
-          whole("cluster.weights-port", 0, MAX_PORT),
-          choice("cluster.discovery", ClusterConfig.Discovery.class),
-          whole("cluster.core-nodes", 1, 100),
+          record(
+              ClusterConfig.Address.class,
+              host("cluster.host"),
+              whole("cluster.port", 0, MAX_PORT),
+              whole("cluster.weights-port", 0, MAX_PORT)),
+          record(
+              ClusterConfig.Joining.class,
+              choice("cluster.discovery", ClusterConfig.Discovery.class),
+              whole("cluster.core-nodes", 1, 100),
+              list(
+                  "cluster.seeds",
+                  "a list of host:port, such as [\"10.0.0.1:25520\"]",
+                  ClusterKeys::seed)),
           whole("cluster.searches-at-once", 1, 100),
-          list(
-              "cluster.seeds",
-              "a list of host:port, such as [\"10.0.0.1:25520\"]",
-              ClusterKeys::seed),
-          folder("cluster.directory", "a folder"),
-          text("cluster.corpus-path", "a folder, or nothing", any -> true),
           record(
-              ClusterConfig.Http.class,
-              host("cluster.http.host"),
-              whole("cluster.http.port", 0, MAX_PORT),
-              text(
-                  "cluster.http.token",
-                  "at least 16 letters and digits, or nothing",
-                  token -> token.isEmpty() || token.matches("[\\x21-\\x7e]{16,}"))),
+              ClusterConfig.Storage.class,
+              folder("cluster.directory", "a folder"),
+              text("cluster.corpus-path", "a folder, or nothing", any -> true)),
           record(
-              ClusterConfig.Tls.class,
-              flag("cluster.tls.enabled"),
+              ClusterConfig.Access.class,
               record(
-                  NodeCertificates.class,
-                  file("cluster.tls.key"),
-                  file("cluster.tls.certificate"),
-                  file("cluster.tls.authority"))),
-          flag("cluster.trusted-network"),
-          flag("cluster.allow-programs"));
+                  ClusterConfig.Http.class,
+                  host("cluster.http.host"),
+                  whole("cluster.http.port", 0, MAX_PORT),
+                  text(
+                      "cluster.http.token",
+                      "at least 16 letters and digits, or nothing",
+                      token -> token.isEmpty() || token.matches("[\\x21-\\x7e]{16,}"))),
+              record(
+                  ClusterConfig.Tls.class,
+                  flag("cluster.tls.enabled"),
+                  record(
+                      NodeCertificates.class,
+                      file("cluster.tls.key"),
+                      file("cluster.tls.certificate"),
+                      file("cluster.tls.authority"))),
+              flag("cluster.trusted-network"),
+              flag("cluster.allow-programs")));
 
   private ClusterKeys() {}
 

@@ -96,7 +96,7 @@ public record SearchConfig(
 
   /** Whether the architectures are recurrent cells. */
   public boolean searchesCells() {
-    return space.equals(RecurrentCell.space(model.nodes()));
+    return space.equals(RecurrentCell.space(model.cells().nodes()));
   }
 
   /**
@@ -105,7 +105,7 @@ public record SearchConfig(
    */
   public String json(Architecture architecture) {
     return searchesCells()
-        ? new ArchitectureJson(model.cell(architecture), model.nodeForm()).text().strip()
+        ? new ArchitectureJson(model.cell(architecture), model.cells().nodeForm()).text().strip()
         : space.json(architecture);
   }
 
@@ -142,22 +142,18 @@ public record SearchConfig(
     }
   }
 
+  /** The form of all cells of the search. Formulas call the number of cell nodes N. */
+  public record Cells(int nodes, NodeForm nodeForm, CellOutput output) {}
+
   /**
    * The language model with the shared weights. Formulas call its sizes H ({@code hidden}), E
-   * ({@code embedding}), N ({@code nodes}), B ({@code batch}) and T ({@code bpttSteps}).
+   * ({@code embedding}), B ({@code batch}) and T ({@code bpttSteps}).
    */
   public record Model(
-      int hidden,
-      int embedding,
-      int nodes,
-      NodeForm nodeForm,
-      CellOutput output,
-      int batch,
-      int bpttSteps,
-      float initialRange) {
+      int hidden, int embedding, Cells cells, int batch, int bpttSteps, float initialRange) {
     /** The cell of an architecture of the search space. */
     public RecurrentCell cell(Architecture architecture) {
-      return new RecurrentCell(architecture, output);
+      return new RecurrentCell(architecture, cells.output());
     }
   }
 
@@ -251,7 +247,7 @@ public record SearchConfig(
 
   /** Replaces the folders, devices, threads and log of this search by those of a node. */
   public SearchConfig onNode(SearchConfig node, String id, int cores) {
-    String text = node.cluster().corpusPath();
+    String text = node.cluster().storage().corpusPath();
     return new SearchConfig(
         new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
         text.isEmpty() ? corpus : new Corpus(text, corpus.maxVocabulary()),
@@ -326,13 +322,17 @@ public record SearchConfig(
 
   /** H of the model that the workers of a search train. */
   int trainedHidden() {
-    return evaluation.kind() == EvaluationKind.SCRATCH ? scratch.hidden() : model.hidden();
+    return evaluation.kind() == EvaluationKind.SCRATCH ? scratch.sizes().hidden() : model.hidden();
   }
 
   /** The sizes of the shared weights for a vocabulary of V words. */
   public WeightsShape shape(int vocabulary) {
     return new WeightsShape(
-        vocabulary, model.embedding(), model.hidden(), model.nodes(), model.nodeForm());
+        vocabulary,
+        model.embedding(),
+        model.hidden(),
+        model.cells().nodes(),
+        model.cells().nodeForm());
   }
 
   /**

@@ -92,9 +92,11 @@ final class SearchKeys {
           SearchConfig.Model.class,
           HIDDEN,
           orWhereZero(whole("model.embedding-size", 0, MAX_SIZE), HIDDEN),
-          NODES,
-          choice("search-space.node", NodeForm.class),
-          choice("search-space.output", CellOutput.class),
+          record(
+              SearchConfig.Cells.class,
+              NODES,
+              choice("search-space.node", NodeForm.class),
+              choice("search-space.output", CellOutput.class)),
           whole("model.batch-size", 1, MAX_SIZE),
           whole("model.bptt-steps", 1, MAX_SIZE),
           real("model.initial-range", Range.POSITIVE));
@@ -131,23 +133,27 @@ final class SearchKeys {
       record(
           SearchSettings.class,
           whole("search.epochs", 1),
-          whole("search.shared-minibatches", 1),
-          whole("search.minibatches-per-lease", 1),
           record(
-              SearchSettings.LearningRate.class,
-              real("search.learning-rate.initial", Range.POSITIVE),
-              real("search.learning-rate.decay", Range.UP_TO_ONE),
-              whole("search.learning-rate.decay-after-epoch", 0)),
-          whole("search.controller-steps", 1),
-          whole("policy.architectures-per-step", 1, MAX_SIZE),
+              SearchSettings.SharedPhase.class,
+              whole("search.shared-minibatches", 1),
+              whole("search.minibatches-per-lease", 1),
+              record(
+                  SearchSettings.LearningRate.class,
+                  real("search.learning-rate.initial", Range.POSITIVE),
+                  real("search.learning-rate.decay", Range.UP_TO_ONE),
+                  whole("search.learning-rate.decay-after-epoch", 0))),
+          record(
+              SearchSettings.ControllerPhase.class,
+              whole("search.controller-steps", 1),
+              whole("policy.architectures-per-step", 1, MAX_SIZE),
+              real("search.reward-scale", Range.POSITIVE),
+              real("search.baseline-decay", Range.BELOW_ONE)),
           record(
               Asynchrony.class,
               choice("search.schedule", Schedule.class),
               whole("policy.max-lag", 0),
               whole("policy.max-staleness", 0),
               real("policy.max-importance-weight", Range.AT_LEAST_ONE)),
-          real("search.reward-scale", Range.POSITIVE),
-          real("search.baseline-decay", Range.BELOW_ONE),
           MEMORY,
           record(
               SearchSettings.Candidates.class,
@@ -163,38 +169,46 @@ final class SearchKeys {
           real("policy.tanh-constant", Range.POSITIVE),
           real("policy.initial-range", Range.POSITIVE),
           real("policy.learning-rate", Range.POSITIVE),
-          choice("policy.entropy-use", EntropyUse.class),
-          real("policy.entropy-weight", Range.NOT_NEGATIVE),
-          choice("reconstruction.loss", ReconstructionForm.class),
-          real("reconstruction.weight", Range.NOT_NEGATIVE));
+          record(
+              PolicySettings.EntropyTerm.class,
+              choice("policy.entropy-use", EntropyUse.class),
+              real("policy.entropy-weight", Range.NOT_NEGATIVE)),
+          record(
+              PolicySettings.ReconstructionTerm.class,
+              choice("reconstruction.loss", ReconstructionForm.class),
+              real("reconstruction.weight", Range.NOT_NEGATIVE)));
 
   private static final Key<Integer> SCRATCH_HIDDEN = whole("from-scratch.hidden-size", 1, MAX_SIZE);
 
   private static final Setting<ScratchSettings> SCRATCH =
       record(
           ScratchSettings.class,
-          orWhereZero(whole("from-scratch.embedding-size", 0, MAX_SIZE), SCRATCH_HIDDEN),
-          SCRATCH_HIDDEN,
-          whole("from-scratch.batch-size", 1, MAX_SIZE),
-          whole("from-scratch.bptt-steps", 1, MAX_SIZE),
+          record(
+              ScratchSettings.Sizes.class,
+              orWhereZero(whole("from-scratch.embedding-size", 0, MAX_SIZE), SCRATCH_HIDDEN),
+              SCRATCH_HIDDEN,
+              whole("from-scratch.batch-size", 1, MAX_SIZE),
+              whole("from-scratch.bptt-steps", 1, MAX_SIZE)),
           real("from-scratch.initial-range", Range.POSITIVE),
           record(
-              Dropouts.class,
-              real("from-scratch.dropout.embedding", Range.BELOW_ONE),
-              real("from-scratch.dropout.input", Range.BELOW_ONE),
-              real("from-scratch.dropout.state", Range.BELOW_ONE),
-              real("from-scratch.dropout.output", Range.BELOW_ONE),
-              real("from-scratch.dropout.weights", Range.BELOW_ONE)),
-          record(
-              Penalties.class,
-              real("from-scratch.l2", Range.NOT_NEGATIVE),
-              real("from-scratch.activation-regularization", Range.NOT_NEGATIVE),
-              real("from-scratch.temporal-activation-regularization", Range.NOT_NEGATIVE)),
-          real("from-scratch.max-hidden-norm", Range.POSITIVE),
+              Regularization.class,
+              record(
+                  Dropouts.class,
+                  real("from-scratch.dropout.embedding", Range.BELOW_ONE),
+                  real("from-scratch.dropout.input", Range.BELOW_ONE),
+                  real("from-scratch.dropout.state", Range.BELOW_ONE),
+                  real("from-scratch.dropout.output", Range.BELOW_ONE),
+                  real("from-scratch.dropout.weights", Range.BELOW_ONE)),
+              record(
+                  Penalties.class,
+                  real("from-scratch.l2", Range.NOT_NEGATIVE),
+                  real("from-scratch.activation-regularization", Range.NOT_NEGATIVE),
+                  real("from-scratch.temporal-activation-regularization", Range.NOT_NEGATIVE)),
+              real("from-scratch.max-hidden-norm", Range.POSITIVE),
+              real("from-scratch.max-gradient-norm", Range.POSITIVE)),
           record(
               ScratchSettings.Descent.class,
               real("from-scratch.learning-rate.initial", Range.POSITIVE),
-              real("from-scratch.max-gradient-norm", Range.POSITIVE),
               real("from-scratch.learning-rate.decay", Range.UP_TO_ONE),
               whole("from-scratch.learning-rate.decay-after-epoch", 0),
               flag("from-scratch.learning-rate.decay-on-plateau"),

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,6 +25,7 @@ import org.actornas.analysis.evidence.ProgramEvidence.Evaluation;
 import org.actornas.analysis.evidence.Provenance;
 import org.actornas.analysis.evidence.Retrained;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.SearchEvidence;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.recorder.EpochsFile;
@@ -152,10 +152,20 @@ public final class EvidenceReader {
       throws IOException {
     List<EvaluatedArchitecture> history = history(directory, config);
     return new ProgramEvidence(
-        facts.id(),
-        facts.strategy(),
-        reconstruction(config),
-        facts.seed(),
+        new SearchEvidence.Run(
+            facts.id(),
+            facts.strategy(),
+            reconstruction(config),
+            facts.seed(),
+            epochs(directory),
+            provenance(
+                facts
+                    .corpus()
+                    .map(text -> "training from scratch on " + corpusText(text))
+                    .orElse("program " + config.evaluation().programText()),
+                Map.of(),
+                directory,
+                facts)),
         config.space(),
         history.stream()
             .flatMap(
@@ -168,23 +178,17 @@ public final class EvidenceReader {
                 epoch ->
                     new EpochDecisions(
                         epoch.getKey(), epoch.getValue().entropies(), epoch.getValue().shares()))
-            .toList(),
-        epochs(directory),
-        provenance(
-            facts
-                .corpus()
-                .map(text -> "training from scratch on " + corpusText(text))
-                .orElse("program " + config.evaluation().programText()),
-            Map.of(),
-            directory,
-            facts));
+            .toList());
   }
 
   private RunEvidence cells(Path directory, RunFacts facts, SearchConfig config, CorpusFacts corpus)
       throws IOException, UnreadableRunException {
     List<EvaluatedArchitecture> end =
         history(directory, config).stream()
-            .filter(line -> line.epoch() == facts.epochs() && line.stage() != Phase.CONTROLLER)
+            .filter(
+                line ->
+                    line.epoch() == facts.epochs()
+                        && line.stage() != Phase.CONTROLLER)
             .sorted(Comparator.comparingLong(EvaluatedArchitecture::step))
             .toList();
     List<Candidate> candidates = candidates(directory, config, end);
@@ -206,19 +210,19 @@ public final class EvidenceReader {
       trained = trace(policy.trace(cells));
     }
     return new RunEvidence(
-        facts.id(),
-        facts.strategy(),
-        reconstruction(config),
-        facts.seed(),
+        new SearchEvidence.Run(
+            facts.id(),
+            facts.strategy(),
+            reconstruction(config),
+            facts.seed(),
+            epochs(directory),
+            provenance(corpusText(corpus), cellFacts(corpus, config), directory, facts)),
         new CorpusEvidence(corpus.vocabulary(), corpus.unigramPerplexity(), corpus.unknownWords()),
-        config.model().output(),
+        config.model().cells().output(),
         candidates,
-        untrained,
-        trained,
-        epochs(directory),
+        new RunEvidence.Traces(untrained, trained),
         retrained(end),
-        TrainedResult.read(directory),
-        provenance(corpusText(corpus), cellFacts(corpus, config), directory, facts));
+        TrainedResult.read(directory));
   }
 
   private List<EvaluatedArchitecture> history(Path directory, SearchConfig config)
@@ -238,7 +242,9 @@ public final class EvidenceReader {
             .filter(line -> line.stage() == Phase.DERIVATION)
             .collect(
                 Collectors.toMap(
-                    EvaluatedArchitecture::step, EvaluatedArchitecture::perplexity, (a, b) -> b));
+                    EvaluatedArchitecture::step,
+                    EvaluatedArchitecture::perplexity,
+                    (a, b) -> b));
     return end.stream()
         .filter(line -> line.stage() == Phase.RETRAINING)
         .map(
@@ -304,8 +310,8 @@ public final class EvidenceReader {
         ? Optional.of(
             "%s x %s"
                 .formatted(
-                    config.policy().reconstructionForm().label(),
-                    config.policy().reconstructionWeight()))
+                    config.policy().reconstruction().form().label(),
+                    config.policy().reconstruction().weight()))
         : Optional.empty();
   }
 
@@ -319,7 +325,6 @@ public final class EvidenceReader {
   }
 
   private static EpochPoint point(EpochsFile.Epoch epoch) {
-    double reconstructionLoss = epoch.value(Metric.RECONSTRUCTION_LOSS);
     return new EpochPoint(
         epoch.epoch(),
         epoch.value(Metric.TRAIN_PERPLEXITY),
@@ -327,10 +332,8 @@ public final class EvidenceReader {
         epoch.value(Metric.MEAN_REWARD),
         epoch.value(Metric.BASELINE),
         epoch.value(Metric.MEAN_ENTROPY),
-        epoch.value(Metric.POLICY_LOSS),
-        Double.isNaN(reconstructionLoss)
-            ? OptionalDouble.empty()
-            : OptionalDouble.of(reconstructionLoss));
+        new EpochPoint.Losses(
+            epoch.value(Metric.POLICY_LOSS), epoch.value(Metric.RECONSTRUCTION_LOSS)));
   }
 
   /**

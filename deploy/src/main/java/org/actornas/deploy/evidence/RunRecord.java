@@ -69,14 +69,17 @@ public record RunRecord(
    */
   public Stream<EvaluatedArchitecture> candidates() {
     return history.stream()
-        .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == epochs.size());
+        .filter(
+            cell ->
+                cell.stage() == Phase.DERIVATION
+                    && cell.epoch() == epochs.size());
   }
 
   /**
    * The number of candidates to train from scratch. Until all candidates are scored, this is an
    * upper limit.
    */
-  public int retrainingsPlanned() {
+  public int cellsToRetrain() {
     int most = config.search().candidates().retrained();
     long distinct =
         candidates()
@@ -91,7 +94,10 @@ public record RunRecord(
   public int retrained() {
     return (int)
         history.stream()
-            .filter(cell -> cell.stage() == Phase.RETRAINING && cell.epoch() == epochs.size())
+            .filter(
+                cell ->
+                    cell.stage() == Phase.RETRAINING
+                        && cell.epoch() == epochs.size())
             .count();
   }
 
@@ -119,7 +125,9 @@ public record RunRecord(
       return candidate;
     }
     int epoch = history.get(history.size() - 1).epoch();
-    return history.stream().filter(line -> isByProgram() || line.epoch() == epoch).min(order);
+    return history.stream()
+        .filter(line -> isByProgram() || line.epoch() == epoch)
+        .min(order);
   }
 
   /** The time that the finished epochs took. */
@@ -156,7 +164,7 @@ public record RunRecord(
   private double tokensAfterEpochs(CorpusFacts text) {
     SearchSettings.Candidates planned = config.search().candidates();
     double scored = scoringLeft() * planned.passes() * text.validTokens() / SCORING_SPEEDUP;
-    int retrainings = Math.max(0, retrainingsPlanned() - retrained());
+    int retrainings = Math.max(0, cellsToRetrain() - retrained());
     return scored + (double) retrainings * config.study().retrainEpochs() * text.trainTokens();
   }
 

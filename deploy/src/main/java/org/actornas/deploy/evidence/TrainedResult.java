@@ -1,8 +1,6 @@
 package org.actornas.deploy.evidence;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,11 +8,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.worker.scratch.EndReason;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@code best/result.json}: the perplexities of the best cell, trained from scratch. */
 final class TrainedResult {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private record Keys(
+      @Nullable Double validPerplexity,
+      @Nullable Double testPerplexity,
+      int epochs,
+      String ended) {}
 
   private TrainedResult() {}
 
@@ -25,17 +29,18 @@ final class TrainedResult {
       return Optional.empty();
     }
     try {
-      JsonNode json = JSON.readTree(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-      if (!json.path("valid_perplexity").isNumber() || !json.path("test_perplexity").isNumber()) {
+      Keys keys =
+          JsonText.read(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), Keys.class);
+      if (keys.validPerplexity == null || keys.testPerplexity == null) {
         throw new DamagedFileException(
             file, "it should have the numbers 'valid_perplexity' and 'test_perplexity'");
       }
       return Optional.of(
           new TrainedBest(
-              json.path("valid_perplexity").asDouble(),
-              json.path("test_perplexity").asDouble(),
-              json.path("epochs").asInt(),
-              json.path("ended").asText().equals(EndReason.TIME_BUDGET.label())));
+              keys.validPerplexity,
+              keys.testPerplexity,
+              keys.epochs,
+              keys.ended.equals(EndReason.TIME_BUDGET.label())));
     } catch (JsonProcessingException e) {
       throw new DamagedFileException(file, e.getOriginalMessage(), e);
     }

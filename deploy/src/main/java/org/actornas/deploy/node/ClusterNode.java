@@ -115,7 +115,9 @@ public final class ClusterNode {
           Reason.CONFIGURATION,
           "the node can't listen to nas.cluster.host and port, %s:%d: %s"
               .formatted(
-                  settings.cluster().host(), settings.cluster().port(), ListenFailure.text(e)),
+                  settings.cluster().address().host(),
+                  settings.cluster().address().port(),
+                  ListenFailure.text(e)),
           e);
     }
     ClusterNode node = new ClusterNode(settings, name, system);
@@ -197,7 +199,7 @@ public final class ClusterNode {
   private void join() {
     ClusterConfig cluster = settings.cluster();
     system.systemActorOf(JoinWatch.create(cluster, name), "join-watch", Props.empty());
-    if (cluster.discovery() == ClusterConfig.Discovery.KUBERNETES) {
+    if (cluster.joining().discovery() == ClusterConfig.Discovery.KUBERNETES) {
       ClusterBootstrap.get(system).start();
     } else {
       Cluster.get(system).manager().tell(new JoinSeedNodes(NodeAkka.seeds(cluster)));
@@ -261,7 +263,7 @@ public final class ClusterNode {
   private ServerBinding serve(
       ActorRef<HostProtocol> host, NodeMetrics metrics, Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
-    ClusterConfig.Http http = settings.cluster().http();
+    ClusterConfig.Http http = settings.cluster().access().http();
     try {
       Route api = new HttpApi(system, host, token(), this::missing, metrics).route();
       return Http.get(system)
@@ -288,10 +290,12 @@ public final class ClusterNode {
 
   private Optional<HttpToken> token() throws IOException {
     ClusterConfig cluster = settings.cluster();
-    if (!cluster.http().token().isEmpty()) {
-      return Optional.of(HttpToken.of(cluster.http().token()));
+    if (!cluster.access().http().token().isEmpty()) {
+      return Optional.of(HttpToken.of(cluster.access().http().token()));
     }
-    return cluster.isCore() ? Optional.of(HttpToken.kept(cluster.directory())) : Optional.empty();
+    return cluster.isCore()
+        ? Optional.of(HttpToken.kept(cluster.storage().directory()))
+        : Optional.empty();
   }
 
   /** Makes the node leave the cluster and end. Returns at once. */

@@ -1,4 +1,5 @@
 package org.actornas.deploy.node;
+import com.fasterxml.jackson.databind.JsonMappingException;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -16,23 +17,25 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.actornas.deploy.client.ClusterStatus;
+import org.actornas.deploy.client.CommandBody;
 import org.actornas.deploy.metrics.NodeMetrics;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.log.LogEvent;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,9 +61,9 @@ import org.slf4j.LoggerFactory;
  * searches at the moment.
  */
 final class HttpApi extends AllDirectives {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
   private static final String BEARER = "Bearer ";
+
 
   /**
    * The limit for the answer to a command. It is long enough to read the text of a submitted
@@ -129,14 +132,19 @@ final class HttpApi extends AllDirectives {
   }
 
   /** Reads the request's body as a JSON object. A missing body counts as an empty object. */
-  private Route body(Function<JsonNode, Route> inner) {
+  private Route body(Function<CommandBody, Route> inner) {
     return entity(
         akka.http.javadsl.unmarshalling.Unmarshaller.entityToString(),
         text -> {
           try {
-            return inner.apply(JSON.readTree(text.isBlank() ? "{}" : text));
+            return inner.apply(JsonText.read(text.isBlank() ? "{}" : text, CommandBody.class));
+          } catch (JsonMappingException e) {
+            return badRequest(
+                "%s is invalid; expected an object in which run and config are strings, and priority and weight are whole numbers"
+                    .formatted(
+                        e.getPath().isEmpty() ? "the body" : e.getPath().get(0).getFieldName()));
           } catch (JsonProcessingException e) {
-            return complete(refusal(StatusCodes.BAD_REQUEST, "no JSON: " + e.getOriginalMessage()));
+            return badRequest("no JSON: " + e.getOriginalMessage());
           }
         });
   }
@@ -144,9 +152,7 @@ final class HttpApi extends AllDirectives {
   /** A command for an open search. The body may name the search. */
   private Route search(
       String name, BiFunction<String, ActorRef<Answered>, HostProtocol.SearchCommand> command) {
-    return path(
-        name,
-        () -> body(body -> command(name, to -> command.apply(body.path("run").asText(""), to))));
+    return path(name, () -> body(body -> command(name, to -> command.apply(body.run(), to))));
   }
 
   private Route allowed(Supplier<Route> inner) {
@@ -155,7 +161,7 @@ final class HttpApi extends AllDirectives {
         header -> {
           if (token.isEmpty()) {
             return complete(
-                refusal(StatusCodes.FORBIDDEN, "this node takes no changes; ask a core node"));
+                rejection(StatusCodes.FORBIDDEN, "this node takes no changes; ask a core node"));
           }
           boolean known =
               header
@@ -165,7 +171,7 @@ final class HttpApi extends AllDirectives {
           return known
               ? inner.get()
               : complete(
-                  refusal(
+                  rejection(
                       StatusCodes.UNAUTHORIZED,
                       header.isPresent()
                           ? "the token is not this node's"
@@ -177,7 +183,7 @@ final class HttpApi extends AllDirectives {
   private Route asMember(Supplier<Route> inner) {
     return outside
         .get()
-        .map(reason -> complete(refusal(StatusCodes.SERVICE_UNAVAILABLE, reason)))
+        .map(reason -> complete(rejection(StatusCodes.SERVICE_UNAVAILABLE, reason)))
         .orElseGet(inner);
   }
 
@@ -191,7 +197,8 @@ final class HttpApi extends AllDirectives {
         run ->
             answer(
                 askOverview()
-                    .thenApply(all -> json(StatusCodes.OK, OverviewJson.of(all, run.orElse(""))))));
+                    .thenApply(
+                        all -> json(StatusCodes.OK, ClusterStatus.of(all, run.orElse(""))))));
   }
 
   private CompletionStage<Overview> askOverview() {
@@ -228,63 +235,48 @@ final class HttpApi extends AllDirectives {
     return new HostProtocol.Stop(run, "a user stopped the search", to);
   }
 
-  private Route submit(JsonNode body) {
-    JsonNode config = body.path("config");
-    if (!config.isTextual()
-        || !(body.path("priority").isMissingNode() || body.path("priority").isInt())) {
-      return complete(
-          refusal(
-              StatusCodes.BAD_REQUEST,
-              "expected {\"run\": \"name or empty\", \"config\": \"HOCON\", \"priority\": 0, \"weight\": 1}"));
+  private Route submit(CommandBody body) {
+    String config = body.config();
+    if (config == null) {
+      return badRequest("config is missing; expected {\"run\": \"name or empty\", \"config\": \"HOCON\", \"priority\": 0, \"weight\": 1}");
     }
-    if (!body.path("weight").isMissingNode() && !isWeight(body.path("weight"))) {
-      return wrongWeight(body.path("weight"));
-    }
-    return command(
-        "submit",
-        to ->
-            new HostProtocol.Submit(
-                body.path("run").asText(""),
-                config.asText(),
-                body.path("priority").asInt(),
-                body.path("weight").asInt(1),
-                to));
+    int priority = Objects.requireNonNullElse(body.priority(), 0);
+    int weight = Objects.requireNonNullElse(body.weight(), 1);
+    return weight < 1
+        ? wrongWeight(weight)
+        : command(
+            "submit", to -> new HostProtocol.Submit(body.run(), config, priority, weight, to));
   }
 
-  private Route prioritize(JsonNode body) {
-    JsonNode priority = body.path("priority");
-    return priority.isInt()
-        ? command(
-            "priority",
-            to -> new HostProtocol.Prioritize(body.path("run").asText(""), priority.asInt(), to))
-        : complete(
-            refusal(StatusCodes.BAD_REQUEST, "expected {\"run\": \"name\", \"priority\": 0}"));
+  private Route prioritize(CommandBody body) {
+    Integer priority = body.priority();
+    return priority == null
+        ? badRequest("expected {\"run\": \"name\", \"priority\": 0}")
+        : command("priority", to -> new HostProtocol.Prioritize(body.run(), priority, to));
   }
 
-  private static boolean isWeight(JsonNode weight) {
-    return weight.isInt() && weight.asInt() >= 1;
+  private Route weigh(CommandBody body) {
+    Integer weight = body.weight();
+    return weight == null || weight < 1
+        ? wrongWeight(weight)
+        : command("weight", to -> new HostProtocol.Weigh(body.run(), weight, to));
   }
 
-  private Route weigh(JsonNode body) {
-    JsonNode weight = body.path("weight");
-    return isWeight(weight)
-        ? command(
-            "weight", to -> new HostProtocol.Weigh(body.path("run").asText(""), weight.asInt(), to))
-        : wrongWeight(weight);
+  private Route wrongWeight(@Nullable Integer weight) {
+    return badRequest(
+        "the weight is %s; it must be a whole number of at least 1"
+            .formatted(Objects.toString(weight, "missing")));
   }
 
-  private Route wrongWeight(JsonNode weight) {
-    return complete(
-        refusal(
-            StatusCodes.BAD_REQUEST,
-            "the weight is %s; it must be a whole number of at least 1".formatted(weight)));
+  private Route badRequest(String reason) {
+    return complete(rejection(StatusCodes.BAD_REQUEST, reason));
   }
 
   private Route command(String name, Function<ActorRef<Answered>, HostProtocol> message) {
-    return asMember(() -> extractRequest(request -> granted(name, sender(request), message)));
+    return asMember(() -> extractRequest(request -> askHost(name, sender(request), message)));
   }
 
-  private Route granted(
+  private Route askHost(
       String name, String sender, Function<ActorRef<Answered>, HostProtocol> message) {
     CompletionStage<Answered> answered =
         AskPattern.ask(host, message::apply, PATIENCE, system.scheduler());
@@ -293,8 +285,8 @@ final class HttpApi extends AllDirectives {
             answer -> {
               LogEvent.COMMAND_ANSWERED.log(LOG, name, sender, answer.done(), answer.message());
               return answer.done()
-                  ? json(StatusCodes.OK, message(answer.message()))
-                  : refusal(StatusCodes.CONFLICT, answer.message());
+                  ? json(StatusCodes.OK, new CommandBody.Answer(answer.message()))
+                  : rejection(StatusCodes.CONFLICT, answer.message());
             }));
   }
 
@@ -312,22 +304,19 @@ final class HttpApi extends AllDirectives {
     return completeWithFuture(
         response.exceptionally(
             missing ->
-                refusal(
+                rejection(
                     StatusCodes.SERVICE_UNAVAILABLE,
                     "the host of searches does not answer; it may be moving to another node")));
   }
 
-  private static HttpResponse refusal(StatusCode status, String reason) {
-    return json(status, message(reason));
+  private static HttpResponse rejection(StatusCode status, String reason) {
+    return json(status, new CommandBody.Answer(reason));
   }
 
-  private static ObjectNode message(String text) {
-    return JsonNodeFactory.instance.objectNode().put("message", text);
-  }
-
-  private static HttpResponse json(StatusCode status, ObjectNode body) {
+  private static HttpResponse json(StatusCode status, Record body) {
     return HttpResponse.create()
         .withStatus(status)
-        .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, body + "\n"));
+        .withEntity(
+            HttpEntities.create(ContentTypes.APPLICATION_JSON, JsonText.write(body) + "\n"));
   }
 }

@@ -92,6 +92,8 @@ final class JoinWatch {
   }
 
   private List<String> seeds() {
-    return node.discovery() == ClusterConfig.Discovery.SEEDS ? node.seeds() : List.of();
+    return node.joining().discovery() == ClusterConfig.Discovery.SEEDS
+        ? node.joining().seeds()
+        : List.of();
   }
 }

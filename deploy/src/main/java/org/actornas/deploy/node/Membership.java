@@ -27,25 +27,27 @@ final class Membership {
     if (status.equals(MemberStatus.joining())) {
       return Optional.of(
           "this node is not in a cluster yet: it has found core nodes. It joins when most of the"
-              + " %d core nodes (nas.cluster.core-nodes) are running".formatted(node.coreNodes()));
+              + " %d core nodes (nas.cluster.core-nodes) are running"
+                  .formatted(node.joining().coreNodes()));
     }
     return Optional.of(ENDS);
   }
 
   private static String whatToSee(ClusterConfig node) {
-    if (node.discovery() == ClusterConfig.Discovery.KUBERNETES) {
+    if (node.joining().discovery() == ClusterConfig.Discovery.KUBERNETES) {
       return "it asks Kubernetes' API for %s with the label app=actor-nas-core."
-              .formatted(node.coreNodes() == 1 ? "a pod" : node.coreNodes() + " pods")
+              .formatted(
+                  node.joining().coreNodes() == 1 ? "a pod" : node.joining().coreNodes() + " pods")
           + " Do they run, does the API answer (the log has what it says), and may this pod's service"
           + " account list pods? "
           + tls(node);
     }
     return "it looks for one at %s. Does a core node run there, and can it be reached? %s"
-        .formatted(String.join(", ", node.seeds()), tls(node));
+        .formatted(String.join(", ", node.joining().seeds()), tls(node));
   }
 
   private static String tls(ClusterConfig node) {
-    return node.tls().enabled()
+    return node.access().tls().enabled()
         ? "Is nas.cluster.tls on there too, with a certificate of the same authority?"
         : "nas.cluster.tls is off here: is it off there too?";
   }

@@ -39,16 +39,18 @@ final class NodeAkka {
    */
   static Config of(ClusterConfig cluster, String name, Config own) throws SearchFailedException {
     Map<String, Object> keys = new LinkedHashMap<>();
-    keys.put("akka.remote.artery.canonical.hostname", cluster.host());
-    keys.put("akka.remote.artery.canonical.port", cluster.port());
+    keys.put("akka.remote.artery.canonical.hostname", cluster.address().host());
+    keys.put("akka.remote.artery.canonical.port", cluster.address().port());
     keys.put("akka.cluster.roles", ClusterView.roles(cluster, name));
     // a minority of the core nodes must not form a cluster
-    keys.put("akka.cluster.role.core.min-nr-of-members", cluster.coreNodes() / 2 + 1);
+    keys.put("akka.cluster.role.core.min-nr-of-members", cluster.joining().coreNodes() / 2 + 1);
     // other nodes ask this port when they look for the cluster
-    keys.put("akka.management.http.hostname", cluster.host());
-    keys.put("akka.management.http.port", cluster.http().port());
-    keys.put(BOOTSTRAP + "contact-point-discovery.required-contact-point-nr", cluster.coreNodes());
-    return tls(cluster.tls())
+    keys.put("akka.management.http.hostname", cluster.address().host());
+    keys.put("akka.management.http.port", cluster.access().http().port());
+    keys.put(
+        BOOTSTRAP + "contact-point-discovery.required-contact-point-nr",
+        cluster.joining().coreNodes());
+    return tls(cluster.access().tls())
         .withFallback(own)
         .withFallback(ConfigFactory.parseMap(keys))
         .withFallback(ConfigFactory.parseResourcesAnySyntax("cluster-akka"))
@@ -77,13 +79,13 @@ final class NodeAkka {
    *     fault
    */
   static void requireProtection(ClusterConfig cluster) throws SearchFailedException {
-    if (cluster.tls().enabled()) {
-      checked(cluster.tls());
-    } else if (!cluster.trustedNetwork() && !isLoopback(cluster.host())) {
+    if (cluster.access().tls().enabled()) {
+      checked(cluster.access().tls());
+    } else if (!cluster.access().trustedNetwork() && !isLoopback(cluster.address().host())) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "other machines can reach nas.cluster.host, %s, but nas.cluster.tls.enabled is false, so each of them could join the cluster. Use certificates, which nas certs creates, or set nas.cluster.trusted-network = true if you trust all of these machines"
-              .formatted(cluster.host()));
+              .formatted(cluster.address().host()));
     }
   }
 
@@ -110,7 +112,7 @@ final class NodeAkka {
    * before the node has started.
    */
   static List<Address> seeds(ClusterConfig cluster) {
-    return cluster.seeds().stream()
+    return cluster.joining().seeds().stream()
         .map(seed -> AddressFromURIString.parse("akka://" + SYSTEM + "@" + seed))
         .toList();
   }

@@ -169,7 +169,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         SearchCore.start(
             getContext(),
             opened.parts(),
-            opened.holdings(),
+            opened.resources(),
             getContext().messageAdapter(Controller.News.class, NewsArrived::new));
     controller = Optional.of(core.controller());
     preparing = Duration.ofNanos(nanoTime.getAsLong() - started);
@@ -247,7 +247,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         new FinishedRun(
             search.run(),
             searches.code(),
-            ready.get().holdings().storage().fence(),
+            ready.get().resources().storage().fence(),
             ready.get().parts());
     Summary summary = run.write(end, began, preparing, nodes.devices().size(), nodes.devices());
     host.tell(
@@ -298,7 +298,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
   private Behavior<Command> onPostStop() throws IOException {
     handOver.cancel();
-    ready.ifPresent(search -> background.close(search.holdings().natives()));
+    ready.ifPresent(search -> background.close(search.resources().natives()));
     if (server.isPresent()) {
       server.get().close();
     }

@@ -79,9 +79,9 @@ final class SubmittedRuns {
    * A search that is ready to begin.
    *
    * @param parts of the search
-   * @param holdings its open files
+   * @param resources its open files
    */
-  record Ready(SearchParts parts, SearchCore.Holdings holdings) {}
+  record Ready(SearchParts parts, SearchCore.Resources resources) {}
 
   /**
    * @param node this node's own configuration
@@ -194,7 +194,7 @@ final class SubmittedRuns {
    */
   private static void requireLeaseSize(SearchParts parts) throws SearchFailedException {
     SearchConfig config = parts.config();
-    long cells = (long) config.search().minibatchesPerLease() * BYTES_OF_A_CELL;
+    long cells = (long) config.search().shared().minibatchesPerLease() * BYTES_OF_A_CELL;
     if (parts.hiddenStateBytes() + cells > MAX_LEASE_BYTES) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
@@ -203,7 +203,7 @@ final class SubmittedRuns {
                   config.model().batch(),
                   config.model().hidden(),
                   parts.hiddenStateBytes(),
-                  config.search().minibatchesPerLease(),
+                  config.search().shared().minibatchesPerLease(),
                   MAX_LEASE_BYTES - cells));
     }
   }
@@ -229,7 +229,8 @@ final class SubmittedRuns {
     SearchParts parts = partsOfCore(run, config);
     parts.corpus().ifPresent(ConfiguredCorpus::log);
     try {
-      return new Ready(parts, SearchCore.Holdings.open(parts, folder, node.cluster().host()));
+      return new Ready(
+          parts, SearchCore.Resources.open(parts, folder, node.cluster().address().host()));
     } catch (UnfitFilesException e) {
       throw new SearchFailedException(
           Reason.FILES,
@@ -250,18 +251,18 @@ final class SubmittedRuns {
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
     ClusterConfig cluster = node.cluster();
-    int port = cluster.weightsPort();
+    int port = cluster.address().weightsPort();
     while (true) {
       try {
         return WeightsServer.listen(
             system,
             store,
-            new WeightsAddress(cluster.host(), port, HexFormat.of().formatHex(key)),
+            new WeightsAddress(cluster.address().host(), port, HexFormat.of().formatHex(key)),
             transfer(parts),
             RunStorage.copies(directory(parts.config().run().id())));
       } catch (IOException e) {
         port++;
-        if (port > cluster.weightsPort() + cluster.searchesAtOnce()) {
+        if (port > cluster.address().weightsPort() + cluster.searchesAtOnce()) {
           throw e;
         }
       }
@@ -304,7 +305,8 @@ final class SubmittedRuns {
   }
 
   private void requireProgram(SearchConfig search) throws SearchFailedException {
-    if (search.evaluation().kind() == EvaluationKind.COMMAND && !node.cluster().allowPrograms()) {
+    if (search.evaluation().kind() == EvaluationKind.COMMAND
+        && !node.cluster().access().allowPrograms()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "the search runs the program %s, which this node does not allow: set nas.cluster.allow-programs = true in its configuration, and start it again"
@@ -315,7 +317,7 @@ final class SubmittedRuns {
 
   /** The settings for weights that travel between nodes. */
   TransferSettings transfer(SearchParts parts) {
-    ClusterConfig.Tls tls = node.cluster().tls();
+    ClusterConfig.Tls tls = node.cluster().access().tls();
     return new TransferSettings(
         Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.hiddenStateBytes())),
         TRANSFER_SILENCE,

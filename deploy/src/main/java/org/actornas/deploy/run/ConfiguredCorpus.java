@@ -74,7 +74,7 @@ public final class ConfiguredCorpus {
   public static void requireForSearch(SearchConfig config, Corpus corpus)
       throws SearchFailedException {
     SearchConfig.Model model = config.model();
-    requireSizes("nas.model", model.embedding(), model.hidden(), model.nodeForm(), corpus);
+    requireSizes("nas.model", model.embedding(), model.hidden(), model.cells().nodeForm(), corpus);
     int steps = model.bpttSteps();
     SearchConfig.Evaluation evaluation = config.evaluation();
     try {
@@ -100,9 +100,9 @@ public final class ConfiguredCorpus {
     ScratchSettings training = config.scratch();
     requireSizes(
         "nas.from-scratch",
-        training.embedding(),
-        training.hidden(),
-        config.model().nodeForm(),
+        training.sizes().embedding(),
+        training.sizes().hidden(),
+        config.model().cells().nodeForm(),
         corpus);
     try {
       training.requireText(corpus);

@@ -155,8 +155,7 @@ public final class FinishedRun {
                         corpus.vocabulary().size(),
                         corpus.unigramPerplexity(Split.VALID),
                         corpus.unknownWords())),
-        tokens(ended.effort()),
-        phases(ended, preparing),
+        new Summary.Cost(tokens(ended.effort()), phases(ended, preparing)),
         files(best));
   }
 
@@ -192,7 +191,8 @@ public final class FinishedRun {
     files.put("TensorBoard", run.resolve("tensorboard"));
     best.ifPresent(
         architecture ->
-            files.put("output of the best", RunStorage.evaluation(run, architecture.step())));
+            files.put(
+                "output of the best", RunStorage.evaluation(run, architecture.step())));
     files.put("log", run.resolve("logs"));
     files.values().removeIf(file -> !Files.exists(file));
     return files;
@@ -223,7 +223,10 @@ public final class FinishedRun {
   private void writeFacts(Summary summary, Instant started, int workers, List<String> devices)
       throws SearchFailedException {
     Map<String, Double> seconds = new LinkedHashMap<>();
-    summary.phases().forEach((phase, time) -> seconds.put(phase.key(), time.toMillis() / 1000.0));
+    summary
+        .cost()
+        .phases()
+        .forEach((phase, time) -> seconds.put(phase.key(), time.toMillis() / 1000.0));
     RunFacts facts =
         new RunFacts(
             RunFacts.VERSION,

@@ -48,8 +48,8 @@ public final class LocalSearch implements SearchRunner {
     FoundDevices.require(config);
     Optional<Corpus> corpus = request.corpus();
     corpus.ifPresent(ConfiguredCorpus::log);
-    SearchParts parts = new SearchParts(config, request.directory(), corpus, request.java());
-    SearchCore.Holdings holdings = holdings(parts, request.directory());
+    SearchParts parts = new SearchParts(config, request.run().path(), corpus, request.java());
+    SearchCore.Resources resources = resources(parts, request.run().path());
     LogEvent.SEARCH_STARTED.log(
         LOG,
         config.run().strategy().label(),
@@ -62,15 +62,15 @@ public final class LocalSearch implements SearchRunner {
     ProgressReport report = new ProgressReport(request.listener(), parts, request.started());
     ActorSystem<SearchGuardian.Command> system =
         ActorSystem.create(
-            SearchGuardian.create(parts, holdings, report, result), "actor-nas", akka(request));
+            SearchGuardian.create(parts, resources, report, result), "actor-nas", akka(request));
     return new RunningLocalSearch(
-        request, parts, system, holdings, result, since(request.started()));
+        request, parts, system, resources, result, since(request.started()));
   }
 
-  private static SearchCore.Holdings holdings(SearchParts parts, Path directory)
+  private static SearchCore.Resources resources(SearchParts parts, Path directory)
       throws SearchFailedException {
     try {
-      return SearchCore.Holdings.open(parts, directory, hostName());
+      return SearchCore.Resources.open(parts, directory, hostName());
     } catch (UnfitFilesException e) {
       throw new SearchFailedException(
           Reason.FILES,

@@ -44,7 +44,7 @@ final class ProgressReport {
   }
 
   void epochFinished(Controller.EpochFinished finished) {
-    Progress end = progress(finished.epoch().standing());
+    Progress end = progress(finished.standing());
     remaining.epochEnded(finished.took(), end.elapsed());
     listener.epochFinished(end);
   }

@@ -29,7 +29,7 @@ final class RunningLocalSearch implements RunningSearch {
   private final SearchRequest request;
   private final SearchParts parts;
   private final ActorSystem<SearchGuardian.Command> system;
-  private final SearchCore.Holdings holdings;
+  private final SearchCore.Resources resources;
   private final CompletableFuture<Controller.Ended> result;
   private final Duration preparing;
   private final Instant started;
@@ -38,13 +38,13 @@ final class RunningLocalSearch implements RunningSearch {
       SearchRequest request,
       SearchParts parts,
       ActorSystem<SearchGuardian.Command> system,
-      SearchCore.Holdings holdings,
+      SearchCore.Resources resources,
       CompletableFuture<Controller.Ended> result,
       Duration preparing) {
     this.request = request;
     this.parts = parts;
     this.system = system;
-    this.holdings = holdings;
+    this.resources = resources;
     this.result = result;
     this.preparing = preparing;
     this.started = Instant.now().minus(preparing);
@@ -83,7 +83,8 @@ final class RunningLocalSearch implements RunningSearch {
       terminate();
     }
     SearchConfig.Workers workers = request.settings().workers();
-    return new FinishedRun(request.id(), request.code(), holdings.storage().fence(), parts)
+    return new FinishedRun(
+            request.run().id(), Version.current(), resources.storage().fence(), parts)
         .write(
             ended,
             started,
@@ -98,7 +99,7 @@ final class RunningLocalSearch implements RunningSearch {
         return new SearchFailedException(
             Reason.FILES,
             "the run in %s cannot be resumed: %s"
-                .formatted(request.directory(), unfit.getMessage()),
+                .formatted(request.run().path(), unfit.getMessage()),
             cause);
       }
     }
@@ -114,7 +115,7 @@ final class RunningLocalSearch implements RunningSearch {
     } catch (ExecutionException e) {
       throw new IllegalStateException("the actor system did not end", e);
     }
-    for (NativeResources.Unclosed left : holdings.natives().close(CLOSING_LIMIT)) {
+    for (NativeResources.Unclosed left : resources.natives().close(CLOSING_LIMIT)) {
       LogEvent.NATIVE_NOT_CLOSED.log(LOG, left.name(), left.reason());
     }
   }

@@ -53,7 +53,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
    * @param natives the models in native memory, such as the policy network. The actor that uses a
    *     model closes it
    */
-  public record Holdings(
+  public record Resources(
       RunStorage storage,
       Optional<SavedSearch> saved,
       Optional<PolicySnapshot> policy,
@@ -69,7 +69,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
      * @throws UnfitFilesException if the files of the run are damaged or belong to another search,
      *     or if the search has begun more epochs than the configuration allows
      */
-    public static Holdings open(SearchParts parts, Path run, String host) throws IOException {
+    public static Resources open(SearchParts parts, Path run, String host) throws IOException {
       RunStorage storage =
           RunStorage.open(
               run,
@@ -94,7 +94,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
         if (parts.corpus().isPresent()) {
           CorpusFacts.of(parts.corpus().get()).write(storage.fence());
         }
-        return new Holdings(
+        return new Resources(
             storage,
             saved.map(SavedSearch::withoutWeights),
             saved.isPresent() ? saved.map(SavedSearch::policy) : WarmStart.policy(parts.config()),
@@ -114,7 +114,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
     private static void requireEpochs(SearchParts parts, Optional<SavedSearch> saved)
         throws UnfitFilesException {
       int epochs = parts.config().search().epochs();
-      int begun = saved.map(search -> search.search().epoch()).orElse(0);
+      int begun = saved.map(search -> search.search().point().epoch()).orElse(0);
       if (begun > epochs) {
         throw new UnfitFilesException(
             "nas.search.epochs is %d, but epoch %d has begun. Set it to at least %d"
@@ -131,25 +131,27 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
   public static SearchCore start(
       ActorContext<?> parent,
       SearchParts parts,
-      Holdings holdings,
+      Resources resources,
       ActorRef<Controller.News> listener) {
-    Optional<SavedSearch> saved = holdings.saved();
+    Optional<SavedSearch> saved = resources.saved();
     Props run = ActorTags.create(parts.config().run().id()); // names the run in log lines
     ActorRef<WeightsProtocol> store =
-        spawn(parent, WeightsStore.create(holdings.weights()), "weights", run);
+        spawn(parent, WeightsStore.create(resources.weights()), "weights", run);
     BufferState buffer =
         BufferState.empty(parts.config().search().memory().capacity(), parts.random());
     ActorRef<RunRecorder.Command> recorder =
         parent.spawn(
-            RunRecorder.create(holdings.storage(), System::nanoTime),
+            RunRecorder.create(resources.storage(), System::nanoTime),
             "recorder",
             run.withNext(DispatcherSelector.blocking()));
     parent.watch(recorder);
     Controller.Partners partners =
         new Controller.Partners(
-            holdings.natives().open("policy", Device.CPU, () -> parts.strategy(holdings.policy())),
+            resources
+                .natives()
+                .open("policy", Device.CPU, () -> parts.strategy(resources.policy())),
             store,
-            spawn(parent, MemoryBuffer.create(buffer.with(holdings.buffer())), "buffer", run),
+            spawn(parent, MemoryBuffer.create(buffer.with(resources.buffer())), "buffer", run),
             recorder,
             listener);
     ActorRef<ControllerProtocol> controller =
@@ -157,7 +159,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
             parent,
             Controller.create(
                 parts.controllerSettings(),
-                holdings.storage().fence().term(),
+                resources.storage().fence().term(),
                 saved.map(SavedSearch::search),
                 partners,
                 System::nanoTime),

@@ -40,7 +40,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
   private final CompletableFuture<Controller.Ended> result;
 
   private final SearchParts parts;
-  private final SearchCore.Holdings holdings;
+  private final SearchCore.Resources resources;
   private final ProgressReport progress;
   private final ActorRef<ControllerProtocol.Status> statusAdapter;
   private final ActorRef<ControllerProtocol> controller;
@@ -52,19 +52,19 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       SearchParts parts,
-      SearchCore.Holdings holdings,
+      SearchCore.Resources resources,
       ProgressReport progress,
       CompletableFuture<Controller.Ended> result) {
     super(context);
     this.parts = parts;
-    this.holdings = holdings;
+    this.resources = resources;
     this.progress = progress;
     this.result = result;
     SearchCore core =
         SearchCore.start(
             context,
             parts,
-            holdings,
+            resources,
             context.messageAdapter(Controller.News.class, NewsArrived::new));
     this.controller = core.controller();
     this.crew = Optional.of(workers(core));
@@ -82,13 +82,14 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
    */
   static Behavior<Command> create(
       SearchParts parts,
-      SearchCore.Holdings holdings,
+      SearchCore.Resources resources,
       ProgressReport progress,
       CompletableFuture<Controller.Ended> result) {
     return Behaviors.withTimers(
         timers ->
             Behaviors.setup(
-                context -> new SearchGuardian(context, timers, parts, holdings, progress, result)));
+                context ->
+                    new SearchGuardian(context, timers, parts, resources, progress, result)));
   }
 
   @Override
@@ -113,7 +114,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
                         "worker",
                         core.controller(),
                         WorkerCrew.StoreAccess.local(core.store()),
-                        holdings.natives(),
+                        resources.natives(),
                         getContext().messageAdapter(WorkerCrew.Rejection.class, NobodyLeft::new))),
                 "workers");
     getContext().watch(workers);

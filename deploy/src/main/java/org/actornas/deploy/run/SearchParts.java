@@ -191,14 +191,15 @@ public final class SearchParts {
     return new ControllerSettings(
         config.evaluation().isByProgram() ? config.search().byProgram() : config.search(),
         config.run().strategy().usesMemory(),
-        config.run().strategy().hasPolicy() && config.policy().entropyUse() == EntropyUse.REWARD
-            ? config.policy().entropyWeight()
+        config.run().strategy().hasPolicy() && config.policy().entropy().use() == EntropyUse.REWARD
+            ? config.policy().entropy().weight()
             : 0f,
-        sharedCorpus()
-            .map(text -> text.streams(Split.TRAIN, config.model().batch()).length())
-            .orElse(0),
-        config.model().bpttSteps(),
-        sharedCorpus().map(text -> text.vocabulary().size()).orElse(0),
+        new ControllerSettings.TextSizes(
+            sharedCorpus()
+                .map(text -> text.streams(Split.TRAIN, config.model().batch()).length())
+                .orElse(0),
+            config.model().bpttSteps(),
+            sharedCorpus().map(text -> text.vocabulary().size()).orElse(0)),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
@@ -254,7 +255,7 @@ public final class SearchParts {
                 config.model().batch(),
                 config.model().bpttSteps(),
                 config.regularization()),
-            config.model().output(),
+            config.model().cells().output(),
             config.evaluation().batch(),
             config.evaluation().splitStreams(),
             config.run().strategy().learnsFromGradients(),

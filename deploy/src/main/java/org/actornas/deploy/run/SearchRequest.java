@@ -1,7 +1,6 @@
 package org.actornas.deploy.run;
 
 import com.typesafe.config.Config;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.terminal.ProgressListener;
@@ -10,9 +9,7 @@ import org.actornas.worker.corpus.Corpus;
 /**
  * Describes the search that is to be started.
  *
- * @param id of the run
- * @param code version and commit of the program
- * @param directory folder of the run; contains config.conf and logs/
+ * @param run folder of the run; contains config.conf and logs/
  * @param settings with all defaults resolved
  * @param corpus the text that the settings name; empty if the search needs none
  * @param started {@link System#nanoTime} when the preparation of the search began
@@ -22,9 +19,7 @@ import org.actornas.worker.corpus.Corpus;
  *     nas} command
  */
 public record SearchRequest(
-    String id,
-    String code,
-    Path directory,
+    RunDirectory run,
     SearchConfig settings,
     Optional<Corpus> corpus,
     long started,
@@ -34,14 +29,12 @@ public record SearchRequest(
 
   /** Requests a search of the {@code nas} command. */
   public SearchRequest(
-      String id,
-      String code,
-      Path directory,
+      RunDirectory run,
       SearchConfig settings,
       Optional<Corpus> corpus,
       long started,
       Config akka,
       ProgressListener listener) {
-    this(id, code, directory, settings, corpus, started, akka, listener, Optional.empty());
+    this(run, settings, corpus, started, akka, listener, Optional.empty());
   }
 }

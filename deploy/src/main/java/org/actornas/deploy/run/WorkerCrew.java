@@ -96,7 +96,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   private final ActorRef<Worker.Rejection> rejectionAdapter;
   private final Map<ActorRef<WorkerProtocol>, Integer> workers = new HashMap<>();
   private final Map<Integer, ActorRef<WeightsProtocol>> stores = new HashMap<>();
-  private final Set<Integer> refused = new HashSet<>();
+  private final Set<Integer> rejected = new HashSet<>();
   private boolean ending;
 
   private WorkerCrew(
@@ -157,8 +157,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
                         partners
                             .natives()
                             .open(actor, device, () -> parts.engine(device, progress)),
-                        progress,
-                        parts.busyOf(number),
+                        new Worker.Meters(progress, parts.busyOf(number)),
                         parts::blocksOf,
                         rejectionAdapter,
                         System::nanoTime)),
@@ -180,7 +179,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
 
   private Behavior<Command> onTerminated(Terminated terminated) {
     Integer number = workers.remove(terminated.getRef().<WorkerProtocol>unsafeUpcast());
-    if (number != null && !ending && !refused.contains(number)) {
+    if (number != null && !ending && !rejected.contains(number)) {
       // if the worker ended because the search is over, SearchOver arrives during the delay
       timers.startSingleTimer(
           name(number), new Start(number), settings().recovery().restartDelay());
@@ -193,12 +192,12 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     Worker.Rejection worker = rejection.worker();
     for (int number = 1; number <= settings().count(); number++) {
       if (worker.workerId().equals(name(number))) {
-        refused.add(number);
+        rejected.add(number);
         // if the worker's end was noticed before this message, its restart is already planned
         timers.cancel(name(number));
       }
     }
-    if (refused.size() == settings().count()) {
+    if (rejected.size() == settings().count()) {
       partners.rejections().tell(new Rejection(worker.workerId(), worker.reason()));
     }
     return this;

@@ -1,118 +1,163 @@
 package org.actornas.deploy.terminal;
+import org.actornas.deploy.json.JsonText;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.status.Quality;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.work.Report;
 import org.jspecify.annotations.Nullable;
 
 /** Shows progress and summary as JSON objects of one line. */
-public final class JsonView {
+final class JsonView {
   private JsonView() {}
 
-  /** Returns the number, or null if it is not finite, because JSON has no NaN and no infinity. */
-  public static @Nullable Number finite(Number value) {
-    return Double.isFinite(value.doubleValue()) ? value : null;
-  }
+  @JsonPropertyOrder({"type", "epoch", "epochs", "metrics"})
+  private record EpochLine(
+      String type,
+      int epoch,
+      int epochs,
+      @JsonAnyGetter Map<String, Number> metrics,
+      int bufferCapacity,
+      @JsonUnwrapped Load load,
+      String bestMeasuredOn) {}
+
+  private record Load(
+      int workers, int workersBusy, double tokensPerSecond, double elapsedSeconds) {}
+
+  private record SummaryLine(
+      String type,
+      @JsonUnwrapped Search search,
+      @JsonUnwrapped Found found,
+      double elapsedSeconds,
+      Map<String, Double> phaseSeconds,
+      Map<String, String> files,
+      List<String> doubts) {}
+
+  private record Search(String run, String strategy, long seed, int epochs, boolean complete) {}
+
+  /** The keys of a summary that depend on the kind of evaluation. */
+  private sealed interface Found {}
+
+  private record Rewards(
+      Map<String, Object> bestChoices,
+      double bestReward,
+      Map<String, Double> bestNumbers,
+      int evaluations,
+      int distinct,
+      int failed,
+      double meanReward,
+      List<Ranked> bestArchitectures)
+      implements Found {}
+
+  private record Ranked(Map<String, Object> choices, double reward, Map<String, Double> numbers) {}
+
+  private record Perplexities(
+      @Nullable String bestCell,
+      double bestValidPerplexity,
+      String bestMeasuredOn,
+      int samples,
+      int samplesPlanned,
+      double meanValidPerplexity,
+      double minValidPerplexity,
+      double maxValidPerplexity,
+      double unigramValidPerplexity,
+      long tokens,
+      int samplesDistinct,
+      int samplesInfinite,
+      @Nullable String bestQuality,
+      UnknownWords unknownWords,
+      double medianValidPerplexity)
+      implements Found {}
 
   static String epoch(Progress end) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("type", "epoch");
-    json.put("epoch", end.standing().epoch());
-    json.put("epochs", end.standing().epochs());
-    for (Metric metric : Metric.ofStatus(end.standing().isByProgram())) {
-      json.putPOJO(metric.key(), finite(end.value(metric)));
-    }
-    json.put("buffer_capacity", end.standing().bufferCapacity());
-    json.put("workers", end.workers());
-    json.put("workers_busy", end.busyWorkers());
-    json.putPOJO("tokens_per_second", finite(end.tokensPerSecond()));
-    json.put("elapsed_seconds", seconds(end.elapsed()));
-    json.put("best_measured_on", end.standing().bestMeasuredOn());
-    return json.toString();
+    Standing now = end.standing();
+    Load load =
+        new Load(end.workers(), end.busyWorkers(), end.tokensPerSecond(), seconds(end.elapsed()));
+    return JsonText.write(
+        new EpochLine(
+            "epoch",
+            now.epoch(),
+            now.epochs(),
+            Metric.byKey(now),
+            now.bufferCapacity(),
+            load,
+            now.bestMeasuredOn()));
   }
 
   static String summary(Summary summary) {
     Summary.Run run = summary.run();
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("type", "summary");
-    json.put("run", run.id());
-    json.put("strategy", run.strategy());
-    json.put("seed", run.seed());
-    json.put("epochs", run.epochs());
-    json.put("complete", run.complete());
-    if (summary.corpus().isEmpty()) {
-      addRewards(json, summary);
-    } else {
-      addPerplexities(json, summary, summary.corpus().get());
-    }
-    json.put("elapsed_seconds", seconds(summary.elapsed()));
-    ObjectNode phases = json.putObject("phase_seconds");
-    summary.phases().forEach((phase, spent) -> phases.put(phase.key(), seconds(spent)));
-    ObjectNode files = json.putObject("files");
+    Map<String, Double> phases = new LinkedHashMap<>();
+    summary.cost().phases().forEach((phase, spent) -> phases.put(phase.key(), seconds(spent)));
+    Map<String, String> files = new LinkedHashMap<>();
     summary
         .files()
         .forEach(
             (name, path) ->
                 files.put(name.toLowerCase(Locale.ROOT).replace(' ', '_'), path.toString()));
-    ArrayNode doubts = json.putArray("doubts");
-    summary.doubts().forEach(doubts::add);
-    return json.toString();
+    return JsonText.write(
+        new SummaryLine(
+            "summary",
+            new Search(run.id(), run.strategy(), run.seed(), run.epochs(), run.complete()),
+            summary
+                .corpus()
+                .map(text -> perplexities(summary, text))
+                .orElseGet(() -> rewards(summary)),
+            seconds(summary.elapsed()),
+            phases,
+            files,
+            summary.doubts()));
   }
 
-  private static void addRewards(ObjectNode json, Summary summary) {
+  private static Found rewards(Summary summary) {
     Summary.Samples samples = summary.samples();
-    json.putPOJO("best_choices", summary.choices());
-    json.putPOJO("best_reward", summary.best().map(best -> finite(best.reward())).orElse(null));
-    json.set("best_numbers", numbers(summary.best().flatMap(EvaluatedArchitecture::report)));
-    json.put("evaluations", samples.scored());
-    json.put("distinct", samples.distinct());
-    json.put("failed", samples.infinite());
-    json.putPOJO("mean_reward", finite(samples.mean()));
-    ArrayNode ranked = json.putArray("best_architectures");
-    for (Summary.Ranked architecture : summary.ranked()) {
-      ObjectNode one = ranked.addObject();
-      one.putPOJO("choices", architecture.choices());
-      one.put("reward", architecture.report().reward());
-      one.set("numbers", numbers(Optional.of(architecture.report())));
-    }
+    return new Rewards(
+        summary.choices(),
+        summary.best().map(EvaluatedArchitecture::reward).orElse(Double.NaN),
+        summary
+            .best()
+            .flatMap(EvaluatedArchitecture::report)
+            .map(Report::numbersByName)
+            .orElse(Map.of()),
+        samples.scored(),
+        samples.distinct(),
+        samples.infinite(),
+        samples.results().mean(),
+        summary.ranked().stream()
+            .map(
+                one ->
+                    new Ranked(one.choices(), one.report().reward(), one.report().numbersByName()))
+            .toList());
   }
 
-  private static ObjectNode numbers(Optional<Report> reported) {
-    ObjectNode numbers = JsonNodeFactory.instance.objectNode();
-    reported.stream()
-        .flatMap(report -> report.numbers().stream())
-        .forEach(number -> numbers.put(number.name(), number.value()));
-    return numbers;
-  }
-
-  private static void addPerplexities(ObjectNode json, Summary summary, CorpusEvidence corpus) {
+  private static Found perplexities(Summary summary, CorpusEvidence corpus) {
     Summary.Samples samples = summary.samples();
-    summary
-        .best()
-        .ifPresentOrElse(
-            best -> json.put("best_cell", best.architecture().text()),
-            () -> json.putNull("best_cell"));
-    json.putPOJO("best_valid_perplexity", finite(summary.bestPerplexity()));
-    json.put("best_measured_on", summary.bestMeasuredOn());
-    json.put("samples", samples.scored());
-    json.put("samples_planned", samples.planned());
-    json.putPOJO("mean_valid_perplexity", finite(samples.mean()));
-    json.putPOJO("min_valid_perplexity", finite(samples.min()));
-    json.putPOJO("max_valid_perplexity", finite(samples.max()));
-    json.putPOJO("unigram_valid_perplexity", finite(corpus.unigramPerplexity()));
-    json.put("tokens", summary.tokens());
-    json.put("samples_distinct", samples.distinct());
-    json.put("samples_infinite", samples.infinite());
-    json.put("best_quality", summary.quality().map(Quality::label).orElse(null));
-    json.putPOJO("unknown_words", corpus.unknownWords());
+    return new Perplexities(
+        summary.best().map(best -> best.architecture().text()).orElse(null),
+        summary.bestPerplexity(),
+        summary.bestMeasuredOn(),
+        samples.scored(),
+        samples.planned(),
+        samples.results().mean(),
+        samples.results().min(),
+        samples.results().max(),
+        corpus.unigramPerplexity(),
+        summary.cost().tokens(),
+        samples.distinct(),
+        samples.infinite(),
+        summary.quality().map(Quality::label).orElse(null),
+        corpus.unknownWords(),
+        samples.results().median());
   }
 
   private static double seconds(Duration duration) {

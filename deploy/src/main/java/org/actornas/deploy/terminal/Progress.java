@@ -32,10 +32,5 @@ public record Progress(
     return standing.total() <= 0 ? 0 : Math.min(1, (double) standing.done() / standing.total());
   }
 
-  /** The value of a metric of {@link Metric#ofStatus}; NaN while there is none. */
-  Number value(Metric metric) {
-    // before the first reward, the controller reports a baseline of 0, which means nothing
-    boolean isUnrewarded = standing.epoch() == 1 && Double.isNaN(standing.meanReward());
-    return metric == Metric.BASELINE && isUnrewarded ? Double.NaN : metric.of(standing);
-  }
+  
 }

@@ -58,7 +58,10 @@ public final class ProgressView {
     Standing standing = now.standing();
     if (standing.bufferCapacity() > 0) {
       add(controller, Metric.RECONSTRUCTION_LOSS, now, last, style);
-      add(controller, "buffer", part(standing.bufferSize(), standing.bufferCapacity()));
+      add(
+          controller,
+          "buffer",
+          part(Metric.BUFFER_SIZE.of(now.standing()).intValue(), standing.bufferCapacity()));
     }
     FittedLine machine = named("machine", style);
     add(machine, "workers", part(now.busyWorkers(), now.workers()) + " busy");
@@ -96,7 +99,7 @@ public final class ProgressView {
 
   private static void add(
       FittedLine line, Metric metric, Progress now, @Nullable Progress last, Style style) {
-    if (last != null && Double.isNaN(now.value(metric).doubleValue())) {
+    if (last != null && Double.isNaN(metric.of(now.standing()).doubleValue())) {
       add(line, metric, last, style::dim);
     } else {
       add(line, metric, now, UnaryOperator.identity());
@@ -134,9 +137,11 @@ public final class ProgressView {
   private static String text(Metric metric, Progress progress) {
     if (metric == Metric.BUFFER_SIZE) {
       Standing now = progress.standing();
-      return now.bufferCapacity() == 0 ? "-" : String.format(Locale.ROOT, "%,d", now.bufferSize());
+      return now.bufferCapacity() == 0
+          ? "-"
+          : String.format(Locale.ROOT, "%,d", metric.of(now).intValue());
     }
-    double value = progress.value(metric).doubleValue();
+    double value = metric.of(progress.standing()).doubleValue();
     return progress.standing().isByProgram() && Metric.REWARDS.contains(metric)
         ? NumberText.fourDigits(value)
         : NumberText.decimal(value, metric.decimals());

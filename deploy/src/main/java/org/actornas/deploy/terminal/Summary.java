@@ -28,8 +28,6 @@ import org.actornas.protocol.work.Report;
  * @param samples statistics of the cells that were sampled at the end. If a program evaluates the
  *     architectures, statistics of all architectures
  * @param corpus the text of the search; empty if a program evaluates the architectures
- * @param tokens number of tokens that were trained on or evaluated
- * @param phases time of each phase, in display order. The sum is the duration of the search
  * @param files the files that are worth opening, by description, in display order
  */
 public record Summary(
@@ -38,9 +36,21 @@ public record Summary(
     List<Ranked> ranked,
     Samples samples,
     Optional<CorpusEvidence> corpus,
-    long tokens,
-    Map<ShownPhase, Duration> phases,
+    Cost cost,
     Map<String, Path> files) {
+
+  /**
+   * The work and the time that a search took.
+   *
+   * @param tokens number of tokens that were trained on or evaluated
+   * @param phases time of each phase, in display order. The sum is the duration of the search
+   */
+  public record Cost(long tokens, Map<ShownPhase, Duration> phases) {
+    public Cost {
+      phases = Collections.unmodifiableMap(new LinkedHashMap<>(phases));
+    }
+  }
+
   /** The description of a file that only searches for recurrent cells have. */
   public static final String CELL_PICTURE = "best cell";
 
@@ -68,16 +78,14 @@ public record Summary(
 
   /**
    * Statistics of evaluated architectures. Their results are perplexities on the whole validation
-   * split, or rewards. Mean, minimum and maximum are those of the distinct architectures with a
-   * finite result; NaN if there are none.
+   * split, or rewards.
    *
    * @param scored number of architectures that were evaluated
    * @param planned number of architectures that should have been evaluated
    * @param distinct number of distinct architectures among them
    * @param infinite number of distinct architectures without a finite result
    */
-  public record Samples(
-      int scored, int planned, int distinct, int infinite, double mean, double min, double max) {
+  public record Samples(int scored, int planned, int distinct, int infinite, Results results) {
 
     /** Summarises the architectures that were evaluated. */
     public static Samples of(List<EvaluatedArchitecture> candidates, int planned) {
@@ -103,15 +111,26 @@ public record Summary(
           planned,
           cells.size(),
           cells.size() - finite.length,
-          Arrays.stream(finite).average().orElse(Double.NaN),
-          finite.length == 0 ? Double.NaN : finite[0],
-          finite.length == 0 ? Double.NaN : finite[finite.length - 1]);
+          Results.of(finite));
+    }
+  }
+
+  /** Statistics of the finite results of distinct architectures; NaN if there are none. */
+  public record Results(double mean, double median, double min, double max) {
+    static Results of(double[] sorted) {
+      int count = sorted.length;
+      return count == 0
+          ? new Results(Double.NaN, Double.NaN, Double.NaN, Double.NaN)
+          : new Results(
+              Arrays.stream(sorted).average().orElseThrow(),
+              (sorted[(count - 1) / 2] + sorted[count / 2]) / 2,
+              sorted[0],
+              sorted[count - 1]);
     }
   }
 
   public Summary {
     ranked = List.copyOf(ranked);
-    phases = Collections.unmodifiableMap(new LinkedHashMap<>(phases));
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
   }
 
@@ -166,12 +185,13 @@ public record Summary(
    * none}. A single minibatch may have been an easy one.
    */
   public String bestMeasuredOn() {
-    return best.map(cell -> cell.stage() == Phase.DERIVATION ? "whole-split" : "minibatch")
+    return best.map(
+            cell -> cell.stage() == Phase.DERIVATION ? "whole-split" : "minibatch")
         .orElse("none");
   }
 
   /** The time from start to end. */
   public Duration elapsed() {
-    return phases.values().stream().reduce(Duration.ZERO, Duration::plus);
+    return cost.phases().values().stream().reduce(Duration.ZERO, Duration::plus);
   }
 }

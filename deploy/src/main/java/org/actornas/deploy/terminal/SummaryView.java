@@ -91,11 +91,11 @@ final class SummaryView {
     lines.add(
         value(
                 "mean of %d".formatted(samples.distinct() - samples.infinite()),
-                NumberText.fourDigits(samples.mean()))
+                NumberText.fourDigits(samples.results().mean()))
             + "  "
-            + NumberText.fourDigits(samples.min())
+            + NumberText.fourDigits(samples.results().min())
             + " to "
-            + NumberText.fourDigits(samples.max()));
+            + NumberText.fourDigits(samples.results().max()));
   }
 
   private void cell() {
@@ -125,9 +125,12 @@ final class SummaryView {
               : averaged < samples.scored()
                   ? "mean of %d cells".formatted(averaged)
                   : "mean of %d sampled".formatted(samples.scored()),
-          samples.mean(),
+          samples.results().mean(),
           corpus,
-          NumberText.perplexity(samples.min()) + " to " + NumberText.perplexity(samples.max()));
+          NumberText.perplexity(samples.results().min())
+              + " to "
+              + NumberText.perplexity(samples.results().max()));
+      perplexity("median", samples.results().median(), corpus, "");
     }
     perplexity(
         "word frequencies only",
@@ -142,7 +145,9 @@ final class SummaryView {
     }
     double largest =
         DoubleStream.of(
-                summary.bestPerplexity(), summary.samples().mean(), corpus.unigramPerplexity())
+                summary.bestPerplexity(),
+                summary.samples().results().mean(), summary.samples().results().median(),
+                corpus.unigramPerplexity())
             .filter(Double::isFinite)
             .max()
             .orElse(value);
@@ -167,7 +172,7 @@ final class SummaryView {
 
   private void time() {
     List<ShownPhase> busy =
-        summary.phases().keySet().stream()
+        summary.cost().phases().keySet().stream()
             .filter(phase -> spent(phase).compareTo(Duration.ZERO) > 0)
             .toList();
     if (busy.isEmpty()) {
@@ -180,18 +185,18 @@ final class SummaryView {
           value(phase.label(), Numbers.duration(spent(phase)))
               + String.format(Locale.ROOT, "  %3.0f %%", 100 * spent(phase).toMillis() / total));
     }
-    if (summary.tokens() == 0) {
+    if (summary.cost().tokens() == 0) {
       return; // a program has evaluated the architectures
     }
     lines.add(
-        value("tokens", Numbers.rough((double) summary.tokens()))
+        value("tokens", Numbers.rough((double) summary.cost().tokens()))
             + "  "
-            + Numbers.rough(1000 * summary.tokens() / total)
+            + Numbers.rough(1000 * summary.cost().tokens() / total)
             + " a second");
   }
 
   private Duration spent(ShownPhase phase) {
-    return summary.phases().getOrDefault(phase, Duration.ZERO);
+    return summary.cost().phases().getOrDefault(phase, Duration.ZERO);
   }
 
   private void files() {

@@ -1,7 +1,6 @@
 package org.actornas.deploy.terminal;
+import org.actornas.deploy.json.JsonText;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,12 @@ import org.actornas.worker.scratch.TrainingListener;
 public final class TrainingJson implements TrainingListener {
   private final PrintStream out;
   private Optional<Epoch> unsaved = Optional.empty();
+
+  private record EpochLine(
+      int step, double loss, double perplexity, double trainPerplexity, double seconds) {}
+
+  private record LastLine(
+      double loss, double perplexity, double testPerplexity, int epochs, long parameters) {}
 
   public TrainingJson(PrintStream out) {
     this.out = out;
@@ -36,26 +41,27 @@ public final class TrainingJson implements TrainingListener {
   }
 
   private void print(Epoch epoch) {
-    ObjectNode line = JsonNodeFactory.instance.objectNode().put("step", epoch.epoch());
-    add(line, epoch.bestPerplexity());
-    line.putPOJO("train_perplexity", JsonView.finite(epoch.trainPerplexity()));
-    line.put("seconds", epoch.secondsSpent());
-    out.println(line);
+    double best = epoch.perplexity().best();
+    out.println(
+        JsonText.write(
+            new EpochLine(
+                epoch.epoch(),
+                Math.log(best),
+                best,
+                epoch.perplexity().train(),
+                epoch.secondsSpent())));
     out.flush();
   }
 
   /** Returns the last line, which has the result of the training. */
   public static String summary(TrainedCell cell) {
-    ObjectNode line = JsonNodeFactory.instance.objectNode();
-    add(line, cell.valid().perplexity());
-    line.putPOJO("test_perplexity", JsonView.finite(cell.test().perplexity()));
-    line.put("epochs", cell.epochs());
-    line.put("parameters", cell.shape().parameters());
-    return line.toString();
-  }
-
-  private static void add(ObjectNode line, double perplexity) {
-    line.putPOJO("loss", JsonView.finite(Math.log(perplexity)));
-    line.putPOJO("perplexity", JsonView.finite(perplexity));
+    double valid = cell.scores().valid().perplexity();
+    return JsonText.write(
+        new LastLine(
+            Math.log(valid),
+            valid,
+            cell.scores().test().perplexity(),
+            cell.epochs(),
+            cell.shape().parameters()));
   }
 }

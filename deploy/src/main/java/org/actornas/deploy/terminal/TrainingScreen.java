@@ -95,9 +95,9 @@ public final class TrainingScreen implements TrainingListener {
     return row(
             Integer.toString(epoch.epoch()),
             List.of(
-                NumberText.perplexity(epoch.trainPerplexity()),
-                NumberText.perplexity(epoch.validPerplexity()),
-                NumberText.perplexity(epoch.bestPerplexity())),
+                NumberText.perplexity(epoch.perplexity().train()),
+                NumberText.perplexity(epoch.perplexity().valid()),
+                NumberText.perplexity(epoch.perplexity().best())),
             NumberText.decimal(epoch.learningRate(), 3),
             String.format(Locale.ROOT, "%,.0f", epoch.tokensPerSecond()),
             Numbers.duration(Duration.ofMillis(Math.round(1000 * epoch.secondsSpent()))),

@@ -104,8 +104,8 @@ public final class CellTraining {
       export(trained);
       LogEvent.TRAINING_FINISHED.log(
           LOG,
-          trained.valid().perplexity(),
-          trained.test().perplexity(),
+          trained.scores().valid().perplexity(),
+          trained.scores().test().perplexity(),
           trained.epochs(),
           reason.label(),
           trainer.progress().secondsSpent());
@@ -141,7 +141,7 @@ public final class CellTraining {
       }
       trainer.resume(restored.get().value());
       LogEvent.TRAINING_RESUMED.log(
-          LOG, trainer.progress().epoch(), trainer.progress().bestPerplexity());
+          LOG, trainer.progress().epoch(), trainer.progress().best().perplexity());
     }
   }
 
@@ -176,16 +176,16 @@ public final class CellTraining {
     @Override
     public void epoch(Epoch epoch) {
       Map<String, Double> values = new LinkedHashMap<>();
-      values.put("from_scratch/train_perplexity", epoch.trainPerplexity());
-      values.put("from_scratch/valid_perplexity", epoch.validPerplexity());
+      values.put("from_scratch/train_perplexity", epoch.perplexity().train());
+      values.put("from_scratch/valid_perplexity", epoch.perplexity().valid());
       values.put("from_scratch/learning_rate", epoch.learningRate());
       write(epoch.epoch(), values);
       LogEvent.TRAINING_EPOCH.log(
           LOG,
           epoch.epoch(),
-          epoch.trainPerplexity(),
-          epoch.validPerplexity(),
-          epoch.bestPerplexity(),
+          epoch.perplexity().train(),
+          epoch.perplexity().valid(),
+          epoch.perplexity().best(),
           epoch.learningRate(),
           epoch.averaging(),
           Math.round(epoch.tokensPerSecond()),
@@ -199,12 +199,12 @@ public final class CellTraining {
      */
     private void warnOfDivergence(Epoch epoch) {
       int vocabulary = plan.corpus().vocabulary().size();
-      boolean diverges = Quality.isGuessing(epoch.validPerplexity(), vocabulary);
+      boolean diverges = Quality.isGuessing(epoch.perplexity().valid(), vocabulary);
       if (diverges && !isDiverged) {
         LogEvent.TRAINING_DIVERGED.log(
             LOG,
             epoch.epoch(),
-            epoch.validPerplexity(),
+            epoch.perplexity().valid(),
             vocabulary,
             Remedy.DIVERGED_TRAINING.text());
       }

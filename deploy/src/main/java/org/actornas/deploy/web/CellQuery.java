@@ -35,10 +35,14 @@ record CellQuery(
 
   private static final Map<String, ToDoubleFunction<EvaluatedArchitecture>> ORDERS =
       Map.of(
-          "epoch", EvaluatedArchitecture::epoch,
-          "perplexity", EvaluatedArchitecture::perplexity,
-          "reward", EvaluatedArchitecture::reward,
-          "entropy", EvaluatedArchitecture::entropy);
+          "epoch",
+          EvaluatedArchitecture::epoch,
+          "perplexity",
+          EvaluatedArchitecture::perplexity,
+          "reward",
+          EvaluatedArchitecture::reward,
+          "entropy",
+          each -> each.origin().entropy());
 
   /**
    * A part of the selected rows.

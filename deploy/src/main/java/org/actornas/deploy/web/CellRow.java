@@ -35,10 +35,10 @@ record CellRow(
         IntStream.of(cell.architecture().decisions()).boxed().toList(),
         cell.perplexity(),
         cell.reward(),
-        cell.entropy(),
-        cell.worker(),
-        cell.policyVersion(),
-        cell.weightsVersion(),
+        cell.origin().entropy(),
+        cell.origin().worker(),
+        cell.origin().policyVersion(),
+        cell.origin().weightsVersion(),
         cell.report().orElse(null));
   }
 }

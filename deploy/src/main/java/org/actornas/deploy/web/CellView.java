@@ -34,7 +34,7 @@ record CellView(
     static Cell of(RecurrentCell cell, RunRecord record) {
       return new Cell(
           cell.nodes(),
-          record.config().model().nodeForm().label(),
+          record.config().model().cells().nodeForm().label(),
           cell.output().label(),
           IntStream.range(0, cell.nodes()).mapToObj(node -> cell.activation(node).label()).toList(),
           IntStream.range(1, cell.nodes()).mapToObj(cell::parent).toList());

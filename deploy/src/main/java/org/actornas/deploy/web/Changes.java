@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.actornas.deploy.evidence.RecordedRun;
 import org.actornas.deploy.evidence.RunsFolder;
+import org.actornas.deploy.json.JsonText;
 
 /** Tells a browser which runs have changed, so that it fetches them again. */
 final class Changes {
@@ -42,7 +43,7 @@ final class Changes {
             (before, now) -> Pair.create(now, changed(before, now)),
             last -> Optional.empty())
         .filter(names -> !names.isEmpty())
-        .map(names -> ServerSentEvent.create(PageJson.write(names), "runs"))
+        .map(names -> ServerSentEvent.create(JsonText.write(names), "runs"))
         .keepAlive(HEARTBEAT, ServerSentEvent::heartbeat)
         .mapMaterializedValue(timer -> NotUsed.getInstance());
   }

@@ -30,8 +30,9 @@ record MemoryView(@Nullable State untrained, @Nullable State trained) {
       return new MemoryView(null, null);
     }
     RunEvidence evidence = new EvidenceReader(warning -> {}).read(folder);
-    ControllerState untrained = ControllerState.untrained(evidence.untrained());
+    ControllerState untrained = ControllerState.untrained(evidence.traces().untrained());
     return new MemoryView(
-        State.of(untrained), State.of(ControllerState.trained(evidence.trained(), untrained)));
+        State.of(untrained),
+        State.of(ControllerState.trained(evidence.traces().trained(), untrained)));
   }
 }

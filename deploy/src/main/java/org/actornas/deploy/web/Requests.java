@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.actornas.deploy.evidence.IncomparableRunsException;
 import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 
 /** Answers requests by calls that may block, and reports failures as JSON with a message. */
@@ -48,7 +49,7 @@ final class Requests extends AllDirectives {
 
   /** Creates a route that answers with a record as JSON. */
   Route json(String path, Answer<?> answer) {
-    return path(path, () -> response(p -> file("application/json", PageJson.write(answer.of(p)))));
+    return path(path, () -> response(p -> file("application/json", JsonText.write(answer.of(p)))));
   }
 
   Route response(Answer<HttpResponse> answer) {
@@ -81,7 +82,7 @@ final class Requests extends AllDirectives {
 
   private static HttpResponse failure(StatusCode status, Exception e) {
     String message = e instanceof IOException ? e.toString() : String.valueOf(e.getMessage());
-    return file("application/json", PageJson.write(Map.of("message", message))).withStatus(status);
+    return file("application/json", JsonText.write(Map.of("message", message))).withStatus(status);
   }
 
   static HttpResponse file(String type, String content) {

@@ -69,10 +69,10 @@ record RunDetails(
           record.state() == RunState.FINISHED
               ? 1
               : summary.seconds() / (summary.seconds() + summary.remainingSeconds());
-      int retrainings = record.retrainingsPlanned();
+      int planned = record.cellsToRetrain();
       int scored = (int) record.candidates().count();
-      if (retrainings > 0 && scored == search.candidates().count()) {
-        return new Progress(Phase.RETRAINING.label(), record.retrained(), retrainings, fraction);
+      if (planned > 0 && scored == search.candidates().count()) {
+        return new Progress(Phase.RETRAINING.label(), record.retrained(), planned, fraction);
       }
       if (scored > 0) {
         return new Progress(
@@ -87,7 +87,7 @@ record RunDetails(
                   .distinct()
                   .count();
       return new Progress(
-          steps > 0 ? Phase.CONTROLLER.label() : "", steps, search.controllerSteps(), fraction);
+          steps > 0 ? Phase.CONTROLLER.label() : "", steps, search.controller().steps(), fraction);
     }
   }
 
@@ -160,7 +160,8 @@ record RunDetails(
         List.of("evaluations", String.format(Locale.ROOT, "%,d", record.history().size())),
         List.of("failed evaluations", String.format(Locale.ROOT, "%,d", failed)),
         List.of("seed", Long.toString(config.run().seed())),
-        List.of("controller steps per epoch", Integer.toString(config.search().controllerSteps())));
+        List.of(
+            "controller steps per epoch", Integer.toString(config.search().controller().steps())));
   }
 
   private static List<List<String>> facts(RunRecord record) {
@@ -175,9 +176,9 @@ record RunDetails(
     SearchSettings search = record.config().search();
     facts.add(List.of("seed", Long.toString(record.config().run().seed())));
     facts.add(List.of("hidden size", Integer.toString(record.config().model().hidden())));
-    facts.add(List.of("cell nodes", Integer.toString(record.config().model().nodes())));
-    facts.add(List.of("minibatches per epoch", Integer.toString(search.sharedMinibatches())));
-    facts.add(List.of("controller steps per epoch", Integer.toString(search.controllerSteps())));
+    facts.add(List.of("cell nodes", Integer.toString(record.config().model().cells().nodes())));
+    facts.add(List.of("minibatches per epoch", Integer.toString(search.shared().minibatches())));
+    facts.add(List.of("controller steps per epoch", Integer.toString(search.controller().steps())));
     facts.add(List.of("candidates at the end", Integer.toString(search.candidates().count())));
     return facts;
   }

@@ -197,7 +197,8 @@ public final class RunPages extends AllDirectives {
         switch (form) {
           case "svg" -> CellSvg.draw(cell);
           case "dot" -> CellDot.draw(cell);
-          default -> ArchitectureForm.named(form).write(cell, record.config().model().nodeForm());
+          default ->
+              ArchitectureForm.named(form).write(cell, record.config().model().cells().nodeForm());
         };
     String type = form.endsWith("json") ? "json" : form.equals("svg") ? "svg" : "txt";
     return Requests.file("application/octet-stream", text)

@@ -2,15 +2,14 @@ package org.actornas.deploy.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.terminal.Style;
 import org.junit.jupiter.api.Test;
 
 class StatusViewTest {
-  private static JsonNode json(String text) throws Exception {
-    return JsonMapper.builder().build().readTree(text.replace('\'', '"'));
+  private static ClusterStatus json(String text) throws Exception {
+    return JsonText.read(text.replace('\'', '"'), ClusterStatus.class);
   }
 
   @Test
@@ -22,7 +21,7 @@ class StatusViewTest {
 
   @Test
   void each_node_is_a_row_with_its_workers_tasks_and_work() throws Exception {
-    JsonNode status =
+    ClusterStatus status =
         json(
             """
             {'stage':'running','run':'r1','message':'','search':{'epoch':2,'epochs':9,
@@ -59,7 +58,7 @@ class StatusViewTest {
             "w-1: no text");
   }
 
-  private static JsonNode refused() throws Exception {
+  private static ClusterStatus refused() throws Exception {
     return json(
         """
         {'stage':'running','run':'r1','message':'','search':{'epoch':2,'epochs':9,
@@ -83,7 +82,7 @@ class StatusViewTest {
 
   @Test
   void a_node_whose_workers_have_not_asked_for_work_yet_reads_the_text() throws Exception {
-    JsonNode status =
+    ClusterStatus status =
         json(
             """
             {'stage':'running','run':'r1','search':{'epoch':1,'epochs':9,'phase':'shared'},

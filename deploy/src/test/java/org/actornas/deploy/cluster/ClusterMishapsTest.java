@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster keeps the promises of docs/durability.md when its users make mistakes. */
+/** A cluster keeps the promises of docs/cluster.md when its users make mistakes. */
 @Tag("slow")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ClusterMishapsTest {

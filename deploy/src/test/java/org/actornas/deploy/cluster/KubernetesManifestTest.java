@@ -180,14 +180,16 @@ class KubernetesManifestTest {
     for (JsonNode workload : manifest.workloads()) {
       KubernetesManifest.Template pods = new KubernetesManifest.Template(workload);
       ClusterConfig node = node(pods);
-      assertThat(pods.port("akka")).hasValue(port(pods, "NAS_PORT", node.port()));
-      assertThat(pods.port("http")).hasValue(port(pods, "NAS_HTTP_PORT", node.http().port()));
+      assertThat(pods.port("akka")).hasValue(port(pods, "NAS_PORT", node.address().port()));
+      assertThat(pods.port("http"))
+          .hasValue(port(pods, "NAS_HTTP_PORT", node.access().http().port()));
       for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
         assertThat(pods.container().path(probe).path("httpGet").path("port").asText())
             .isEqualTo("http");
       }
     }
-    assertThat(manifest.core().port("weights")).hasValue(node(manifest.core()).weightsPort());
+    assertThat(manifest.core().port("weights"))
+        .hasValue(node(manifest.core()).address().weightsPort());
     for (JsonNode port : manifest.get("Service", "actor-nas-core").path("spec").path("ports")) {
       assertThat(manifest.core().port(port.path("targetPort").asText()))
           .hasValue(port.path("port").asInt());
@@ -218,8 +220,8 @@ class KubernetesManifestTest {
 
     for (JsonNode workload : manifest.workloads()) {
       KubernetesManifest.Template pods = new KubernetesManifest.Template(workload);
-      assertThat(node(pods).discovery()).isEqualTo(ClusterConfig.Discovery.KUBERNETES);
-      assertThat(port(pods, "NAS_CORE_NODES", node(pods).coreNodes())).isEqualTo(cores);
+      assertThat(node(pods).joining().discovery()).isEqualTo(ClusterConfig.Discovery.KUBERNETES);
+      assertThat(port(pods, "NAS_CORE_NODES", node(pods).joining().coreNodes())).isEqualTo(cores);
     }
     if (cores > 1) {
       // a core pod is not ready before the others exist, so they must start in parallel

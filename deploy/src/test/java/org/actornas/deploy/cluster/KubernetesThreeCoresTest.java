@@ -70,7 +70,7 @@ class KubernetesThreeCoresTest {
 
   /** The addresses of the cluster's members, as a pod sees them. */
   private static Set<String> seen(KubernetesPods.Pod pod) throws Exception {
-    JsonNode status = TestCluster.client(pod.node()).status("");
+    JsonNode status = TestCluster.tree(TestCluster.client(pod.node()).statusJson(""));
     return TestCluster.elements(status.path("nodes"))
         .filter(node -> node.path("member").asText().equals("up"))
         .map(node -> node.path("address").asText().replaceFirst(":[0-9]+$", ""))

@@ -1,7 +1,9 @@
 package org.actornas.deploy.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +23,9 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.deploy.Machine;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.client.ClusterException;
+import org.actornas.deploy.client.ClusterStatus;
 import org.actornas.deploy.client.Token;
+import org.actornas.deploy.json.JsonText;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -245,7 +249,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
       Optional<URI> http = core.canAnswer() ? core.http() : Optional.empty();
       if (http.isPresent()) {
         try {
-          return Optional.of(client(http.get(), Optional.empty()).status(""));
+          return Optional.of(tree(client(http.get(), Optional.empty()).statusJson("")));
         } catch (ClusterException e) {
           // try the next node
         }
@@ -402,5 +406,14 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
   /** Prints how long something took. */
   static void report(String what, Instant from, Instant to) {
     System.out.printf("%s: %.1f s%n", what, Duration.between(from, to).toMillis() / 1000.0);
+  }
+
+  
+  static JsonNode tree(String json) {
+    try {
+      return new JsonMapper().readTree(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

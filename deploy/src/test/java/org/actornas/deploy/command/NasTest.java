@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.run.RunningSearch;
@@ -44,10 +43,9 @@ class NasTest {
           new Summary.Run("a", "enas", 1, 2, true, Path.of("runs/a")),
           Optional.empty(),
           List.of(),
-          new Summary.Samples(100, 100, 100, 0, 44, 41.27, 58),
+          new Summary.Samples(100, 100, 100, 0, new Summary.Results(44, 43, 41.27, 58)),
           Optional.of(new CorpusEvidence(2000, 100.1, new UnknownWords(0, 0, 0))),
-          1000,
-          Map.of(ShownPhase.SHARED, Duration.ofSeconds(5)),
+          new Summary.Cost(1000, Map.of(ShownPhase.SHARED, Duration.ofSeconds(5))),
           Map.of());
     }
 
@@ -57,7 +55,29 @@ class NasTest {
 
   private static Progress epoch(int epoch) {
     return new Progress(
-        new Standing(epoch, 2, "controller", 1, 1, 4, 50, 40, 1, 1, 30, OptionalDouble.of(1), 0, 1),
+        new Standing(
+            epoch,
+            2,
+            "controller",
+            1,
+            1,
+            4,
+            1,
+            Map.of(
+                "mean_perplexity",
+                50.0,
+                "best_perplexity",
+                40.0,
+                "mean_reward",
+                1.0,
+                "baseline",
+                1.0,
+                "mean_entropy",
+                30.0,
+                "reconstruction_loss",
+                1.0,
+                "buffer_size",
+                0)),
         Duration.ZERO,
         null,
         1,
@@ -110,13 +130,13 @@ class NasTest {
     assertThat(console.err()).startsWith("run mine in " + runs.resolve("all"));
     assertThat(code).isZero();
     SearchRequest request = started.get(0);
-    assertThat(request.id()).isEqualTo("mine");
-    assertThat(request.directory()).isEqualTo(runs.resolve("all").resolve("mine"));
+    assertThat(request.run().id()).isEqualTo("mine");
+    assertThat(request.run().path()).isEqualTo(runs.resolve("all").resolve("mine"));
     assertThat(request.settings().model().hidden()).isEqualTo(200);
     assertThat(request.settings().corpus().path()).isEqualTo(data.toString());
     assertThat(request.settings().workers().count()).isEqualTo(3);
     assertThat(request.settings().search().epochs()).isEqualTo(2);
-    assertThat(request.settings().search().controllerSteps()).isEqualTo(5);
+    assertThat(request.settings().search().controller().steps()).isEqualTo(5);
     assertThat(request.settings().run().seed()).isEqualTo(-9);
     assertThat(request.settings().threads().intraOp()).isPositive();
     assertThat(console.out()).contains("   1/2 ", "   2/2 ", "Search finished in 5s");
@@ -128,7 +148,7 @@ class NasTest {
 
     Path config = onlyRun().resolve("config.conf");
     assertThat(Files.readString(config))
-        .startsWith("# The whole configuration of run " + started.get(0).id())
+        .startsWith("# The whole configuration of run " + started.get(0).run().id())
         .doesNotContain("No other file has defaults");
     assertThat(new ConfigSources().file(config).resolve().settings())
         .isEqualTo(started.get(0).settings());
@@ -140,7 +160,7 @@ class NasTest {
     nas("run", "--out=" + runs);
     nas("run", "--out=" + runs);
 
-    assertThat(started).extracting(SearchRequest::directory).doesNotHaveDuplicates().hasSize(3);
+    assertThat(started).extracting(SearchRequest::run).doesNotHaveDuplicates().hasSize(3);
   }
 
   @Test

@@ -49,7 +49,7 @@ class ResumeOptionTest {
     resume();
 
     assertThat(started).hasSize(1);
-    assertThat(started.get(0).directory()).isEqualTo(run);
+    assertThat(started.get(0).run().path()).isEqualTo(run);
     assertThat(started.get(0).settings().run().seed()).isEqualTo(7);
   }
 

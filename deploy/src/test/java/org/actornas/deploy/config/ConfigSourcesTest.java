@@ -39,8 +39,8 @@ class ConfigSourcesTest {
 
     assertThat(paper.model().hidden()).isEqualTo(1000);
     assertThat(paper.search().epochs()).isEqualTo(150);
-    assertThat(paper.search().sharedMinibatches()).isEqualTo(400);
-    assertThat(paper.search().controllerSteps()).isEqualTo(2000);
+    assertThat(paper.search().shared().minibatches()).isEqualTo(400);
+    assertThat(paper.search().controller().steps()).isEqualTo(2000);
   }
 
   @ParameterizedTest
@@ -49,8 +49,8 @@ class ConfigSourcesTest {
     SearchSettings search = new ConfigSources().preset(preset).resolve().settings().search();
 
     // ENAS's own decay, 0.96 over 135 epochs, leaves 0.4 % of the first rate
-    assertThat(search.learningRate().at(search.epochs()))
-        .isGreaterThan(0.003f * search.learningRate().at(1));
+    assertThat(search.shared().learningRate().at(search.epochs()))
+        .isGreaterThan(0.003f * search.shared().learningRate().at(1));
   }
 
   @Test
@@ -86,7 +86,7 @@ class ConfigSourcesTest {
             .settings();
 
     assertThat(settings.search().epochs()).isEqualTo(30); // option over --set over file
-    assertThat(settings.search().controllerSteps()).isEqualTo(41); // --set over file
+    assertThat(settings.search().controller().steps()).isEqualTo(41); // --set over file
     assertThat(settings.search().candidates().count()).isEqualTo(5); // file over defaults
     assertThat(settings.model().hidden()).isEqualTo(200); // preset over defaults
   }
@@ -283,6 +283,7 @@ class ConfigSourcesTest {
                 .resolve()
                 .settings()
                 .search()
+                .shared()
                 .minibatchesPerLease())
         .isGreaterThan(3);
   }

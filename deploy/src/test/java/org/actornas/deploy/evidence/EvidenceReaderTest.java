@@ -47,12 +47,13 @@ class EvidenceReaderTest {
     assertThat(evidence.seed()).isEqualTo(1);
     assertThat(evidence.epochs()).hasSize(2);
     assertThat(evidence.candidates()).hasSize(SmallSearch.CANDIDATES);
-    assertThat(evidence.trained().architectures())
+    assertThat(evidence.traces().trained().architectures())
         .isEqualTo(evidence.candidates().stream().map(Candidate::architecture).toList());
-    assertThat(evidence.untrained().size()).isEqualTo(SmallSearch.CANDIDATES);
-    assertThat(evidence.trained().finalHidden()[0]).hasSize(SmallSearch.HIDDEN);
-    assertThat(evidence.trained().argmaxProbabilities()[0]).hasSize(5);
-    assertThat(evidence.trained().finalHidden()).isNotEqualTo(evidence.untrained().finalHidden());
+    assertThat(evidence.traces().untrained().size()).isEqualTo(SmallSearch.CANDIDATES);
+    assertThat(evidence.traces().trained().finalHidden()[0]).hasSize(SmallSearch.HIDDEN);
+    assertThat(evidence.traces().trained().argmaxProbabilities()[0]).hasSize(5);
+    assertThat(evidence.traces().trained().finalHidden())
+        .isNotEqualTo(evidence.traces().untrained().finalHidden());
     assertThat(evidence.retrained()).isEmpty();
     assertThat(evidence.best()).isEmpty();
     assertThat(evidence.provenance().facts()).containsEntry("seed", "1");
@@ -78,7 +79,7 @@ class EvidenceReaderTest {
 
     assertThat(evidence.candidates()).hasSize(1);
     assertThat(evidence.candidates().get(0).times()).isEqualTo(SmallSearch.CANDIDATES);
-    assertThat(evidence.trained().size()).isEqualTo(1);
+    assertThat(evidence.traces().trained().size()).isEqualTo(1);
     assertThat(StudyFindings.of(List.of(evidence), new MeasureSettings(9, 1)).verdict())
         .anyMatch(sentence -> sentence.contains("candidates are the same cell"));
   }

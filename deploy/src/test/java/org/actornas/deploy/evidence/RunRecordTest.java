@@ -62,7 +62,11 @@ class RunRecordTest {
 
   private static EvaluatedArchitecture cell(Phase stage, int epoch, double perplexity) {
     return new EvaluatedArchitecture(
-        stage, epoch, 0, Architecture.of(0, 0, 1), perplexity, 1, 1, "w", 0, 0);
+        new EvaluatedArchitecture.Position(stage, epoch, 0),
+        Architecture.of(0, 0, 1),
+        perplexity,
+        1,
+        new EvaluatedArchitecture.Origin(1, "w", 0, 0));
   }
 
   @Test

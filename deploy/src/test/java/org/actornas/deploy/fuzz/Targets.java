@@ -18,7 +18,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +44,6 @@ import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.serialization.WireSerializer;
-import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.WeightsSnapshot;
@@ -59,7 +57,12 @@ final class Targets {
       List.of(CELL, Architecture.parse("0 0 1 1 2 0 3"));
   private static final StreamCursor CURSOR = new StreamCursor(1, 60, new float[] {1, -0f});
   private static final EvaluatedArchitecture LINE =
-      new EvaluatedArchitecture(Phase.CONTROLLER, 2, 11, CELL, 50, 1.6, 3, "w", 9, 4);
+      new EvaluatedArchitecture(
+          new EvaluatedArchitecture.Position(Phase.CONTROLLER, 2, 11),
+          CELL,
+          50,
+          1.6,
+          new EvaluatedArchitecture.Origin(3, "w", 9, 4));
 
   private static final Identity SEARCH = new Identity("text", Map.of("nas.a", "1"));
 
@@ -103,12 +106,12 @@ final class Targets {
           .files()
           .epoch(
               new EpochSummary(
-                  new Standing(
-                      1, 2, "epoch-end", 1, 1, 2, 55, 50, 1.5, 0.25, 3, OptionalDouble.of(2), 9, 9),
+                  1,
                   20,
                   new TrainingTally(400, 1, 800),
                   new EpochStatistics(50, 60, Map.of(EpochStatistics.Sum.EVALUATIONS, 30.0)),
-                  17),
+                  new EpochSummary.Policy(17, 0.25, 9),
+                  Optional.empty()),
               Duration.ofSeconds(3));
     }
     return file("epochs.csv", folder, EpochsFile::read);
@@ -137,14 +140,9 @@ final class Targets {
         new SearchState(
             new SearchSettings(
                 1,
-                2,
-                1,
-                new SearchSettings.LearningRate(1, 1, 1),
-                1,
-                1,
+                new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
+                new SearchSettings.ControllerPhase(1, 1, 80, 0.95f),
                 new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
-                80,
-                0.95f,
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
                 new SearchSettings.Candidates(1, 1, 0)),
             true,

@@ -23,8 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.actornas.deploy.Machine;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Overview;
@@ -92,14 +92,22 @@ class NodeMetricsTest {
                             40,
                             160,
                             4.5,
-                            120,
-                            80,
-                            0.9,
-                            0.8,
-                            33,
-                            OptionalDouble.of(1.4),
-                            2000,
-                            10_000),
+                            10_000,
+                            Map.of(
+                                "mean_perplexity",
+                                120.0,
+                                "best_perplexity",
+                                80.0,
+                                "mean_reward",
+                                0.9,
+                                "baseline",
+                                0.8,
+                                "mean_entropy",
+                                33.0,
+                                "reconstruction_loss",
+                                1.4,
+                                "buffer_size",
+                                2000)),
                         List.of(new WorkerStatus("gpu-1", "gpu:0", Optional.empty(), 12, "paused")),
                         "",
                         0,

@@ -157,6 +157,15 @@ class HttpApiTest {
     require(post(node.resolve("/search"), TOKEN, "{\"run\": \"r\"}").join(), 400, "config");
     require(post(node.resolve("/search/priority"), TOKEN, "{}").join(), 400, "priority");
     require(
+        post(node.resolve("/search/priority"), TOKEN, "{\"priority\": 1.5}").join(),
+        400,
+        "priority is invalid");
+    require(
+        post(node.resolve("/search/stop"), TOKEN, "[\"a\"]").join(),
+        400,
+        "the body is invalid");
+    require(post(node.resolve("/search/stop"), TOKEN, "null").join(), 400, "an object"); require(post(node.resolve("/search"), TOKEN, "{\"config\": 5}").join(), 400, "config is invalid");
+    require(
         post(node.resolve("/search/weight"), TOKEN, "{\"weight\": 0}").join(), 400, "at least 1");
   }
 

@@ -9,11 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import org.actornas.controller.Controller;
-import org.actornas.controller.search.EpochStatistics;
-import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.TrainingTally;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.terminal.Progress;
 import org.actornas.deploy.terminal.ProgressListener;
@@ -30,8 +26,7 @@ import org.junit.jupiter.api.Test;
 class ProgressReportTest {
   private static final Duration ELAPSED = Duration.ofSeconds(1_000);
   private static final Standing STANDING =
-      new Standing(
-          3, 20, "controller", 7, 30, 4, 55, 50, 1.5, 1.25, 30, OptionalDouble.of(21), 300, 900);
+      new Standing(3, 20, "controller", 7, 30, 4, 900, Map.of());
 
   private final List<Progress> seen = new ArrayList<>();
   private final List<Progress> epochs = new ArrayList<>();
@@ -96,15 +91,7 @@ class ProgressReportTest {
 
   @Test
   void the_end_of_an_epoch_is_reported_once() {
-    report.epochFinished(
-        new Controller.EpochFinished(
-            new EpochSummary(
-                STANDING,
-                20,
-                new TrainingTally(400, 0, 1600),
-                new EpochStatistics(50, 70, Map.of()),
-                60),
-            Duration.ofSeconds(40)));
+    report.epochFinished(new Controller.EpochFinished(STANDING, Duration.ofSeconds(40)));
 
     assertThat(epochs).extracting(Progress::standing).containsExactly(STANDING);
     assertThat(seen).isEmpty();

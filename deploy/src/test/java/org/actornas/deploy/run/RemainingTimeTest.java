@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.OptionalDouble;
+import java.util.Map;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.status.Standing;
@@ -123,7 +123,6 @@ class RemainingTimeTest {
   }
 
   private static Standing standing(int epoch, String phase, int done, int total) {
-    return new Standing(
-        epoch, EPOCHS, phase, done, total, 4, 50, 40, 1, 1, 3, OptionalDouble.empty(), 0, 0);
+    return new Standing(epoch, EPOCHS, phase, done, total, 4, 0, Map.of());
   }
 }

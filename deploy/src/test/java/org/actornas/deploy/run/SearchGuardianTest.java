@@ -35,17 +35,17 @@ class SearchGuardianTest {
   @TempDir private Path directory;
 
   private final CompletableFuture<Controller.Ended> result = new CompletableFuture<>();
-  private SearchCore.Holdings holdings;
+  private SearchCore.Resources resources;
   private ActorSystem<SearchGuardian.Command> system;
 
   @BeforeEach
   void start() throws Exception {
     SearchParts parts = TinySearch.parts("workers.count=2");
-    holdings = SearchCore.Holdings.open(parts, directory, "test");
+    resources = SearchCore.Resources.open(parts, directory, "test");
     system =
         ActorSystem.create(
             SearchGuardian.create(
-                parts, holdings, new ProgressReport(new Unwatched(), parts, 0), result),
+                parts, resources, new ProgressReport(new Unwatched(), parts, 0), result),
             "search-node-test",
             ConfigFactory.load("local-akka"));
   }
@@ -54,7 +54,7 @@ class SearchGuardianTest {
   void stop() throws Exception {
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    assertThat(holdings.natives().close(PATIENCE)).isEmpty();
+    assertThat(resources.natives().close(PATIENCE)).isEmpty();
   }
 
   @Test

@@ -15,7 +15,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.status.Standing;
@@ -26,7 +26,27 @@ final class RemoteNode implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final ControllerProtocol.Status ANSWER =
       new ControllerProtocol.Status(
-          new Standing(1, 1, "shared", 1, 1, 1, 1, 1, 1, 1, 1, OptionalDouble.empty(), 1, 1),
+          new Standing(
+              1,
+              1,
+              "shared",
+              1,
+              1,
+              1,
+              1,
+              Map.of(
+                  "mean_perplexity",
+                  1.0,
+                  "best_perplexity",
+                  1.0,
+                  "mean_reward",
+                  1.0,
+                  "baseline",
+                  1.0,
+                  "mean_entropy",
+                  1.0,
+                  "buffer_size",
+                  1)),
           List.of(),
           "",
           0,

@@ -77,29 +77,35 @@ final class Invariants {
             .collect(Collectors.groupingBy(EvaluatedArchitecture::step, Collectors.counting()));
     linesOfSteps.forEach(
         (step, lines) ->
-            same("lines of step " + step, lines, (long) plan.search().architecturesPerStep()));
+            same(
+                "lines of step " + step,
+                lines,
+                (long) plan.search().controller().architecturesPerStep()));
     same(
         "scored candidates",
-        saved.history().stream().filter(line -> line.stage() == Phase.DERIVATION).toList(),
+        saved.history().stream()
+            .filter(line -> line.stage() == Phase.DERIVATION)
+            .toList(),
         state.scored());
   }
 
   /** Checks that a cell was evaluated with the effect of all training before it. */
   private static void checkEvaluation(SearchPlan plan, EvaluatedArchitecture line) {
-    long version = line.weightsVersion();
+    long version = line.origin().weightsVersion();
     same(
         "perplexity of a cell",
         line.perplexity(),
         SearchPlan.perplexity(line.architecture(), version));
     if (!plan.isOverlapped() || line.stage() == Phase.DERIVATION) {
-      same("version of the weights", version, (long) line.epoch() * plan.trainingTasks());
+      same(
+          "version of the weights", version, (long) line.epoch() * plan.trainingTasks());
     }
   }
 
   /** Checks that the search is complete, and that each task has taken effect once. */
   static void checkEnd(SearchPlan plan, Checkpoint saved) {
     SearchState state = plan.restored(saved.search());
-    int steps = plan.search().epochs() * plan.search().controllerSteps();
+    int steps = plan.search().epochs() * plan.search().controller().steps();
     same("phase", state.phase(), Phase.DONE);
     same("updates", state.updatesInSearch(), (long) steps);
     same(
@@ -112,7 +118,9 @@ final class Invariants {
         state.scored().stream().map(EvaluatedArchitecture::architecture).distinct().count();
     same(
         "candidates trained from scratch",
-        saved.history().stream().filter(line -> line.stage() == Phase.RETRAINING).count(),
+        saved.history().stream()
+            .filter(line -> line.stage() == Phase.RETRAINING)
+            .count(),
         Math.min(plan.search().candidates().retrained(), distinct));
     // there are as many pushes as tasks, and each task has changed the weights, so each took effect
     // once

@@ -31,22 +31,19 @@ record SearchPlan(ControllerSettings settings) {
         new ControllerSettings(
             new SearchSettings(
                 1 + (int) world.below(4),
-                1 + (int) world.below(9),
-                1 + (int) world.below(3),
-                new SearchSettings.LearningRate(1, 1, 1),
-                1 + (int) world.below(4),
-                1 + (int) world.below(2),
+                new SearchSettings.SharedPhase(
+                    1 + (int) world.below(9),
+                    1 + (int) world.below(3),
+                    new SearchSettings.LearningRate(1, 1, 1)),
+                new SearchSettings.ControllerPhase(
+                    1 + (int) world.below(4), 1 + (int) world.below(2), 80, 0.95f),
                 asynchrony(world),
-                80,
-                0.95f,
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
                 new SearchSettings.Candidates(
                     1 + (int) world.below(5), 1 + (int) world.below(3), (int) world.below(3))),
             true,
             0,
-            STREAM,
-            STEPS_OF_A_MINIBATCH,
-            2000,
+            new ControllerSettings.TextSizes(STREAM, STEPS_OF_A_MINIBATCH, 2000),
             new LeaseDesk.Rules(
                 CORPUS,
                 Duration.ofNanos(World.TIMEOUT),
@@ -84,13 +81,13 @@ record SearchPlan(ControllerSettings settings) {
 
   /** The number of minibatches in the whole search. */
   int minibatches() {
-    return search().epochs() * search().sharedMinibatches();
+    return search().epochs() * search().shared().minibatches();
   }
 
   /** The number of training tasks per epoch. */
   int trainingTasks() {
-    int perLease = search().minibatchesPerLease();
-    return (search().sharedMinibatches() + perLease - 1) / perLease;
+    int perLease = search().shared().minibatchesPerLease();
+    return (search().shared().minibatches() + perLease - 1) / perLease;
   }
 
   /** Weights with a value in the softmax's bias for each minibatch. */

@@ -164,9 +164,11 @@ final class SimulatedWorker {
     if (action instanceof WorkerAction.Request request) {
       send(
           request,
-          () -> leader.tell(c -> c.onRequest(description, request.holding(), this, world.now())));
+          () ->
+              leader.tell(
+                  c -> c.onRequest(description, request.currentLease(), this, world.now())));
     } else if (action instanceof WorkerAction.Withdraw withdraw) {
-      send(withdraw, () -> leader.tell(c -> c.onWithdraw(id, withdraw.holding(), this)));
+      send(withdraw, () -> leader.tell(c -> c.onWithdraw(id, withdraw.currentLease(), this)));
     } else if (action instanceof WorkerAction.Renew renew) {
       send((Object) renew, () -> cluster.core().onRenew(renew.lease(), this));
     } else if (action instanceof WorkerAction.Report report) {

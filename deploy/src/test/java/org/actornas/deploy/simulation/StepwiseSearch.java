@@ -67,21 +67,14 @@ final class StepwiseSearch implements AutoCloseable {
       new ControllerSettings(
           new SearchSettings(
               2,
-              3,
-              2,
-              new SearchSettings.LearningRate(1, 1, 1),
-              1,
-              1,
+              new SearchSettings.SharedPhase(3, 2, new SearchSettings.LearningRate(1, 1, 1)),
+              new SearchSettings.ControllerPhase(1, 1, 80, 0.95f),
               new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
-              80,
-              0.95f,
               new MemorySchedule(1, 2, 3, 1, 2, 2),
               new SearchSettings.Candidates(2, 1, 1)),
           true,
           0,
-          1000,
-          10,
-          2000,
+          new ControllerSettings.TextSizes(1000, 10, 2000),
           new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), 1, 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)));
 

@@ -3,7 +3,7 @@ package org.actornas.deploy.terminal;
 import static java.lang.Double.NaN;
 
 import java.time.Duration;
-import java.util.OptionalDouble;
+import java.util.Map;
 import org.actornas.protocol.status.Standing;
 
 /** Progress that the tests show. */
@@ -11,8 +11,7 @@ final class ExampleProgress {
   /** The start of a search without a memory buffer. No number is known yet. */
   static final Progress START =
       new Progress(
-          new Standing(
-              1, 15, "shared", 0, 300, NaN, NaN, NaN, NaN, 0, NaN, OptionalDouble.empty(), 0, 0),
+          new Standing(1, 15, "shared", 0, 300, NaN, 0, Map.of("buffer_size", 0)),
           Duration.ZERO,
           null,
           1,
@@ -23,10 +22,31 @@ final class ExampleProgress {
 
   /** A controller phase. All numbers are known. */
   static Progress middle(int epoch) {
-    OptionalDouble loss = OptionalDouble.of(1.234);
+
     return new Progress(
         new Standing(
-            epoch, 15, "controller", 96, 200, 4, 61.32, 48.2, 1.304, 1.281, 28.4, loss, 2000, 9999),
+            epoch,
+            15,
+            "controller",
+            96,
+            200,
+            4,
+            9999,
+            Map.of(
+                "mean_perplexity",
+                61.32,
+                "best_perplexity",
+                48.2,
+                "mean_reward",
+                1.304,
+                "baseline",
+                1.281,
+                "mean_entropy",
+                28.4,
+                "reconstruction_loss",
+                1.234,
+                "buffer_size",
+                2000)),
         Duration.ofSeconds(80),
         Duration.ofSeconds(161),
         3,

@@ -44,7 +44,11 @@ class SummaryViewTest {
   private static Optional<EvaluatedArchitecture> best(double perplexity, Phase stage) {
     return Optional.of(
         new EvaluatedArchitecture(
-            stage, 15, 0, Architecture.parse("0 0 1 0 2"), perplexity, 0, 0, "w", 0, 0));
+            new EvaluatedArchitecture.Position(stage, 15, 0),
+            Architecture.parse("0 0 1 0 2"),
+            perplexity,
+            0,
+            new EvaluatedArchitecture.Origin(0, "w", 0, 0)));
   }
 
   private static Summary summary(Optional<EvaluatedArchitecture> best, int samples) {
@@ -54,10 +58,10 @@ class SummaryViewTest {
         List.of(),
         samples == 0
             ? Summary.Samples.of(List.of(), 100)
-            : new Summary.Samples(samples, 100, samples, 0, 44.1, 41.27, 58.91),
+            : new Summary.Samples(
+                samples, 100, samples, 0, new Summary.Results(44.1, 43, 41.27, 58.91)),
         Optional.of(TEXT),
-        12_345_678,
-        PHASES,
+        new Summary.Cost(12_345_678, PHASES),
         FILES);
   }
 
@@ -74,6 +78,7 @@ class SummaryViewTest {
             "  Perplexity of the whole validation split",
             "  best cell                 41.27  ##########",
             "  mean of 100 sampled       44.10  ###########  41.27 to 58.91",
+            "  median                    43.00  ###########",
             "  word frequencies only    100.10  #########################",
             "",
             "  Time",
@@ -109,8 +114,7 @@ class SummaryViewTest {
                     reported(-0.25).report().orElseThrow())),
             Summary.Samples.of(List.of(reported(-0.25), reported(Double.NaN)), 0),
             Optional.empty(),
-            0,
-            Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9)),
+            new Summary.Cost(0, Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9))),
             Map.of());
 
     assertThat(SummaryView.lines(summary, new Style(80, false, false)))
@@ -144,16 +148,11 @@ class SummaryViewTest {
 
   private static EvaluatedArchitecture reported(double reward) {
     return new EvaluatedArchitecture(
-        CONTROLLER,
-        1,
-        0,
+        new EvaluatedArchitecture.Position(CONTROLLER, 1, 0),
         Architecture.of(1, Double.isNaN(reward) ? 0 : 1),
         Double.NaN,
         reward,
-        0,
-        "w",
-        0,
-        0,
+        new EvaluatedArchitecture.Origin(0, "w", 0, 0),
         Optional.of(Report.of(reward, List.of(new Report.NamedNumber("loss", -reward)))));
   }
 
@@ -166,8 +165,7 @@ class SummaryViewTest {
             List.of(),
             Summary.Samples.of(List.of(), 100),
             Optional.of(TEXT),
-            0,
-            PHASES,
+            new Summary.Cost(0, PHASES),
             FILES);
 
     assertThat(SummaryView.nextSteps(stopped, Style.PLAIN))
@@ -214,7 +212,8 @@ class SummaryViewTest {
             List.of(cell("0 0 1", 40), cell("0 0 1", 40), cell("1 0 1", 70), cell("2 0 1", NaN)),
             4);
 
-    assertThat(samples).isEqualTo(new Summary.Samples(4, 4, 3, 1, 55, 40, 70));
+    assertThat(samples)
+        .isEqualTo(new Summary.Samples(4, 4, 3, 1, new Summary.Results(55, 55, 40, 70)));
     assertThat(lines(best(40, DERIVATION), samples))
         .contains(
             "  mean of 2 cells           55.00  ##############  40.00 to 70.00",
@@ -262,8 +261,7 @@ class SummaryViewTest {
             List.of(),
             Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7),
             Optional.of(TEXT),
-            12_345_678,
-            PHASES,
+            new Summary.Cost(12_345_678, PHASES),
             FILES);
 
     assertThat(SummaryView.lines(summary, new Style(width, false, false)))
@@ -278,15 +276,18 @@ class SummaryViewTest {
             List.of(),
             samples,
             Optional.of(TEXT),
-            12,
-            PHASES,
+            new Summary.Cost(12, PHASES),
             FILES),
         new Style(80, false, false));
   }
 
   private static EvaluatedArchitecture cell(String text, double perplexity) {
     return new EvaluatedArchitecture(
-        DERIVATION, 15, 0, Architecture.parse(text), perplexity, 0, 0, "w", 0, 0);
+        new EvaluatedArchitecture.Position(DERIVATION, 15, 0),
+        Architecture.parse(text),
+        perplexity,
+        0,
+        new EvaluatedArchitecture.Origin(0, "w", 0, 0));
   }
 
   @Test
@@ -299,9 +300,17 @@ class SummaryViewTest {
                 + "'mean_valid_perplexity':null,'min_valid_perplexity':null,"
                 + "'max_valid_perplexity':null,'unigram_valid_perplexity':100.1,'tokens':12345678,"
                 + "'samples_distinct':0,'samples_infinite':0,'best_quality':'useful',"
-                + "'unknown_words':{'train':0.05,'valid':0.06,'test':0.07},"
+                + "'unknown_words':{'train':0.05,'valid':0.06,'test':0.07},'median_valid_perplexity':43.0,"
                 + "'elapsed_seconds':300.0,'phase_seconds':{'shared':150.0,'controller':100.0,"
                 + "'memory':0.0,'final':50.0},'files':{'best_cell':'runs/a/best/architecture.json',"
                 + "'history':'runs/a/history.jsonl'},'doubts':[]}");
+  }
+
+  @Test
+  void one_unstable_cell_changes_the_mean_but_not_the_median() {
+    Summary.Samples samples =
+        Summary.Samples.of(List.of(cell("0 0 1", 40), cell("1 0 1", 8910), cell("2 0 1", 50)), 3);
+
+    assertThat(samples.results()).isEqualTo(new Summary.Results(3000, 50, 40, 8910));
   }
 }

@@ -61,6 +61,7 @@ class TrainingScreenTest {
   }
 
   private static TrainingListener.Epoch epoch(int number) {
-    return new TrainingListener.Epoch(number, 62.26, 48.95, 20, 6732, false, 48.95, 30);
+    return new TrainingListener.Epoch(
+        number, new TrainingListener.Perplexities(62.26, 48.95, 48.95), 20, 6732, false, 30);
   }
 }

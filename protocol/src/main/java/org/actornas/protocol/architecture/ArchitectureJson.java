@@ -1,5 +1,6 @@
 package org.actornas.protocol.architecture;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -9,11 +10,11 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
 /**
@@ -64,25 +65,28 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
     }
   }
 
+  private record Keys(
+      int version,
+      int nodes,
+      String node,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String output,
+      List<String> activations,
+      List<Integer> parents,
+      List<Integer> decisions) {}
+
   private ObjectNode tree() {
-    ObjectNode file = MAPPER.createObjectNode();
-    file.put("version", VERSION);
-    file.put("nodes", architecture.nodes());
-    file.put("node", nodeForm.label());
-    if (architecture.output() != CellOutput.LEAVES) {
-      file.put("output", architecture.output().label());
-    }
-    ArrayNode activations = file.putArray("activations");
-    ArrayNode parents = file.putArray("parents");
-    for (int node = 0; node < architecture.nodes(); node++) {
-      activations.add(architecture.activation(node).label());
-      if (node > 0) {
-        parents.add(architecture.parent(node));
-      }
-    }
-    ArrayNode decisions = file.putArray("decisions");
-    Arrays.stream(architecture.architecture().decisions()).forEach(decisions::add);
-    return file;
+    int nodes = architecture.nodes();
+    return MAPPER.valueToTree(
+        new Keys(
+            VERSION,
+            nodes,
+            nodeForm.label(),
+            architecture.output() == CellOutput.LEAVES ? "" : architecture.output().label(),
+            IntStream.range(0, nodes)
+                .mapToObj(node -> architecture.activation(node).label())
+                .toList(),
+            IntStream.range(1, nodes).mapToObj(architecture::parent).toList(),
+            IntStream.of(architecture.architecture().decisions()).boxed().toList()));
   }
 
   /**

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Maps the components of a record to the fields of protobuf messages. If the record implements a
@@ -22,6 +24,9 @@ import java.util.function.Function;
 final class RecordFields {
   private final Constructor<?> constructor;
   private final List<Component> components = new ArrayList<>();
+
+  /** The accessor of the map that holds all other fields; empty if the record has no map. */
+  private final Optional<Method> others;
 
   private record Component(Method accessor, FieldDescriptor field, RecordMapper.Form form) {
     /** The message that has the field. */
@@ -42,17 +47,17 @@ final class RecordFields {
     } catch (NoSuchMethodException e) {
       throw new IllegalArgumentException(type + " is not public", e);
     }
-    for (RecordComponent component : all) {
+    this.others =
+        Arrays.stream(all).reduce((first, second) -> second).filter(last -> last.getType() == Map.class)
+            .map(RecordComponent::getAccessor);
+    for (RecordComponent component :
+        Arrays.copyOf(all, all.length - (others.isPresent() ? 1 : 0))) {
       String name = RecordMapper.snakeCase(component.getName());
       String fieldName = component.getType() == Duration.class ? name + "_millis" : name;
       Message message =
           own.getDescriptorForType().findFieldByName(fieldName) == null ? common : own;
-      FieldDescriptor field = message.getDescriptorForType().findFieldByName(fieldName);
-      if (field == null) {
-        throw new IllegalArgumentException(
-            "%s has no field %s for %s"
-                .formatted(own.getDescriptorForType().getName(), fieldName, type));
-      }
+      FieldDescriptor field = field(message, fieldName);
+
       components.add(
           new Component(
               component.getAccessor(),
@@ -61,7 +66,22 @@ final class RecordFields {
     }
   }
 
+  private FieldDescriptor field(MessageOrBuilder message, String name) {
+    FieldDescriptor field = message.getDescriptorForType().findFieldByName(name);
+    if (field == null) {
+      throw new IllegalArgumentException(
+          "%s has no field %s for %s"
+              .formatted(
+                  message.getDescriptorForType().getName(), name, constructor.getDeclaringClass()));
+    }
+    return field;
+  }
+
   void write(Object record, Message.Builder own, Message.Builder common) {
+    if (others.isPresent()) {
+      ((Map<?, ?>) valueOf(others.get(), record))
+          .forEach((name, value) -> own.setField(field(own, (String) name), value));
+    }
     for (Component component : components) {
       FieldDescriptor field = component.field();
       Message.Builder message = component.holder(own, common);
@@ -71,8 +91,6 @@ final class RecordFields {
         list.forEach(element -> message.addRepeatedField(field, write.apply(element)));
       } else if (value instanceof Optional<?> optional) {
         optional.ifPresent(present -> message.setField(field, write.apply(present)));
-      } else if (value instanceof OptionalDouble optional) {
-        optional.ifPresent(present -> message.setField(field, present));
       } else {
         message.setField(field, write.apply(value));
       }
@@ -92,8 +110,10 @@ final class RecordFields {
    */
   Object read(Message own, Message common) {
     Object[] values =
-        components.stream()
-            .map(component -> read(component, component.holder(own, common)))
+        Stream.concat(
+                components.stream()
+                    .map(component -> read(component, component.holder(own, common))),
+                others.stream().map(map -> otherFields(own)))
             .toArray();
     try {
       return constructor.newInstance(values);
@@ -101,6 +121,14 @@ final class RecordFields {
       throw new IllegalArgumentException(
           "cannot make a %s".formatted(constructor.getDeclaringClass().getSimpleName()), e);
     }
+  }
+
+  private Map<String, Object> otherFields(Message message) {
+    return message.getDescriptorForType().getFields().stream()
+        .filter(
+            field -> components.stream().noneMatch(component -> component.field().equals(field)))
+        .filter(field -> !field.hasPresence() || message.hasField(field))
+        .collect(Collectors.toMap(FieldDescriptor::getName, message::getField));
   }
 
   private static Object read(Component component, Message message) {
@@ -114,9 +142,7 @@ final class RecordFields {
     if (type == Optional.class) {
       return message.hasField(field) ? Optional.of(read.apply(value)) : Optional.empty();
     }
-    if (type == OptionalDouble.class) {
-      return message.hasField(field) ? OptionalDouble.of((double) value) : OptionalDouble.empty();
-    }
+
     return read.apply(value);
   }
 }

@@ -1,6 +1,8 @@
 package org.actornas.protocol.work;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The report of a program on an architecture.
@@ -49,4 +51,11 @@ public record Report(
 
   /** A number and its name. */
   public record NamedNumber(String name, double value) {}
+
+  /** The numbers by their names, in the order of the report. */
+  public Map<String, Double> numbersByName() {
+    Map<String, Double> named = new LinkedHashMap<>();
+    numbers.forEach(number -> named.put(number.name(), number.value()));
+    return named;
+  }
 }

@@ -3,8 +3,8 @@ package org.actornas.protocol.serialization;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Function;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
@@ -116,14 +116,22 @@ final class SampleMessages {
                 20,
                 240,
                 4.5,
-                Double.NaN,
-                Double.NaN,
-                Double.NaN,
-                0.8,
-                Double.NaN,
-                OptionalDouble.of(1.25),
-                2_000,
-                10_000),
+                10_000,
+                Map.of(
+                    "mean_perplexity",
+                    Double.NaN,
+                    "best_perplexity",
+                    Double.NaN,
+                    "mean_reward",
+                    Double.NaN,
+                    "baseline",
+                    0.8,
+                    "mean_entropy",
+                    Double.NaN,
+                    "reconstruction_loss",
+                    1.25,
+                    "buffer_size",
+                    2_000)),
             List.of(
                 new WorkerStatus(
                     "worker-1",
@@ -137,7 +145,27 @@ final class SampleMessages {
             0,
             false),
         new ControllerProtocol.Status(
-            new Standing(1, 2, "shared", 0, 1, 1, 1, 1, 1, 1, 1, OptionalDouble.empty(), 0, 0),
+            new Standing(
+                1,
+                2,
+                "shared",
+                0,
+                1,
+                1,
+                0,
+                Map.of(
+                    "mean_perplexity",
+                    1.0,
+                    "best_perplexity",
+                    1.0,
+                    "mean_reward",
+                    1.0,
+                    "baseline",
+                    1.0,
+                    "mean_entropy",
+                    1.0,
+                    "buffer_size",
+                    0)),
             List.of(),
             "disk full",
             70,

@@ -204,7 +204,7 @@ public final class WorkerEngine implements Engine {
   @Override
   public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
     ScratchSettings scratch = settings.scratch();
-    int minibatch = scratch.batch() * scratch.steps();
+    int minibatch = scratch.sizes().batch() * scratch.sizes().steps();
     TrainingListener steps =
         new TrainingListener() {
           private boolean isNearlyDone;
@@ -234,10 +234,10 @@ public final class WorkerEngine implements Engine {
       if (trainer.train(steps, null, Thread.currentThread()::isInterrupted) == EndReason.STOPPED) {
         throw new CancellationException("the training was interrupted");
       }
-      double perplexity = trainer.progress().bestPerplexity();
+      double perplexity = trainer.progress().best().perplexity();
       return new Outcome.Evaluated(
           List.of(perplexity > corpus.vocabulary().size() ? Double.POSITIVE_INFINITY : perplexity),
-          trainer.progress().steps() * minibatch,
+          trainer.progress().steps().taken() * minibatch,
           0);
     }
   }

@@ -17,12 +17,12 @@ public sealed interface WorkerAction {
   /**
    * Ask the controller for work.
    *
-   * @param holding the lease that the worker still has; empty if it has none
+   * @param currentLease the lease that the worker still has; empty if it has none
    */
-  record Request(Optional<LeaseId> holding) implements WorkerAction {}
+  record Request(Optional<LeaseId> currentLease) implements WorkerAction {}
 
   /** Withdraw the request for work. */
-  record Withdraw(Optional<LeaseId> holding) implements WorkerAction {}
+  record Withdraw(Optional<LeaseId> currentLease) implements WorkerAction {}
 
   /** Tell the controller that the worker makes progress with a lease. */
   record Renew(LeaseId lease) implements WorkerAction {}

@@ -2,8 +2,7 @@ package org.actornas.worker.scratch;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.actornas.worker.cell.Dropouts;
-import org.actornas.worker.cell.Penalties;
+import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.CorpusException;
 import org.actornas.worker.corpus.Split;
@@ -11,38 +10,37 @@ import org.actornas.worker.corpus.Split;
 /**
  * The settings of a training run from scratch.
  *
- * @param embedding E. If E = H, the softmax uses the matrix of the embedding
- * @param hidden H
- * @param batch B, the number of parallel streams in a minibatch
- * @param steps T, the number of time steps that gradients reach back
  * @param weightsRange initial weights are uniform in [-range, range]
- * @param maxHiddenNorm maximum L2 norm of each row of h_t, also in scoring; infinity for no limit
- * @param descent learning rate, clipping and averaging
+ * @param descent learning rate and averaging
  * @param limits when the training ends
  * @param testStreams S, the number of parallel streams in which the validation split and the test
  *     split are scored
  * @param seed the seed of the initial weights and of dropout
  */
 public record ScratchSettings(
-    int embedding,
-    int hidden,
-    int batch,
-    int steps,
+    Sizes sizes,
     float weightsRange,
-    Dropouts dropouts,
-    Penalties penalties,
-    float maxHiddenNorm,
+    Regularization regularization,
     Descent descent,
     Limits limits,
     int testStreams,
     long seed) {
 
   /**
+   * The sizes of the model and of a minibatch.
+   *
+   * @param embedding E. If E = H, the softmax uses the matrix of the embedding
+   * @param hidden H
+   * @param batch B, the number of parallel streams in a minibatch
+   * @param steps T, the number of time steps that gradients reach back
+   */
+  public record Sizes(int embedding, int hidden, int batch, int steps) {}
+
+  /**
    * The settings of stochastic gradient descent, which averages the weights towards the end
    * (NT-ASGD: Merity et al., "Regularizing and Optimizing LSTM Language Models").
    *
    * @param learningRate of the first epoch
-   * @param maxGradientNorm the gradient of the mean loss is scaled down to this global norm
    * @param decay factor by which the learning rate decays; 1 for no decay
    * @param decayAfterEpoch the learning rate decays at the end of this epoch and of each later one;
    *     0 for never
@@ -54,7 +52,6 @@ public record ScratchSettings(
    */
   public record Descent(
       float learningRate,
-      float maxGradientNorm,
       float decay,
       int decayAfterEpoch,
       boolean decayOnPlateau,
@@ -77,7 +74,7 @@ public record ScratchSettings(
    * @throws CorpusException if not. The message names the file and the key
    */
   public void requireText(Corpus corpus) {
-    corpus.requireStreams(Split.TRAIN, "from-scratch.batch-size", batch, 1);
+    corpus.requireStreams(Split.TRAIN, "from-scratch.batch-size", sizes.batch(), 1);
     corpus.requireStreams(Split.VALID, "from-scratch.score-streams", testStreams, 1);
     corpus.requireStreams(Split.TEST, "from-scratch.score-streams", testStreams, 1);
   }
@@ -85,17 +82,6 @@ public record ScratchSettings(
   /** Returns these settings with other limits. */
   public ScratchSettings within(Limits other) {
     return new ScratchSettings(
-        embedding,
-        hidden,
-        batch,
-        steps,
-        weightsRange,
-        dropouts,
-        penalties,
-        maxHiddenNorm,
-        descent,
-        other,
-        testStreams,
-        seed);
+        sizes, weightsRange, regularization, descent, other, testStreams, seed);
   }
 }

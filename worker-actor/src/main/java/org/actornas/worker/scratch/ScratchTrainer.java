@@ -12,7 +12,6 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.tensorflow.SessionSettings;
-import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.cell.TrainingStep;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Minibatch;
@@ -67,30 +66,21 @@ public final class ScratchTrainer implements AutoCloseable {
     this.corpus = corpus;
     this.nanoTime = nanoTime;
     settings.requireText(corpus);
-    this.training = corpus.streams(Split.TRAIN, settings.batch());
+    this.training = corpus.streams(Split.TRAIN, settings.sizes().batch());
     this.validation = corpus.streams(Split.VALID, settings.testStreams());
     CellShape shape =
         new CellShape(
             cell,
             new WeightsShape(
                 corpus.vocabulary().size(),
-                settings.embedding(),
-                settings.hidden(),
+                settings.sizes().embedding(),
+                settings.sizes().hidden(),
                 cell.nodes(),
                 nodeForm));
     CounterRandom random = new CounterRandom(settings.seed());
     this.progress = TrainingProgress.start(settings.descent());
     this.carry = zeroState();
-    this.model =
-        new CellModel(
-            shape,
-            new Regularization(
-                settings.dropouts(),
-                settings.penalties(),
-                settings.maxHiddenNorm(),
-                settings.descent().maxGradientNorm()),
-            session,
-            random);
+    this.model = new CellModel(shape, settings.regularization(), session, random);
     try {
       WeightSet initial = shape.initialWeights(random, settings.weightsRange());
       model.write(CellModel.Weights.CURRENT, initial);
@@ -173,7 +163,7 @@ public final class ScratchTrainer implements AutoCloseable {
     if (progress.epochsDone() >= limits.maxEpochs()) {
       return EndReason.MAX_EPOCHS;
     }
-    if (limits.patience() > 0 && progress.withoutGain() >= limits.patience()) {
+    if (limits.patience() > 0 && progress.best().withoutGain() >= limits.patience()) {
       return EndReason.NO_GAIN;
     }
     return outOfTime(spentNanos) ? EndReason.TIME_BUDGET : null;
@@ -191,17 +181,17 @@ public final class ScratchTrainer implements AutoCloseable {
       TrainingListener listener, BooleanSupplier stopRequested, LongSupplier spentNanos) {
     long started = nanoTime.getAsLong();
     long tokens = 0;
-    while (progress.position() < training.length()) {
+    while (progress.pass().position() < training.length()) {
       if (stopRequested.getAsBoolean()) {
         return EndReason.STOPPED;
       }
-      if (progress.tokens() > 0 && outOfTime(spentNanos.getAsLong())) {
+      if (progress.pass().tokens() > 0 && outOfTime(spentNanos.getAsLong())) {
         break;
       }
       tokens += trainStep(listener);
-      listener.step(progress.epoch(), (double) progress.position() / training.length());
-      if (progress.steps() % REPORT_STEPS == 0) {
-        listener.steps(progress.steps(), progress.trainPerplexity());
+      listener.step(progress.epoch(), (double) progress.pass().position() / training.length());
+      if (progress.steps().taken() % REPORT_STEPS == 0) {
+        listener.steps(progress.steps().taken(), progress.trainPerplexity());
       }
     }
     double seconds = (nanoTime.getAsLong() - started) / NANOS;
@@ -211,15 +201,17 @@ public final class ScratchTrainer implements AutoCloseable {
 
   /** Trains on one minibatch and returns the number of its tokens. */
   private int trainStep(TrainingListener listener) {
-    Minibatch minibatch = training.at(progress.position(), settings.steps());
-    TrainingStep step = model.train(minibatch, carry, progress.learningRate(), progress.steps());
+    Minibatch minibatch = training.at(progress.pass().position(), settings.sizes().steps());
+    TrainingStep step =
+        model.train(minibatch, carry, progress.learningRate(), progress.steps().taken());
     progress =
         progress.step(minibatch.steps(), minibatch.targets().length, step.loss(), step.applied());
     carry = step.carry();
     if (!step.applied()) {
-      listener.dropped(progress.epoch(), progress.steps() - 1, step.loss(), step.gradientNorm());
+      listener.dropped(
+          progress.epoch(), progress.steps().taken() - 1, step.loss(), step.gradientNorm());
     } else if (progress.averaging()) {
-      model.average(progress.averaged());
+      model.average(progress.steps().averaged());
     }
     return minibatch.targets().length;
   }
@@ -244,12 +236,11 @@ public final class ScratchTrainer implements AutoCloseable {
     listener.epoch(
         new TrainingListener.Epoch(
             before.epoch(),
-            before.trainPerplexity(),
-            score.perplexity(),
+            new TrainingListener.Perplexities(
+                before.trainPerplexity(), score.perplexity(), progress.best().perplexity()),
             before.learningRate(),
             tokensPerSecond,
             before.averaging(),
-            progress.bestPerplexity(),
             progress.secondsSpent()));
   }
 
@@ -275,7 +266,9 @@ public final class ScratchTrainer implements AutoCloseable {
       throw new IllegalStateException(
           "no epoch of the training has given a finite validation perplexity: %d are done, %d steps were dropped. %s"
               .formatted(
-                  progress.epochsDone(), progress.dropped(), Remedy.DIVERGED_TRAINING.sentence()));
+                  progress.epochsDone(),
+                  progress.steps().dropped(),
+                  Remedy.DIVERGED_TRAINING.sentence()));
     }
     WeightSet averages = model.read(CellModel.Weights.AVERAGED);
     SplitScore test;
@@ -293,19 +286,20 @@ public final class ScratchTrainer implements AutoCloseable {
     return new TrainedCell(
         model.shape(),
         best,
-        settings.maxHiddenNorm(),
-        bestScore,
-        test,
-        settings.testStreams(),
+        settings.regularization().maxHiddenNorm(),
+        new TrainedCell.Scores(
+            bestScore,
+            test,
+            settings.testStreams(),
+            corpus.unigramPerplexity(Split.VALID),
+            corpus.unknownWords()),
         settings.seed(),
         progress.epochsDone(),
-        ended,
-        corpus.unigramPerplexity(Split.VALID),
-        corpus.unknownWords());
+        ended);
   }
 
   private float[] zeroState() {
-    return new float[settings.batch() * settings.hidden()];
+    return new float[settings.sizes().batch() * settings.sizes().hidden()];
   }
 
   @Override

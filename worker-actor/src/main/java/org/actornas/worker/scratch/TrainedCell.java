@@ -11,30 +11,38 @@ import org.actornas.worker.scratch.model.WeightSet;
  *
  * @param weights the best weights, or the best averages if averaging had started
  * @param maxHiddenNorm maximum L2 norm of each row of h_t; infinity for no limit
- * @param valid the score on the validation split
- * @param test the score on the test split
- * @param testStreams the number of parallel streams for both scores
  * @param seed the seed of the initial weights and of dropout
  * @param epochs the number of epochs; the last one may be incomplete
- * @param unigramPerplexity the perplexity of a model that knows only word frequencies, on the
- *     validation split
- * @param unknownWords the shares of unknown words in the text
  */
 public record TrainedCell(
     CellShape shape,
     WeightSet weights,
     float maxHiddenNorm,
-    SplitScore valid,
-    SplitScore test,
-    int testStreams,
+    Scores scores,
     long seed,
     int epochs,
-    EndReason ended,
-    double unigramPerplexity,
-    UnknownWords unknownWords) {
+    EndReason ended) {
+
+  /**
+   * The scores of the weights, and the facts about the text that help to judge them.
+   *
+   * @param valid the score on the validation split
+   * @param test the score on the test split
+   * @param streams the number of parallel streams for both scores
+   * @param unigramPerplexity the perplexity of a model that knows only word frequencies, on the
+   *     validation split
+   * @param unknownWords the shares of unknown words in the text
+   */
+  public record Scores(
+      SplitScore valid,
+      SplitScore test,
+      int streams,
+      double unigramPerplexity,
+      UnknownWords unknownWords) {}
 
   /** What the perplexity of the validation split says about the model. */
   public Quality quality() {
-    return Quality.of(valid.perplexity(), unigramPerplexity, shape.sizes().vocabulary());
+    return Quality.of(
+        scores.valid().perplexity(), scores.unigramPerplexity(), shape.sizes().vocabulary());
   }
 }

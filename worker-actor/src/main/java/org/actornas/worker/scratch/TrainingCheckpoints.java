@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * one after another.
  */
 public final class TrainingCheckpoints {
-  private static final int FORMAT = 3;
+  private static final int FORMAT = 4;
   private static final String STATE = "state";
   private static final String CARRY = "carry";
   private static final String WEIGHTS = "weights";

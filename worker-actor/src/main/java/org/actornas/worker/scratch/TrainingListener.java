@@ -8,26 +8,29 @@ public interface TrainingListener {
   TrainingListener NONE = new TrainingListener() {};
 
   /**
+   * The perplexities of an epoch.
+   *
+   * @param train the perplexity in training, over the whole epoch and with dropout
+   * @param valid the validation perplexity of the weights, or of their averages if {@link Epoch#averaging} is true
+   * @param best the lowest validation perplexity so far
+   */
+  record Perplexities(double train, double valid, double best) {}
+
+  /**
    * The result of an epoch.
    *
    * @param epoch from 1
-   * @param trainPerplexity the perplexity in training, over the whole epoch and with dropout
-   * @param validPerplexity the validation perplexity of the weights, or of their averages if {@code
-   *     averaging} is true
    * @param learningRate the learning rate of this epoch
    * @param tokensPerSecond the speed of training, without the validation
    * @param averaging whether the averages were validated
-   * @param bestPerplexity the lowest validation perplexity so far
    * @param secondsSpent time of training and validation since the start of the run, in seconds
    */
   record Epoch(
       int epoch,
-      double trainPerplexity,
-      double validPerplexity,
+      Perplexities perplexity,
       double learningRate,
       double tokensPerSecond,
       boolean averaging,
-      double bestPerplexity,
       double secondsSpent) {}
 
   /**

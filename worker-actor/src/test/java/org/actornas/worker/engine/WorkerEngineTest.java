@@ -386,15 +386,10 @@ class WorkerEngineTest {
         scoringStreams,
         false,
         new ScratchSettings(
-            HIDDEN,
-            HIDDEN,
-            BATCH,
-            STEPS,
+            new ScratchSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
             0.1f,
-            new Dropouts(0, 0, 0, 0, 0),
-            Penalties.NONE,
-            25,
-            new ScratchSettings.Descent(rate, 0.25f, 1, 0, false, 0),
+            new Regularization(new Dropouts(0, 0, 0, 0, 0), Penalties.NONE, 25, 0.25f),
+            new ScratchSettings.Descent(rate, 1, 0, false, 0),
             new ScratchSettings.Limits(2, 0, Optional.empty()),
             2,
             11));

@@ -32,11 +32,11 @@ class ScratchTrainerTest {
       double lowest =
           notes.validPerplexities().stream().mapToDouble(Double::doubleValue).min().orElseThrow();
       assertThat(lowest).isLessThan(0.8 * SmallTraining.CORPUS.unigramPerplexity(Split.VALID));
-      assertThat(trained.valid().perplexity()).isEqualTo(lowest);
-      assertThat(trained.test().perplexity()).isCloseTo(lowest, within(0.5 * lowest));
+      assertThat(trained.scores().valid().perplexity()).isEqualTo(lowest);
+      assertThat(trained.scores().test().perplexity()).isCloseTo(lowest, within(0.5 * lowest));
       // 211 tokens are three streams of 70, of which each predicts 69
-      assertThat(trained.test().tokensScored()).isEqualTo(207);
-      assertThat(trained.test().tokensLeftOut()).isEqualTo(1);
+      assertThat(trained.scores().test().tokensScored()).isEqualTo(207);
+      assertThat(trained.scores().test().tokensLeftOut()).isEqualTo(1);
       assertThat(trained.epochs()).isEqualTo(6);
       assertThat(trained.ended()).isEqualTo(EndReason.MAX_EPOCHS);
     }
@@ -73,13 +73,14 @@ class ScratchTrainerTest {
     Notes notes = new Notes();
 
     try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
-      assertThat(trainer.train(notes, folder, () -> trainer.progress().steps() >= stopAfter))
+      assertThat(
+              trainer.train(notes, folder, () -> trainer.progress().steps().taken() >= stopAfter))
           .isEqualTo(EndReason.STOPPED);
     }
     Checkpoint found;
     try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
       trainer.resume(folder.load().orElseThrow().value());
-      assertThat(trainer.progress().steps()).isEqualTo(stopAfter);
+      assertThat(trainer.progress().steps().taken()).isEqualTo(stopAfter);
       trainer.train(notes, folder, () -> false);
       found = trainer.checkpoint();
     }
@@ -108,7 +109,7 @@ class ScratchTrainerTest {
       trainer.train(listener, null, () -> false);
 
       assertThat(dropped).hasSize(SmallTraining.stepsOfEpoch(settings) - 1).startsWith(1L, 2L);
-      assertThat(trainer.progress().dropped()).isEqualTo(dropped.size());
+      assertThat(trainer.progress().steps().dropped()).isEqualTo(dropped.size());
       assertThatThrownBy(trainer::finish)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("no epoch of the training has given a finite");
@@ -127,8 +128,9 @@ class ScratchTrainerTest {
 
       assertThat(ended).isEqualTo(EndReason.TIME_BUDGET);
       assertThat(notes.epochs).isNotEmpty();
-      assertThat(trainer.progress().steps() % SmallTraining.stepsOfEpoch(settings)).isPositive();
-      assertThat(trainer.finish().valid().perplexity()).isFinite();
+      assertThat(trainer.progress().steps().taken() % SmallTraining.stepsOfEpoch(settings))
+          .isPositive();
+      assertThat(trainer.finish().scores().valid().perplexity()).isFinite();
     }
   }
 }

@@ -12,6 +12,7 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.Dropouts;
 import org.actornas.worker.cell.Penalties;
+import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Split;
 import org.actornas.worker.corpus.Vocabulary;
@@ -41,15 +42,14 @@ public final class SmallTraining {
   /** Settings with all kinds of regularization. */
   public static ScratchSettings settings(int epochs, float learningRate, int averageAfter) {
     return new ScratchSettings(
-        8,
-        8,
-        4,
-        6,
+        new ScratchSettings.Sizes(8, 8, 4, 6),
         0.3f,
-        new Dropouts(0.05f, 0.1f, 0.1f, 0.1f, 0.1f),
-        new Penalties(1e-5f, 0.01f, 0.01f),
-        2.5f,
-        new ScratchSettings.Descent(learningRate, 0.5f, 0.9f, 2, true, averageAfter),
+        new Regularization(
+            new Dropouts(0.05f, 0.1f, 0.1f, 0.1f, 0.1f),
+            new Penalties(1e-5f, 0.01f, 0.01f),
+            2.5f,
+            0.5f),
+        new ScratchSettings.Descent(learningRate, 0.9f, 2, true, averageAfter),
         new ScratchSettings.Limits(epochs, 0, Optional.empty()),
         3,
         7);
@@ -69,7 +69,9 @@ public final class SmallTraining {
 
   /** Training steps in an epoch. */
   static int stepsOfEpoch(ScratchSettings settings) {
-    return CORPUS.streams(Split.TRAIN, settings.batch()).minibatchCount(settings.steps());
+    return CORPUS
+        .streams(Split.TRAIN, settings.sizes().batch())
+        .minibatchCount(settings.sizes().steps());
   }
 
   /** Records the epochs. */
@@ -82,7 +84,7 @@ public final class SmallTraining {
     }
 
     List<Double> validPerplexities() {
-      return epochs.stream().map(Epoch::validPerplexity).toList();
+      return epochs.stream().map(each -> each.perplexity().valid()).toList();
     }
   }
 }

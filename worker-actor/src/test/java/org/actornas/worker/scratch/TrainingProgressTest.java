@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TrainingProgressTest {
   private static ScratchSettings.Descent descent(int decayAfter, boolean plateau, int average) {
-    return new ScratchSettings.Descent(16, 0.25f, 0.5f, decayAfter, plateau, average);
+    return new ScratchSettings.Descent(16, 0.5f, decayAfter, plateau, average);
   }
 
   private static TrainingProgress after(ScratchSettings.Descent descent, double... perplexities) {
@@ -43,28 +43,28 @@ class TrainingProgressTest {
     assertThat(after(descent, 8, 9).averaging()).isFalse();
     TrainingProgress averaging = after(descent, 8, 9, 9);
     assertThat(averaging.averaging()).isTrue();
-    assertThat(averaging.withoutGain()).isZero();
+    assertThat(averaging.best().withoutGain()).isZero();
     assertThat(averaging.learningRate()).isEqualTo(8);
     assertThat(averaging.endEpoch(9, descent).learningRate()).isEqualTo(8);
-    assertThat(averaging.endEpoch(9, descent).withoutGain()).isEqualTo(1);
+    assertThat(averaging.endEpoch(9, descent).best().withoutGain()).isEqualTo(1);
   }
 
   @Test
   void each_step_that_is_applied_while_averaging_counts_in_the_average() {
     TrainingProgress averaging = after(descent(0, true, 1), 8, 9);
 
-    assertThat(averaging.averaged()).isEqualTo(1);
-    assertThat(averaging.step(1, 20, 3, true).averaged()).isEqualTo(2);
-    assertThat(averaging.step(1, 20, 3, false).averaged()).isEqualTo(1);
+    assertThat(averaging.steps().averaged()).isEqualTo(1);
+    assertThat(averaging.step(1, 20, 3, true).steps().averaged()).isEqualTo(2);
+    assertThat(averaging.step(1, 20, 3, false).steps().averaged()).isEqualTo(1);
   }
 
   @Test
   void the_best_epoch_is_the_first_of_the_lowest_perplexity() {
     TrainingProgress progress = after(descent(0, false, 0), 9, 7, 8, 7);
 
-    assertThat(progress.bestPerplexity()).isEqualTo(7);
-    assertThat(progress.bestEpoch()).isEqualTo(2);
-    assertThat(progress.withoutGain()).isEqualTo(2);
+    assertThat(progress.best().perplexity()).isEqualTo(7);
+    assertThat(progress.best().epoch()).isEqualTo(2);
+    assertThat(progress.best().withoutGain()).isEqualTo(2);
     assertThat(progress.epochsDone()).isEqualTo(4);
   }
 
@@ -77,8 +77,8 @@ class TrainingProgressTest {
             .step(5, 50, 5, true);
 
     assertThat(progress.trainPerplexity()).isCloseTo(Math.exp(3), within(1e-9));
-    assertThat(progress.dropped()).isEqualTo(1);
-    assertThat(progress.position()).isEqualTo(25);
-    assertThat(progress.steps()).isEqualTo(3);
+    assertThat(progress.steps().dropped()).isEqualTo(1);
+    assertThat(progress.pass().position()).isEqualTo(25);
+    assertThat(progress.steps().taken()).isEqualTo(3);
   }
 }

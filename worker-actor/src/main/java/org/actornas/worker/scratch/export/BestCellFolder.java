@@ -1,7 +1,8 @@
 package org.actornas.worker.scratch.export;
 
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.protocol.architecture.ArchitectureJson;
+import org.actornas.protocol.status.UnknownWords;
 import org.actornas.worker.corpus.Vocabulary;
 import org.actornas.worker.scratch.TrainedCell;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exports a trained cell to {@code architecture.json}, {@code vocabulary.txt}, {@code weights.npz},
@@ -24,6 +27,22 @@ public final class BestCellFolder {
   private static final JsonMapper MAPPER = new JsonMapper();
 
   private BestCellFolder() {}
+
+  /** The keys of result.json. */
+  @JsonNaming(SnakeCaseStrategy.class)
+  private record ResultFile(
+      double validPerplexity,
+      double testPerplexity,
+      long tokensScored,
+      int tokensLeftOut,
+      int testStreams,
+      @Nullable Float maxHiddenNorm,
+      long seed,
+      int epochs,
+      String ended,
+      double unigramValidPerplexity,
+      String quality,
+      UnknownWords unknownWords) {}
 
   /**
    * Writes the files, and replaces files that exist. If {@code result.json} exists, all files are
@@ -50,23 +69,21 @@ public final class BestCellFolder {
   }
 
   private static String result(TrainedCell trained) throws IOException {
-    ObjectNode file = MAPPER.createObjectNode();
-    file.put("valid_perplexity", trained.valid().perplexity());
-    file.put("test_perplexity", trained.test().perplexity());
-    file.put("tokens_scored", trained.test().tokensScored());
-    file.put("tokens_left_out", trained.test().tokensLeftOut());
-    file.put("test_streams", trained.testStreams());
-    if (Float.isInfinite(trained.maxHiddenNorm())) {
-      file.putNull("max_hidden_norm");
-    } else {
-      file.put("max_hidden_norm", trained.maxHiddenNorm());
-    }
-    file.put("seed", trained.seed());
-    file.put("epochs", trained.epochs());
-    file.put("ended", trained.ended().label());
-    file.put("unigram_valid_perplexity", trained.unigramPerplexity());
-    file.put("quality", trained.quality().label());
-    file.putPOJO("unknown_words", trained.unknownWords());
+    TrainedCell.Scores scores = trained.scores();
+    ResultFile file =
+        new ResultFile(
+            scores.valid().perplexity(),
+            scores.test().perplexity(),
+            scores.test().tokensScored(),
+            scores.test().tokensLeftOut(),
+            scores.streams(),
+            Float.isInfinite(trained.maxHiddenNorm()) ? null : trained.maxHiddenNorm(),
+            trained.seed(),
+            trained.epochs(),
+            trained.ended().label(),
+            scores.unigramPerplexity(),
+            trained.quality().label(),
+            scores.unknownWords());
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(file) + "\n";
   }
 }

@@ -24,6 +24,7 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.Dropouts;
 import org.actornas.worker.cell.Penalties;
+import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.CorpusFolder;
 import org.actornas.worker.corpus.Split;
@@ -71,15 +72,11 @@ class BestCellFolderTest {
       Corpus corpus, NodeForm form, CellOutput output, int embedding, float maxHiddenNorm) {
     ScratchSettings settings =
         new ScratchSettings(
-            embedding,
-            7,
-            4,
-            5,
+            new ScratchSettings.Sizes(embedding, 7, 4, 5),
             0.4f,
-            new Dropouts(0, 0.1f, 0, 0.1f, 0),
-            Penalties.NONE,
-            maxHiddenNorm,
-            new ScratchSettings.Descent(4, 0.5f, 1, 0, false, 0),
+            new Regularization(
+                new Dropouts(0, 0.1f, 0, 0.1f, 0), Penalties.NONE, maxHiddenNorm, 0.5f),
+            new ScratchSettings.Descent(4, 1, 0, false, 0),
             new ScratchSettings.Limits(3, 0, Optional.empty()),
             3,
             11);
@@ -146,7 +143,8 @@ class BestCellFolderTest {
             "quality",
             "unknown_words");
     assertThat(result.get("max_hidden_norm").isNull()).isTrue();
-    assertThat(result.get("valid_perplexity").asDouble()).isEqualTo(trained.valid().perplexity());
+    assertThat(result.get("valid_perplexity").asDouble())
+        .isEqualTo(trained.scores().valid().perplexity());
     Map<String, float[]> weights = new PlainRecomputation(best).weights();
     assertThat(weights).hasSameSizeAs(trained.weights().arrays());
     weights.forEach(
@@ -207,7 +205,7 @@ class BestCellFolderTest {
       }
     }
 
-    assertThat(Math.exp(loss / trained.test().tokensScored()))
-        .isCloseTo(trained.test().perplexity(), within(1e-4));
+    assertThat(Math.exp(loss / trained.scores().test().tokensScored()))
+        .isCloseTo(trained.scores().test().perplexity(), within(1e-4));
   }
 }

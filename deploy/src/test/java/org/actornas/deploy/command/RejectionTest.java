@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is rejected leaves nothing behind, and the advice of the message works. */
-class RefusalTest {
+class RejectionTest {
   private static final Pattern ADVICE = Pattern.compile("--set (\\S+=\\d+)");
 
   @TempDir private Path folder;

@@ -1,11 +1,15 @@
-package org.actornas.deploy.node;
+package org.actornas.deploy.client;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
+import org.actornas.controller.search.Metric;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.web.ApiDescription;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.HostProtocol.Overview;
@@ -15,15 +19,37 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.wire.StandingWire;
 import org.actornas.protocol.work.Lease;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class OverviewJsonTest {
+class ClusterStatusTest {
   @Test
   void a_running_search_is_shown_with_its_metrics_and_workers() throws IOException {
     Standing standing =
         new Standing(
-            2, 9, "shared", 1, 6, 4, Double.NaN, 7.5, 1.25, 1.5, 30, OptionalDouble.empty(), 7, 9);
+            2,
+            9,
+            "shared",
+            1,
+            6,
+            4,
+            9,
+            Map.of(
+                "mean_perplexity",
+                Double.NaN,
+                "best_perplexity",
+                7.5,
+                "mean_reward",
+                1.25,
+                "baseline",
+                1.5,
+                "mean_entropy",
+                30.0,
+                "buffer_size",
+                7));
     WorkerStatus.HeldLease lease =
         new WorkerStatus.HeldLease(new Lease.LeaseId(7, 2, 1), "train-shared");
     Status status =
@@ -51,7 +77,8 @@ class OverviewJsonTest {
             Optional.of(new NodeLoad(List.of(0.75), 4e6)));
 
     String json =
-        OverviewJson.of(
+        JsonText.write(
+            ClusterStatus.of(
                 new Overview(
                     List.of(
                         new SearchStatus(
@@ -64,12 +91,12 @@ class OverviewJsonTest {
                             60,
                             Double.NaN)),
                     List.of(node)),
-                "")
-            .toString();
+                ""));
 
+    
     ApiDescription.read().require("/status", 200, json);
-    assertThat(json.replace('"', '\''))
-        .isEqualTo(
+    JsonMapper lenient = JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
+assertThat(lenient.readTree(json)).isEqualTo(lenient.readTree(
             "{'stage':'running','run':'r','priority':1,'weight':2,'message':'','search':{'epoch':2,'epochs':9,"
                 + "'phase':'shared','done':1,'total':6,'train_loss':4.0,'mean_perplexity':null,"
                 + "'best_perplexity':7.5,'reward':1.25,'baseline':1.5,'entropy':30.0,"
@@ -84,6 +111,17 @@ class OverviewJsonTest {
                 + "'epoch':2,'epochs':9,'checkpoint_seconds':12.0,'checkpoint_fails':true}],"
                 + "'nodes':[{'name':'w','address':'10.0.0.2:25520','roles':['worker'],"
                 + "'member':'up','reachable':true,'devices':['cpu','cpu'],'tokens_per_second':9000,"
-                + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}]}");
+                + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}]}"));
+  }
+
+  
+
+  @Test
+  void a_command_reads_the_status_of_a_program_that_has_no_reward_yet() throws IOException {
+    ClusterStatus.Details read =
+        JsonText.read("{\"best_reward\": null, \"future\": [1]}", ClusterStatus.Details.class);
+
+    assertThat(read.standing().isByProgram()).isTrue();
+    assertThat(read.remainingSeconds()).isNaN();
   }
 }
