@@ -15,11 +15,11 @@ import org.actornas.protocol.transfer.TlsContexts;
 
 /**
  * One end of a connection that only copies bytes from memory to memory, with or without TLS 1.3. It
- * is the reference for transfers of weights.
+ * is the baseline for weight transfers.
  */
 final class BareSocket implements Closeable {
   /**
-   * Moves bytes between a buffer and the peer. Returns their number, or -1 if the peer has closed
+   * Moves bytes between a buffer and the peer. Returns the byte count, or -1 if the peer has closed
    * the connection.
    */
   private interface Transfer {
@@ -34,7 +34,7 @@ final class BareSocket implements Closeable {
 
   /**
    * @param socket a connected socket
-   * @param bytes the number of bytes in each copy
+   * @param bytes the number of bytes in the payload
    */
   BareSocket(SocketChannel socket, Optional<TlsContexts> tls, boolean client, int bytes)
       throws IOException {
@@ -76,13 +76,13 @@ final class BareSocket implements Closeable {
     return count;
   }
 
-  /** Sends a copy and waits until the peer has all of it. */
+  /** Sends the payload and waits for the acknowledgement. */
   void send() throws IOException {
     moveAll(writes, content);
     moveAll(reads, acknowledgement);
   }
 
-  /** Receives a copy. */
+  /** Receives the payload and acknowledges it. */
   void receive() throws IOException {
     moveAll(reads, content);
     moveAll(writes, acknowledgement);

@@ -36,7 +36,7 @@ final class CellTable {
   /**
    * Trains cells.
    *
-   * @param arguments the file, the seed, the number of cells, the number of this process from 0,
+   * @param arguments the file, the seed, the number of cells, the 0-based index of this process,
    *     and the number of processes that share the cells
    */
   public static void main(String[] arguments) throws IOException {
@@ -69,7 +69,7 @@ final class CellTable {
     }
   }
 
-  /** All architectures of a search space without conditions. */
+  /** All architectures of a search space that has no conditional decisions. */
   static List<Architecture> all(SearchSpace space) {
     List<int[]> all = new ArrayList<>(List.of(new int[0]));
     for (int step = 0; step < space.size(); step++) {

@@ -37,8 +37,8 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.weights.WeightsStore;
 
 /**
- * Measures how much checkpoints slow a search down, and how long it takes to save one after all
- * weights have changed.
+ * Measures how much checkpoints slow a search down, and how long it takes to save a checkpoint
+ * after all weights have changed.
  */
 final class CheckpointProcess {
   private final SearchParts parts;

@@ -8,8 +8,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The time for which the machine's processors have worked up to a moment. The difference of two
- * such values shows how much other processes disturbed a measurement.
+ * A snapshot of the machine's cumulative CPU time. The difference between two snapshots shows how
+ * much other processes disturbed a measurement.
  *
  * @param total the ticks of all processors since the machine started. Each processor has 100 ticks
  *     a second
@@ -32,7 +32,7 @@ record CpuUse(long total, long idle, Duration own) {
   }
 
   /**
-   * The share of all processors, 0 to 1, that other processes have used since an earlier moment.
+   * The fraction of CPU capacity, 0 to 1, that other processes have used since an earlier snapshot.
    */
   double othersSince(CpuUse then) {
     double ownTicks = own.minus(then.own).toNanos() / 1e9 * TICKS_PER_SECOND;

@@ -11,8 +11,7 @@ final class ForkedJvm {
   private ForkedJvm() {}
 
   /**
-   * Prepares a process. Its standard error goes to that of this process. The caller reads its
-   * standard output.
+   * Prepares a child process that inherits standard error. The caller reads its standard output.
    */
   static ProcessBuilder builder(Class<?> main, List<String> arguments) {
     List<String> command =
@@ -36,7 +35,7 @@ final class ForkedJvm {
   }
 
   /**
-   * Runs a main class to its end.
+   * Runs a main class and waits for it to exit.
    *
    * @return the lines of its standard output
    * @throws IllegalStateException if its exit code is not 0

@@ -78,8 +78,8 @@ enum IdleLoad {
   private static final int TASKS_PER_WORKER = 20;
 
   /**
-   * The value of {@code policy.max-lag} in overlapped searches. It is a little more than the number
-   * of controller steps that become due while two workers each train a lease of the demo.
+   * The value of {@code policy.max-lag} in overlapped searches. It slightly exceeds the number of
+   * controller steps that become due during two concurrent demo leases.
    */
   private static final int OVERLAPPED_LAG = 20;
 
@@ -124,7 +124,8 @@ enum IdleLoad {
    */
   Engine engine(SearchParts parts, AtomicLong progress, Queue<IdleShare.Busy> calls) {
     return this == SLEEPING || this == SLEEPING_LARGE
-        // counts only training, because a sleeping engine evaluates at once, after all training
+        // counts only training, because a sleeping engine evaluates instantly, once training is
+        // over
         ? new TimedEngine(new SleepingEngine(progress), calls::add, call -> {})
         : new TimedEngine(
             parts.engine(Device.CPU, progress),

@@ -3,19 +3,19 @@ package org.actornas.benchmarks;
 import java.util.List;
 
 /**
- * The share of the time in which workers did not compute. The measurement lasts from the start of
- * the first task to the start of the last one. After that, workers have no task to wait for.
+ * The fraction of time that workers were idle. The measurement lasts from the start of the first
+ * task to the start of the last one. After that, workers have no task to wait for.
  *
- * @param meanTaskSeconds the mean time in which a task was computed
- * @param share the share of the time, 0 to 1
+ * @param meanTaskSeconds the mean compute time per task
+ * @param share the idle fraction, 0 to 1
  */
 record IdleShare(int tasks, double meanTaskSeconds, double share) {
 
-  /** The time in which a task was computed, in nanoseconds. */
+  /** The start and end of a task's computation, in nanoseconds. */
   record Busy(long begin, long end) {}
 
   /**
-   * Computes the share for workers that each did one task at a time.
+   * Computes the idle fraction, assuming that each worker ran one task at a time.
    *
    * @param busy the times of at least two tasks, in any order
    */

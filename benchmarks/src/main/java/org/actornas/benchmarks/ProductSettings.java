@@ -26,7 +26,7 @@ final class ProductSettings {
     return new ProductSettings(name);
   }
 
-  /** The paper's sizes, H = 1000 and V = 10,000, with the text that ships with the product. */
+  /** The paper's sizes, H = 1000 and V = 10,000, with the bundled corpus. */
   static ProductSettings large() {
     return preset("paper")
         .with("corpus.path", "glosses")
@@ -46,7 +46,7 @@ final class ProductSettings {
     }
   }
 
-  /** The parts of a search with the text that ships with the product. */
+  /** Creates the parts of a search on the bundled corpus. */
   static SearchParts parts(SearchConfig config) throws IOException {
     return new SearchParts(
         config, Path.of(""), Optional.of(GlossCorpus.load(config.corpus().maxVocabulary())));

@@ -56,7 +56,7 @@ final class PyTorch implements AutoCloseable {
     return version;
   }
 
-  /** Runs a command to its end. */
+  /** Runs a command and waits for it to finish. */
   void run(String command) throws IOException {
     commands.println(command);
     answer();

@@ -65,7 +65,7 @@ final class RecoveryProcess {
     }
   }
 
-  /** Starts nas and kills it when it logs an event. Returns the seconds until then. */
+  /** Starts nas and kills it when it logs the given event. Returns the elapsed seconds. */
   private static double killAt(LogEvent event, List<String> arguments)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();

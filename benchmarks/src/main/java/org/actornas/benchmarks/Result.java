@@ -14,7 +14,8 @@ import java.util.Map;
  * The measurements of one subject: a row in a table of results.
  *
  * @param table the title of the table
- * @param values by column, in order; all rows of a table have the same columns
+ * @param values the values by column name, in display order; all rows of a table have the same
+ *     columns
  */
 record Result(String table, String subject, Map<String, Spread> values) {
 
@@ -28,7 +29,7 @@ record Result(String table, String subject, Map<String, Spread> values) {
     return this;
   }
 
-  /** Writes tables of medians, with quartiles in brackets. A table with one row is vertical. */
+  /** Writes tables of medians, with quartiles in brackets. A table with one row is transposed. */
   static String markdown(List<Result> results) {
     Map<String, List<Result>> tables =
         results.stream().collect(groupingBy(Result::table, LinkedHashMap::new, toList()));

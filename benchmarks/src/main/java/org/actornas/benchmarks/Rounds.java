@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Times several tasks in turn, round by round. A slow moment of the machine slows all tasks of a
- * round, so ratios within a round stay right.
+ * Times several tasks in turn, round by round. A temporary slowdown affects all tasks of a round,
+ * so ratios within a round stay valid.
  *
  * @param seconds the time of each task in each round, [tasks, rounds]
- * @param othersCpuPercent the share of all processors that other processes used in the meantime
+ * @param othersCpuPercent the percentage of CPU capacity that other processes used in the meantime
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Rounds(double[][] seconds, double othersCpuPercent) {
@@ -81,12 +81,12 @@ record Rounds(double[][] seconds, double othersCpuPercent) {
     return results;
   }
 
-  /** How many times a task could run in a second, by round. */
+  /** Returns the task's rate in each round, in executions per second. */
   double[] inverse(int task) {
     return Arrays.stream(seconds[task]).map(time -> 1 / time).toArray();
   }
 
-  /** The times of one task divided by those of another, by round. */
+  /** Returns the ratio of two tasks' times in each round. */
   double[] ratio(int dividend, int divisor) {
     double[] ratio = new double[seconds[dividend].length];
     Arrays.setAll(ratio, round -> seconds[dividend][round] / seconds[divisor][round]);

@@ -40,8 +40,7 @@ final class SequentialSearch {
   private final List<Evaluated> history = new ArrayList<>();
 
   /**
-   * The two positions of training in the text. One started at the beginning and the other in the
-   * middle.
+   * The two training cursors. One starts at the beginning of the text and the other in the middle.
    */
   private final Deque<StreamCursor> cursors = new ArrayDeque<>();
 

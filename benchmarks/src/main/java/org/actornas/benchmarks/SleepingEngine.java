@@ -12,8 +12,8 @@ import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 
 /**
- * Sleeps for about a second instead of training, and evaluates at once. Its deltas have the size of
- * real ones.
+ * Sleeps for about a second instead of training, and evaluates instantly. Its deltas have the size
+ * of real ones.
  */
 final class SleepingEngine implements Engine {
   private static final long SHORTEST_MILLIS = 800;
@@ -31,7 +31,7 @@ final class SleepingEngine implements Engine {
   @Override
   public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
     listener.nearlyDone();
-    // real workers do not finish at the same moment either
+    // vary the duration so that workers finish at different times
     sleep(SHORTEST_MILLIS + Math.floorMod(work.firstStep() * 7_919, SPREAD_MILLIS));
     List<BlockDelta> deltas = new ArrayList<>();
     for (BlockValue block : base) {

@@ -29,7 +29,7 @@ final class StepProcess implements AutoCloseable {
   private static final float LEARNING_RATE = 1;
 
   /**
-   * A language model and a minibatch.
+   * The dimensions of a model and its minibatches.
    *
    * @param preset provides the other settings: dropout, decay, norms
    */
@@ -62,8 +62,8 @@ final class StepProcess implements AutoCloseable {
     }
 
     /**
-     * Floating-point operations of a training step. For each matrix product of the forward pass,
-     * the backward pass computes two.
+     * Floating-point operations of a training step. The backward pass takes twice as many matrix
+     * products as the forward pass.
      */
     double trainingFlops() {
       return 3 * evaluationFlops();
@@ -102,7 +102,7 @@ final class StepProcess implements AutoCloseable {
   private long counter;
 
   /**
-   * @param threads how many threads a TensorFlow operation uses; 0 for the product's own choice
+   * @param threads how many threads a TensorFlow operation uses; 0 for the default
    */
   private StepProcess(Size size, int threads) {
     SearchConfig config = size.config(threads);

@@ -9,7 +9,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 
-/** Reports the time of each task of another engine. */
+/** Wraps an engine and times each task. */
 final class TimedEngine implements Engine {
   private final Engine engine;
   private final Consumer<IdleShare.Busy> trained;
@@ -17,7 +17,7 @@ final class TimedEngine implements Engine {
   private OptionalLong installing = OptionalLong.empty();
 
   /**
-   * @param engine the engine to time. It is closed with this one
+   * @param engine the engine to time; closing the wrapper closes it
    * @param trained receives the time of each training task
    * @param evaluated receives the time of each other task
    */

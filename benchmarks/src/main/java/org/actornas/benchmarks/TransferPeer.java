@@ -29,8 +29,8 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.WeightsAddress;
 
 /**
- * The other process in the measurement of transfers. It has a store that answers at once, and a
- * {@link BareSocket} that receives.
+ * The peer process of the transfer benchmark. It runs a store that answers immediately and the
+ * receiving end of a {@link BareSocket}.
  */
 final class TransferPeer {
   /** The name of the certificate that both processes use. */

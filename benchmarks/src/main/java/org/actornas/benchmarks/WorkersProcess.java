@@ -32,9 +32,8 @@ import org.actornas.worker.engine.Engine;
  * train on as many minibatches as a search with the preset {@code demo}.
  *
  * <p>One engine computes the leases of all workers in turn, so the result does not depend on
- * chance. The effect is the same as if the workers trained at the same time: each lease starts from
- * the weights as they were after the previous push of its worker, and the deltas are merged as in
- * the store.
+ * chance. The effect is the same as if the workers trained at the same time. Each lease starts from
+ * the weights that resulted from its worker's previous push. Deltas are merged as in the store.
  */
 final class WorkersProcess {
   private static final int CELLS = 40;
@@ -43,8 +42,7 @@ final class WorkersProcess {
   /**
    * A block of the weights.
    *
-   * @param recent the values after the last pushes, newest first. It has as many values as there
-   *     are workers
+   * @param recent the values after the last pushes, newest first, one per worker
    */
   private record Block(BlockState state, Deque<BlockValue> recent) {}
 
@@ -101,7 +99,7 @@ final class WorkersProcess {
     }
   }
 
-  /** Returns where a worker starts to read. The workers start at equal distances in the text. */
+  /** Returns a worker's start position. The positions are evenly spaced in the text. */
   private StreamCursor cursor(int worker, int workers) {
     ControllerSettings stream = parts.controllerSettings();
     long at = (long) stream.text().streamLength() * worker / workers;

@@ -1,4 +1,4 @@
-/** Measures the speed and the memory of the program, and compares them with references. */
+/** Measures the speed and memory use of actor-nas against baselines. */
 @NullMarked
 package org.actornas.benchmarks;
 

@@ -57,7 +57,7 @@ public final class CheckpointFolder {
   /**
    * The content of a manifest.
    *
-   * @param format the version of the parts' content
+   * @param format the format version of the parts
    * @param parts the SHA-256 of each part, by the name of the part
    */
   private record Manifest(int format, SortedMap<String, String> parts) {}
@@ -78,13 +78,13 @@ public final class CheckpointFolder {
    * A checkpoint that was read.
    *
    * @param newest the newest manifest in the folder, which may be damaged
-   * @param damaged why newer checkpoints than this one could not be read, newest first
+   * @param damaged why each newer checkpoint could not be read, newest first
    */
   public record Restored<T>(T value, Path newest, List<DamagedFileException> damaged) {}
 
   /**
    * @param folder the folder, which is created when the first checkpoint is saved
-   * @param format the version of the parts' content
+   * @param format the format version of the parts
    */
   public CheckpointFolder(Path folder, int format) {
     this.folder = folder;
@@ -94,8 +94,8 @@ public final class CheckpointFolder {
   /**
    * Saves a checkpoint. After a failure the previous checkpoint is still the newest.
    *
-   * @param parts the content of each part, by the name of the part. Two threads read it at the same
-   *     time
+   * @param parts the content of each part, by the name of the part. Two threads read each part
+   *     concurrently
    * @return the parts as they were saved
    */
   public SavedParts save(Map<String, Content> parts, FileChanges changes) throws IOException {
@@ -123,7 +123,7 @@ public final class CheckpointFolder {
   }
 
   private String save(Content part, FileChanges changes) throws IOException {
-    // on another thread, because the hash takes about as long as the disk
+    // on another thread, because hashing takes about as long as writing
     CompletableFuture<String> hash =
         CompletableFuture.supplyAsync(
             () -> Sha256.of(part), task -> new Thread(task, "checkpoint-hash").start());
@@ -132,8 +132,8 @@ public final class CheckpointFolder {
   }
 
   /**
-   * Deletes the files of older and incomplete checkpoints. If this fails, the next checkpoint tries
-   * it again.
+   * Deletes the files of older and incomplete checkpoints. If this fails, the next checkpoint
+   * retries.
    */
   private void deleteOthers(FileChanges changes) {
     if (whole.isEmpty()) {

@@ -10,7 +10,6 @@ public final class DamagedFileException extends UnfitFilesException {
     super(file + " is damaged: " + problem);
   }
 
-  /** Makes an exception with the failure that caused it. */
   public DamagedFileException(Path file, String problem, Throwable cause) {
     super(file + " is damaged: " + problem, cause);
   }

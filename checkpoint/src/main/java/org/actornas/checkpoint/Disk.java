@@ -28,7 +28,7 @@ public class Disk {
     /** Writes all bytes at a position. A failure may leave some of them written. */
     void write(ByteBuffer bytes, long position) throws IOException;
 
-    /** Waits until the disk has the file's content. */
+    /** Forces the file's content to disk. */
     void force() throws IOException;
   }
 
@@ -75,7 +75,7 @@ public class Disk {
     Files.deleteIfExists(file);
   }
 
-  /** Waits until the disk has the names of all files in a folder. */
+  /** Forces the folder's directory entries to disk. */
   public void forceNames(Path folder) throws IOException {
     try (FileChannel names = FileChannel.open(folder)) {
       names.force(true);
@@ -105,8 +105,8 @@ public class Disk {
   }
 
   /**
-   * Checks that a folder contains only files and folders. Through a link, the program could change
-   * or delete any file of the user. If it read a pipe, it could wait for ever.
+   * Checks that a folder contains only regular files and folders. Following a link could change or
+   * delete any of the user's files, and reading a pipe could block forever.
    *
    * @param except a folder that may contain anything
    * @throws UnfitFilesException if the folder or anything in it is a link or a special file

@@ -10,12 +10,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/**
- * The first bytes of a growing file.
- *
- * @param length the number of these bytes
- * @param crc32c the checksum of these bytes
- */
+/** The length and checksum of a prefix of an append-only file. */
 public record Extent(long length, long crc32c) {
   private static final int CHUNK = 1 << 16;
 
@@ -44,7 +39,7 @@ public record Extent(long length, long crc32c) {
     }
   }
 
-  /** Copies these first bytes of a file, and nothing after them. */
+  /** Copies the first {@code length} bytes of a file. */
   public void copy(Path file, OutputStream to) throws IOException {
     byte[] chunk = new byte[CHUNK];
     try (InputStream from = Files.newInputStream(file)) {

@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets only one leader of a search at a time change the files of the run: the leader that
- * {@linkplain #take took} the files last. A former leader cannot change them, even if its process
- * was suspended in the middle of a change and continues later.
+ * Ensures that only one leader can change the files of a run: the last one to {@linkplain #take
+ * take} them. A former leader cannot change them, even if its process was suspended in the middle
+ * of a change and continues later.
  *
  * <p>A check before each change would not be enough, because a process can be suspended between the
  * check and the change. So each leader has a folder, named by its leadership term, and every change
@@ -26,23 +26,23 @@ import org.jspecify.annotations.Nullable;
  *  next leader:   leader/4 is created, leader/3 is removed with its content
  * </pre>
  *
- * <p>A rename happens as a whole or not at all. When folder 3 is gone, no rename from it or to it
- * can succeed. After a process has created its folder, it checks that there is no folder of a
- * higher term, and only then uses its own. So once the leader of term 4 has taken the files, only
- * this leader can change them, until the next leader takes them.
+ * <p>A rename is atomic. When folder 3 is gone, no rename from it or to it can succeed. A process
+ * uses its newly created folder only after checking that no folder has a higher term. So once the
+ * leader of term 4 has taken the files, it has exclusive access until the next leader takes over.
  *
- * <p>One gap remains: a former leader can still write to a file that it has open, because this
+ * <p>One gap remains: a former leader can still write to a file that it has open, because writing
  * needs no rename. The new leader therefore replaces each growing file with a {@linkplain #create
  * new one}, which contains the bytes up to the last checkpoint. The former leader then writes to
  * the old file, which no longer has a name.
  *
- * <p>This needs a file system with atomic renames that all nodes see, such as a local one or NFS.
+ * <p>Fencing needs a file system whose renames are atomic and visible to all nodes, such as a local
+ * one or NFS.
  */
 public final class Fence extends FileChanges {
   private static final String FOLDER = "leader";
 
   /**
-   * The largest number of attempts to remove a folder. An attempt fails if a former leader creates
+   * The maximum number of attempts to remove a folder. An attempt fails if a former leader creates
    * a file in the folder at the same time.
    */
   private static final int REMOVALS = 100;
@@ -155,7 +155,7 @@ public final class Fence extends FileChanges {
       disk.move(file, gone);
       disk.delete(gone);
     } catch (NoSuchFileException e) {
-      requireAfter(e); // otherwise the file did not exist
+      requireAfter(e); // if still the leader, the file did not exist
     }
   }
 

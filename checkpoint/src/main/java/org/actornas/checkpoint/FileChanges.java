@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Creates, replaces and deletes files. Each change happens completely or not at all. */
+/** Creates, replaces and deletes files atomically. */
 public class FileChanges {
   static final String TEMPORARY = ".tmp";
 
@@ -23,12 +23,12 @@ public class FileChanges {
     return unfenced(Disk.local());
   }
 
-  /** Returns an instance for the given disk, and for folders in which no other process writes. */
+  /** Like {@link #unfenced()}, but uses the given disk. */
   public static FileChanges unfenced(Disk disk) {
     return new FileChanges(disk);
   }
 
-  /** The first bytes of a file, or all of them. */
+  /** The initial content of a file. */
   @FunctionalInterface
   public interface Content {
     /** Writes the content. The stream keeps the bytes in memory until it is flushed. */
@@ -61,12 +61,12 @@ public class FileChanges {
 
   /**
    * Creates a file. If a file with this name exists, it is replaced. The method writes the file
-   * under a temporary name, waits for the disk, and renames the file. The new name survives a loss
-   * of power only after {@link #forceNames}.
+   * under a temporary name, forces it to disk, and renames it. The new name survives a loss of
+   * power only after {@link #forceNames}.
    *
    * @param folder an existing folder
-   * @param name returns the name of the file. It is called after the beginning is written, so that
-   *     the name can depend on the content
+   * @param name returns the name of the file. It is called after {@code beginning} is written, so
+   *     that the name can depend on the content
    * @return the file, which the caller closes
    */
   public GrowingFile create(Path folder, Supplier<String> name, Content beginning)
@@ -88,7 +88,7 @@ public class FileChanges {
     }
   }
 
-  /** Returns the temporary name of a new file for a folder. */
+  /** Returns a temporary path for a file being created in a folder. */
   Path temporary(Path folder) {
     return folder.resolve("new-" + ProcessHandle.current().pid() + TEMPORARY);
   }
@@ -98,14 +98,12 @@ public class FileChanges {
     disk.delete(file);
   }
 
-  /** Waits until the disk has the names of all files in a folder. */
+  /** Forces the folder's directory entries to disk. */
   public final void forceNames(Path folder) throws IOException {
     disk.forceNames(folder);
   }
 
-  /**
-   * Writes a whole file and waits for the disk. If a file with this name exists, it is replaced.
-   */
+  /** Writes a whole file and forces it to disk. If a file with this name exists, it is replaced. */
   public final void write(Path file, byte[] content) throws IOException {
     Path folder = file.toAbsolutePath().resolveSibling("");
     create(folder, () -> file.getFileName().toString(), Content.of(content)).close();

@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A file that grows at its end. It holds written bytes in memory until {@link #flush}. If a {@link
- * #flush} or {@link #force} fails, for example because the disk is full, no bytes are lost and the
- * caller can repeat it.
+ * An append-only file. It buffers written bytes in memory until {@link #flush}. If a {@link #flush}
+ * or {@link #force} fails, for example because the disk is full, no bytes are lost and the caller
+ * can retry.
  */
 public final class GrowingFile extends OutputStream {
   private final Disk.OpenFile file;
@@ -44,7 +44,7 @@ public final class GrowingFile extends OutputStream {
     pending.write(bytes, offset, count);
   }
 
-  /** Writes everything to the operating system. */
+  /** Passes the buffered bytes to the operating system. */
   @Override
   public void flush() throws IOException {
     if (pending.size() > 0) {

@@ -8,10 +8,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The text and the settings that identify a search or a training run. It can only be resumed if
- * both are the same as before.
+ * The corpus and the settings that identify a search or a training run. Resuming requires both to
+ * be unchanged.
  *
- * @param corpus the SHA-256 of the text
+ * @param corpus the SHA-256 of the corpus
  * @param settings the settings that determine the result, by key
  */
 public record Identity(String corpus, Map<String, String> settings) {
@@ -24,8 +24,9 @@ public record Identity(String corpus, Map<String, String> settings) {
   /**
    * Checks that a search or a training run with this identity can be resumed now.
    *
-   * @param now the current text and settings
-   * @throws UnfitFilesException if they differ. The message names the keys and both values
+   * @param now the current corpus and settings
+   * @throws UnfitFilesException if the identities differ. The message names the keys and both
+   *     values
    */
   public void requireSame(Identity now) throws UnfitFilesException {
     String changes = changes(settings, now.settings);

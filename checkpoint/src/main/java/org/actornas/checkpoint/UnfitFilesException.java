@@ -16,7 +16,6 @@ public class UnfitFilesException extends IOException {
     super(problem);
   }
 
-  /** Makes an exception with the failure that caused it. */
   public UnfitFilesException(String problem, @Nullable Throwable cause) {
     super(problem, cause);
   }

@@ -43,7 +43,10 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.status.Standing;
 import org.actornas.tensorflow.NativeCalls;
 
-/** Leads a search: reports messages to {@link ControllerCore} and carries out its actions. */
+/**
+ * Leads a search: passes messages to {@link ControllerCore} and carries out the actions that it
+ * returns.
+ */
 public final class Controller extends AbstractBehavior<Controller.Command> {
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(1);
 
@@ -72,11 +75,11 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    * The search is over; {@link Saved} follows.
    *
    * @param epochs the number of finished epochs
-   * @param effort the work of the whole search
+   * @param effort the cost of the whole search
    */
   public record Ended(SearchEnd how, int epochs, Effort effort) implements News {}
 
-  /** Nothing more will be saved: the end of the search is on disk, or the search has failed. */
+  /** Nothing more will be saved: the final checkpoint is on disk, or the search has failed. */
   public record Saved() implements News {}
 
   /** The search is paused, and the controller has saved a checkpoint or failed to save one. */
@@ -85,7 +88,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   /** Messages to this actor. */
   sealed interface Command {}
 
-  /** A message of a worker or a user. */
+  /** A message from a worker or a user. */
   private record Received(ControllerProtocol message) implements Command {}
 
   private record WorkerGone(String workerId, ActorRef<WorkerProtocol> ref) implements Command {}
@@ -131,8 +134,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    * it is stopped.
    *
    * @param term leadership term
-   * @param saved the search as it was saved; empty for a new one
-   * @param nanoTime a steady clock
+   * @param saved the state to resume from; empty for a new search
+   * @param nanoTime a monotonic clock
    */
   public static Behavior<ControllerProtocol> create(
       ControllerSettings settings,

@@ -47,7 +47,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
   public record RecordEpoch(EpochSummary epoch, Duration took) implements Command {}
 
   /**
-   * Saves a checkpoint with all that was recorded before this message. Answered by {@link
+   * Saves a checkpoint that covers everything recorded before this message. Answered by {@link
    * SaveEnded}.
    *
    * @param policy snapshot of the policy at the time of this message. {@code buffer} and {@code
@@ -83,7 +83,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
    * The recorder's actor.
    *
    * @param storage closed by the actor
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    */
   public static Behavior<Command> create(RunStorage storage, LongSupplier nanoTime) {
     return Behaviors.setup(context -> new RunRecorder(context, storage, nanoTime));

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * A steady clock that leaves out the time in which the process was suspended, for example by
+ * A monotonic clock that excludes the time during which the process was suspended, for example by
  * Ctrl-Z, {@code docker pause} or a sleeping laptop. With an ordinary clock, all leases would
  * expire when the process continues, before any worker could renew its lease.
  */
@@ -15,7 +15,7 @@ public final class RunningClock implements LongSupplier {
   private long now;
 
   /**
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    * @param maxGap the most that this clock advances between two readings
    */
   public RunningClock(LongSupplier nanoTime, Duration maxGap) {

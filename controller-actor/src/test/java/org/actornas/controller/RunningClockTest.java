@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RunningClockTest {
-  private long time = Long.MAX_VALUE - 5; // a steady clock may overflow
+  private long time = Long.MAX_VALUE - 5; // a monotonic clock may overflow
   private final RunningClock clock = new RunningClock(() -> time, Duration.ofNanos(10));
 
   @Test

@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * An architecture: the choice for each of its decisions.
  *
- * @param values the choices by the names of their decisions, in the order of the decisions. A
- *     decision whose conditions do not hold is missing
+ * @param values the choices, keyed by decision name, in decision order. A decision whose conditions
+ *     do not hold is omitted
  */
 public record Choices(Map<String, Object> values) {
   public Choices {
@@ -52,7 +52,7 @@ public record Choices(Map<String, Object> values) {
     return type.cast(choice);
   }
 
-  /** Returns a text such as {@code {layers=2, units=16}}. */
+  /** Returns a string such as {@code {layers=2, units=16}}. */
   @Override
   public String toString() {
     return values.toString();

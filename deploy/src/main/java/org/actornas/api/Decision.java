@@ -8,10 +8,10 @@ import java.util.Map;
 /**
  * A decision of an architecture, such as the number of its layers.
  *
- * @param name a name of letters, digits, hyphens and underscores that no other decision has
- * @param choices the values to choose from: texts, numbers or booleans
- * @param conditions choices of earlier decisions, by the names of those decisions. This decision is
- *     made only if each of those decisions has one of the choices listed for it
+ * @param name a unique name made of letters, digits, hyphens and underscores
+ * @param choices the values to choose from: strings, numbers or booleans
+ * @param conditions maps the names of earlier decisions to lists of choices. This decision is made
+ *     only if each named decision has one of its listed choices
  */
 public record Decision(String name, List<Object> choices, Map<String, List<Object>> conditions) {
   public Decision {

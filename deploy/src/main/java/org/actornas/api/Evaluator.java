@@ -3,8 +3,8 @@ package org.actornas.api;
 import java.util.concurrent.CancellationException;
 
 /**
- * Evaluates architectures. Each worker calls the evaluator on its own thread, so several calls can
- * run at the same time.
+ * Evaluates architectures. Each call runs on a separate thread, so several calls can run at the
+ * same time.
  */
 @FunctionalInterface
 public interface Evaluator {
@@ -25,7 +25,7 @@ public interface Evaluator {
   /**
    * Evaluates an architecture. The thread is interrupted when the evaluation should end.
    *
-   * @throws Exception if the architecture cannot be evaluated. The search continues all the same
+   * @throws Exception if the architecture cannot be evaluated. The search still continues
    */
   Evaluation evaluate(Choices choices, Steps steps) throws Exception;
 }

@@ -101,7 +101,7 @@ final class EvaluatorCalls implements EvaluationMethod {
     public void run() {
       try {
         result = result(evaluator.evaluate(choices, this));
-      } catch (Throwable failure) { // also an OutOfMemoryError
+      } catch (Throwable failure) { // includes OutOfMemoryError
         result = Report.failed(describe(failure));
       }
     }

@@ -1,6 +1,6 @@
 package org.actornas.api;
 
-/** News of a search. Later versions can add other events. */
+/** An event in a search. Later versions may add event types. */
 public sealed interface Event {
 
   /** An architecture was evaluated. */

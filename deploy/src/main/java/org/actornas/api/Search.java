@@ -10,8 +10,8 @@ import org.actornas.deploy.run.RunningSearch;
 import org.actornas.deploy.terminal.Summary;
 
 /**
- * A running search. It writes its files when it ends. {@link #close} stops a search that has not
- * ended yet. A new search with the same folder then continues it.
+ * A running search. The search writes its files when it ends. {@link #close} stops a search that
+ * has not ended yet. To resume a stopped search, start a new one in the same folder.
  */
 public final class Search implements AutoCloseable {
   private final Path folder;
@@ -76,9 +76,9 @@ public final class Search implements AutoCloseable {
   }
 
   /**
-   * Waits until the search has ended. Meanwhile, the listener receives its events.
+   * Passes events to the listener until the search has ended.
    *
-   * @param listener called on the thread that waits. The search does not wait for the listener
+   * @param listener called on the waiting thread. The search does not wait for the listener
    * @throws SearchException if the search has failed
    */
   public SearchResult await(Consumer<? super Event> listener) throws InterruptedException {
@@ -99,7 +99,7 @@ public final class Search implements AutoCloseable {
 
   /**
    * Asks the search to end with its results so far, and returns at once. Any thread may call this
-   * method, also the thread of an evaluator or a listener.
+   * method, including the thread of an evaluator or a listener.
    */
   public void stop() {
     if (ending.isAlive()) {

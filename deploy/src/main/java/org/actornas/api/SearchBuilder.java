@@ -87,7 +87,7 @@ public final class SearchBuilder {
   /**
    * Sets any key of the configuration, such as {@code set("evaluation.attempts", 1)}.
    *
-   * @param key without {@code nas.}
+   * @param key the key without the prefix {@code nas.}
    */
   public SearchBuilder set(String key, Object value) {
     settings.put(key, value);

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param folder the folder of the run, which {@code nas show}, {@code nas web} and {@code nas
  *     report} can read
- * @param isComplete false if the search was stopped. A new search with the same folder continues it
+ * @param isComplete false if the search was stopped. Start a new search in the same folder to
+ *     resume
  * @param ranked the ten best architectures, the best first
  */
 public record SearchResult(Path folder, boolean isComplete, List<Event.Evaluated> ranked) {

@@ -14,21 +14,21 @@ public interface Strategy {
    */
   record Result(Choices choices, double reward) {}
 
-  /** Makes architectures that fit the decisions of the search. */
+  /** Creates valid architectures for the search. */
   interface Space {
     /** Returns a random architecture. */
     Choices draw(RandomGenerator random);
 
-    /** Returns {@code parent} with another choice for one random decision. */
+    /** Returns a copy of {@code parent} with one randomly chosen decision changed. */
     Choices mutate(Choices parent, RandomGenerator random);
   }
 
   /**
    * Proposes the next architecture to evaluate. With several workers, some earlier proposals have
-   * no result yet. After a stop, a continued search also passes the results from before the stop.
+   * no result yet. A resumed search includes the results from before it stopped.
    *
    * @param results the last 1,000 results, the newest last
-   * @param random the source of random numbers. A search can be repeated only if the strategy uses
+   * @param random the source of random numbers. A search is reproducible only if the strategy uses
    *     no other source
    */
   Choices propose(List<Result> results, Space space, RandomGenerator random);

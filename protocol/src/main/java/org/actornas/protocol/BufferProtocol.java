@@ -5,12 +5,12 @@ import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.BufferSnapshot;
 
-/** Requests of the controller to the memory buffer. Both are always on the same node. */
+/** Requests from the controller to the memory buffer. Both are always on the same node. */
 public sealed interface BufferProtocol {
 
   /**
    * Stores architectures that were sampled at the end of an epoch. They are appended while there is
-   * room. In a full buffer each replaces a random entry. Answered by {@link Stored}.
+   * room. Once the buffer is full, each one replaces a random entry. Answered by {@link Stored}.
    */
   record Store(int epoch, List<Architecture> architectures, ActorRef<Stored> replyTo)
       implements BufferProtocol {

@@ -19,9 +19,9 @@ public sealed interface ControllerProtocol extends WireMessage {
    * the worker's corpus differs from the search's, and with {@link WorkerProtocol.SearchEnded}
    * after the end of the search. Idle workers are served first.
    *
-   * @param currentLease the lease that the worker has nearly done; empty if it is idle. The
-   *     controller ends all other leases of the worker, because the worker has not received them or
-   *     has given them up
+   * @param currentLease the lease that the worker has nearly finished; empty if it is idle. The
+   *     controller ends all other leases of the worker, because the worker either never received
+   *     them or abandoned them
    */
   record RequestWork(
       WorkerDescription worker, Optional<LeaseId> currentLease, ActorRef<WorkerProtocol> replyTo)
@@ -29,7 +29,7 @@ public sealed interface ControllerProtocol extends WireMessage {
 
   /**
    * A worker withdraws its request. Answered by {@link WorkerProtocol.Dismissed}, unless a lease is
-   * on its way to the worker. The worker must then complete that lease.
+   * on its way to the worker. In that case the worker must complete the lease.
    *
    * @param currentLease the lease that the worker still works on; empty if it is idle
    */
@@ -62,8 +62,8 @@ public sealed interface ControllerProtocol extends WireMessage {
    * A worker gives back a lease that it could not complete. Not answered. The controller leases the
    * task again.
    *
-   * @param lost whether the failure has nothing to do with the task, for example because the store
-   *     does not answer. Such a failure does not count towards {@code workers.max-attempts}
+   * @param lost whether the failure is unrelated to the task, for example because the store does
+   *     not answer. Such a failure does not count towards {@code workers.max-attempts}
    */
   record WorkFailed(LeaseId lease, String workerId, String reason, boolean lost)
       implements ControllerProtocol {}
@@ -85,9 +85,9 @@ public sealed interface ControllerProtocol extends WireMessage {
    *
    * @param standing the progress of the search
    * @param workers the workers that have requested work and have not ended
-   * @param lastFailure why checkpoints fail. If they do not fail, why a lease was lost or a worker
-   *     was rejected the last time; empty if this never happened
-   * @param failureSeconds the time since this failure; 0 if checkpoints still fail
+   * @param lastFailure the current checkpoint error, if any; otherwise the latest reason for a lost
+   *     lease or a rejected worker; empty if there is neither
+   * @param failureSeconds the time since the last failure; 0 if checkpoints still fail
    * @param checkpointSeconds the time since the last checkpoint, or since the controller started if
    *     there is none; NaN if no controller runs
    * @param checkpointFails whether the last attempt to save a checkpoint failed

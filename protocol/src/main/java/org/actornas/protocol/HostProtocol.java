@@ -13,8 +13,8 @@ public sealed interface HostProtocol extends WireMessage {
 
   /**
    * A node offers its devices, every few seconds. Answered by {@link NodeProtocol.Assigned} if the
-   * node should work on another search than now, and by {@link NodeProtocol.Unassigned} if it
-   * should not work on any. Otherwise there is no answer.
+   * node should switch to a different search, and by {@link NodeProtocol.Unassigned} if it should
+   * stop working. Otherwise there is no answer.
    *
    * @param session the {@linkplain NodeProtocol.Assigned session} of the search that the node works
    *     on; empty if there is none
@@ -48,7 +48,7 @@ public sealed interface HostProtocol extends WireMessage {
 
   /** A user's command for an open search. Answered by {@link Answered}. */
   sealed interface SearchCommand extends HostProtocol {
-    /** Name of the search. If it is empty, one search must be open, and the command is for it. */
+    /** The name of the search. An empty name selects the only open search. */
     String run();
 
     /** The user, who receives the answer. */
@@ -93,8 +93,8 @@ public sealed interface HostProtocol extends WireMessage {
   /**
    * The state of the cluster.
    *
-   * @param searches the open searches in the order in which they get their turn. The searches that
-   *     ended last follow, the newest first
+   * @param searches the open searches in scheduling order, then the recently ended ones, newest
+   *     first
    * @param nodes the nodes of the cluster, in the order in which they joined
    */
   record Overview(List<SearchStatus> searches, List<NodeStatus> nodes) implements WireMessage {

@@ -7,7 +7,7 @@ import org.actornas.protocol.weights.WeightsAddress;
 public sealed interface NodeProtocol extends WireMessage {
 
   /**
-   * Tells the node on which search its workers must work.
+   * Tells the node which search to work on.
    *
    * @param session identifies one start of the search. It changes whenever the search is started
    *     again

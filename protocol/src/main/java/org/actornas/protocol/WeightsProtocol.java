@@ -16,7 +16,7 @@ public sealed interface WeightsProtocol {
    * A worker requests the blocks that it needs. Answered by {@link Pulled}, or by {@link Rejected}
    * if one of the blocks does not exist.
    *
-   * @param request a number that the answer repeats, so that the worker recognizes late answers
+   * @param request a number echoed in the answer, so that the worker recognizes late answers
    * @param known the needed blocks, each with the version that the worker has; -1 if the worker
    *     does not have the block
    */
@@ -28,18 +28,16 @@ public sealed interface WeightsProtocol {
   }
 
   /**
-   * A worker sends the changes that it has trained. Answered by {@link Pushed}, or by {@link
-   * Rejected} if a delta is invalid. In that case the store changes no block.
+   * A worker sends its changes to the weights. Answered by {@link Pushed}, or by {@link Rejected}
+   * if a delta is invalid. In that case the store changes no block.
    *
-   * @param request a number that the answer repeats
+   * @param request a number echoed in the answer
    * @param taskId the task that the deltas come from. A second push of a task changes nothing
-   * @param workerId the worker that trained
    * @param deltas the trained values minus the base values, for every block that the task used
    * @param sums the trained values of the same blocks, with the base version. A store in the same
    *     process uses them instead of adding the deltas. They are not sent to other nodes
-   * @param outcome the outcome of the task. If a worker repeats the task, the store returns this
-   *     outcome to it. So the reported outcome always belongs to the deltas that the store has
-   *     applied
+   * @param outcome the outcome of the task. If a worker repeats the task, the store returns the
+   *     first outcome, so the reported outcome always matches the deltas that the store has applied
    */
   record Push(
       long request,
@@ -96,7 +94,7 @@ public sealed interface WeightsProtocol {
    *
    * @param duplicate whether the task was pushed before. If so, the store has ignored these deltas
    * @param versions the version of each pushed block after the push; empty for a duplicate
-   * @param shares how much of each delta was applied, 1 for all of it; empty for a duplicate
+   * @param shares the fraction of each delta that was applied; empty for a duplicate
    * @param outcome the outcome in the first push of the task
    * @param storeVersion the number of pushes that the store has applied
    */

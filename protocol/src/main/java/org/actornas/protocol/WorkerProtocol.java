@@ -16,8 +16,8 @@ public sealed interface WorkerProtocol extends WireMessage {
   record LeaseRevoked(Lease.LeaseId lease) implements WorkerProtocol {}
 
   /**
-   * Answer to {@link ControllerProtocol.ReachedRung}: the worker must stop the program of the
-   * lease. It then reports the result at the rung, or the final result if the program has already
+   * Answer to {@link ControllerProtocol.ReachedRung}: the worker must stop the lease's program. The
+   * worker then reports the result at the rung, or the final result if the program has already
    * ended.
    */
   record StopEvaluation(Lease.LeaseId lease) implements WorkerProtocol {}

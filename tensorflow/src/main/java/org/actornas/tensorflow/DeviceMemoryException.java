@@ -11,7 +11,7 @@ public final class DeviceMemoryException extends RuntimeException {
         cause);
   }
 
-  /** Returns the first line. The other lines are advice about options of TensorFlow. */
+  /** Returns the first line of the message, omitting TensorFlow's advice about its options. */
   private static String firstLine(Throwable cause) {
     return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
   }

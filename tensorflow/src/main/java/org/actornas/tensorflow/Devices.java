@@ -39,7 +39,7 @@ public final class Devices {
   /**
    * Finds the devices with TensorFlow's C API, because the Java API has no function for this.
    *
-   * @param settings the threads that the process uses
+   * @param settings the thread settings of the process
    * @return {@code cpu} and a {@code gpu:N} for each GPU that this build of TensorFlow can use
    */
   public static List<Device> find(SessionSettings settings) {
@@ -80,8 +80,8 @@ public final class Devices {
 
   /**
    * Runs a trivial graph. At the first run of a graph, TensorFlow 2.18 writes a message about MLIR
-   * to standard error, and no setting prevents it. If this method is called before the progress
-   * display starts, the message does not damage the display.
+   * to standard error, and no setting prevents it. Call this method before the progress display
+   * starts, or the message will garble the display.
    */
   public static void firstRun(SessionSettings settings) {
     try (Graph graph = new Graph();

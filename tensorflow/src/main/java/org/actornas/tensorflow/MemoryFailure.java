@@ -2,7 +2,7 @@ package org.actornas.tensorflow;
 
 import org.tensorflow.exceptions.TFResourceExhaustedException;
 
-/** The kind of memory that a failed call lacked, if any. */
+/** The kind of memory that ran out during a call, if any. */
 enum MemoryFailure {
   /** The call failed for another reason. */
   NONE,
@@ -11,7 +11,7 @@ enum MemoryFailure {
   /** The process has no memory left. The call may be half done, and the next one may fail too. */
   OF_PROCESS;
 
-  /** The largest number of causes to examine, in case they form a circle. */
+  /** The largest number of causes to examine, in case they form a cycle. */
   private static final int DEEPEST = 50;
 
   /**
@@ -43,7 +43,7 @@ enum MemoryFailure {
           ? OF_DEVICE
           : OF_PROCESS;
     }
-    // JavaCPP turns exceptions of C++ into exceptions of this type
+    // JavaCPP turns C++ exceptions into RuntimeException
     return failure instanceof RuntimeException && message.contains("std::bad_alloc")
         ? OF_PROCESS
         : NONE;

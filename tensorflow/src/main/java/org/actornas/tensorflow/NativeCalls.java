@@ -81,9 +81,7 @@ public final class NativeCalls<R extends AutoCloseable> {
     return result;
   }
 
-  /**
-   * Interrupts the running call. This ends a call that waits, but not a computation of TensorFlow.
-   */
+  /** Interrupts the running call. A waiting call ends, but a TensorFlow computation continues. */
   public synchronized void interrupt() {
     if (running != null) {
       running.interrupt();
@@ -91,8 +89,8 @@ public final class NativeCalls<R extends AutoCloseable> {
   }
 
   /**
-   * Interrupts the running call. Then closes the resource as soon as all earlier calls have ended,
-   * if one of them has opened it.
+   * Interrupts the running call. If the resource was opened, closes it once all queued calls have
+   * ended.
    *
    * @return a stage that completes when the resource is closed, and fails if it cannot be closed.
    *     Every call of this method returns the same object
@@ -126,7 +124,7 @@ public final class NativeCalls<R extends AutoCloseable> {
         resource = open.get();
       }
       return call.apply(resource);
-    } catch (Throwable failure) { // the caller must receive errors, too
+    } catch (Throwable failure) { // pass Errors to the caller as well as exceptions
       throw new CompletionException(onFailure.apply(failure));
     } finally {
       setRunning(null);

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The native resources of a search. Each has its own thread. The code that opens a resource also
- * closes it. At the end of a search, {@link #close} closes those that are still open and reports
- * the ones that it cannot close.
+ * closes it. At the end of a search, {@link #close} closes any remaining resources and reports
+ * failures.
  */
 public final class NativeResources {
   private final Map<String, NativeCalls<?>> calls = new LinkedHashMap<>();
@@ -33,7 +33,7 @@ public final class NativeResources {
   }
 
   /**
-   * Prepares the calls on a new resource.
+   * Registers a resource and returns its call queue.
    *
    * @param name the name of the resource and its thread. No other open resource may have the same
    *     name

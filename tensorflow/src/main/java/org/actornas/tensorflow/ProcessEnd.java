@@ -1,13 +1,13 @@
 package org.actornas.tensorflow;
 
 /**
- * Reacts when this process has no memory left. The process ends if it belongs to this program. It
- * goes on if another program uses this one as a library.
+ * Handles an out-of-memory condition. A standalone process exits. A process that uses actor-nas as
+ * a library keeps running.
  */
 @FunctionalInterface
 public interface ProcessEnd {
   /**
-   * Returns only if the process goes on. The call that lacked memory then fails.
+   * Exits the process, or returns and lets the call fail.
    *
    * @param resource the name of the native resource whose call has failed
    * @param failure the exception of the call

@@ -19,8 +19,8 @@ import org.tensorflow.proto.RewriterConfig;
  */
 public record SessionSettings(Device device, int intraOpThreads, int interOpThreads) {
   /**
-   * Makes TensorFlow run operations on the thread that calls the session. Any negative number of
-   * threads does so.
+   * Makes TensorFlow run operations on the thread that calls the session. Any negative thread count
+   * has this effect.
    */
   private static final int IN_CALLERS_THREAD = -1;
 

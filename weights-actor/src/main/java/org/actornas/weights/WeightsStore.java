@@ -18,7 +18,7 @@ import org.actornas.weights.block.SharedWeights;
 
 /**
  * The store of the shared weights. It handles pulls, pushes and snapshots in the order of their
- * arrival, so a pull returns the result of all earlier pushes. {@link SharedWeights} does the work.
+ * arrival, so a pull reflects all earlier pushes. {@link SharedWeights} does the work.
  */
 public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
   private final SharedWeights weights;
@@ -31,7 +31,7 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
   /**
    * Creates the store's actor.
    *
-   * @param weights the weights. From now on, only the actor may use them
+   * @param weights the weights, which the actor takes ownership of
    */
   public static Behavior<WeightsProtocol> create(SharedWeights weights) {
     return Behaviors.setup(context -> new WeightsStore(context, weights));

@@ -1,15 +1,15 @@
 package org.actornas.worker;
 
 /**
- * The total time that a worker has spent computing. Any thread may read it, also while the worker
- * computes. All times are nanoseconds of one steady clock.
+ * The total time that a worker has spent computing. Any thread may read it, even while the worker
+ * computes. All times are in nanoseconds, from one monotonic clock.
  */
 public final class BusyTime {
   private long nanos;
 
   /**
-   * The number of calls that run now. It is above 1 if the worker was restarted while a call of its
-   * predecessor still hangs.
+   * The number of calls in progress. Exceeds 1 if a call from before the worker's restart is still
+   * hanging.
    */
   private int calls;
 
@@ -23,7 +23,7 @@ public final class BusyTime {
     nanos += now;
   }
 
-  /** Returns the total time, including the calls that run now. */
+  /** Returns the total time, including calls in progress. */
   public synchronized long nanos(long now) {
     return nanos + calls * now;
   }

@@ -33,7 +33,7 @@ import org.actornas.worker.lease.WorkerSettings;
 
 /**
  * Trains and evaluates on one device. The actor reports events to {@link WorkerCore} and carries
- * out its actions.
+ * out the resulting actions.
  */
 public final class Worker extends AbstractBehavior<Worker.Command> {
 
@@ -41,7 +41,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
    * Counters that other threads read.
    *
    * @param progress a number that the engine increases while it computes
-   * @param busy counts the time of the engine's calls
+   * @param busy the time spent in engine calls
    */
   public record Meters(AtomicLong progress, BusyTime busy) {}
 
@@ -49,9 +49,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
    * The actors and the engine that a worker uses.
    *
    * @param engine does the computations; the worker closes it
-   * @param blocksOf returns the blocks of the shared weights that the work of a lease needs
+   * @param blocksOf returns the shared weight blocks that a lease needs
    * @param owner receives a message if the controller rejects the worker
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    */
   public record Partners(
       ActorRef<ControllerProtocol> controller,
@@ -90,13 +90,12 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       implements Command {}
 
   /**
-   * When the engine worked on a task, and on how many tokens. Times are those of {@link
-   * Partners#nanoTime}.
+   * The start time, end time and token count of a task. Times come from {@link Partners#nanoTime}.
    */
   private record Effort(long began, long ended, long tokens) {}
 
   /**
-   * The engine has failed or was interrupted. {@code ended} is a time of {@link Partners#nanoTime}.
+   * The engine has failed or was interrupted. {@code ended} comes from {@link Partners#nanoTime}.
    */
   private record EngineFailed(LeasedTask task, Throwable failure, long ended) implements Command {}
 
@@ -107,7 +106,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final ActorRef<WeightsProtocol.Answer> storeReplies;
   private final WorkerCore core;
 
-  /** When the engine finished its last task. Before its first task: when the worker started. */
+  /** When the engine finished its last task; initially, when the worker started. */
   private long idleSince;
 
   private Worker(
@@ -134,7 +133,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     act();
   }
 
-  /** Creates the actor. It requests work at once. */
+  /** Creates the actor, which immediately requests work. */
   public static Behavior<WorkerProtocol> create(
       WorkerDescription description, WorkerSettings settings, Partners partners) {
     Behavior<Command> worker =
@@ -152,12 +151,12 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         messages -> messages.match(WorkerProtocol.class, Received::new));
   }
 
-  /** Ends a worker of this process as soon as it has no lease and no lease is on its way to it. */
+  /** Stops a local worker once it holds no lease and none is in flight. */
   public static void drain(ActorRef<WorkerProtocol> worker) {
     worker.<Object>unsafeUpcast().tell(new Drain());
   }
 
-  /** Returns what each log line contains while this message is handled: the number of the task. */
+  /** Returns the logging context for a message: the task id. */
   private Map<String, String> logContext(Command command) {
     if (command instanceof Received received
         && received.message() instanceof WorkerProtocol.LeaseGranted granted) {
@@ -220,7 +219,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     idleSince = effort.ended();
   }
 
-  /** Rounded to milliseconds. */
+  /** Converts to seconds, with millisecond precision. */
   private static double seconds(long nanos) {
     return Duration.ofNanos(nanos).toMillis() / 1000.0;
   }
@@ -232,7 +231,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   // ---- what the core decides
 
-  /** Returns false if the worker is to end. */
+  /** Returns false if the worker must stop. */
   private boolean act() {
     boolean goesOn = true;
     for (WorkerAction action : core.actions()) {

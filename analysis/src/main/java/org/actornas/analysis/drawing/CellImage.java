@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.actornas.protocol.architecture.RecurrentCell;
 
-/** Draws the picture of {@link CellSvg} in pixels. */
+/** Rasterizes the drawing from {@link CellSvg}. */
 public final class CellImage {
   private CellImage() {}
 
@@ -29,12 +29,15 @@ public final class CellImage {
     } catch (OutOfMemoryError e) {
       throw e;
     } catch (Error e) {
-      // without fonts, Java throws errors of several classes, also Error itself
+      // without fonts, Java throws errors of several classes, including plain Error
       return Optional.empty();
     }
   }
 
-  /** One thread at a time, because all documents share a cache of fonts that is not thread-safe. */
+  /**
+   * Rasterizes an SVG document. Synchronized because all documents share a cache of fonts that is
+   * not thread-safe.
+   */
   private static synchronized BufferedImage pixels(String svg) {
     SVGDocument document =
         Objects.requireNonNull(

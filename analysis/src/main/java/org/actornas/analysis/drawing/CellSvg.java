@@ -21,7 +21,7 @@ public final class CellSvg {
   private static final int ROW = 70; // smallest distance between the centres of two rows
   private static final int STUB = 9; // the straight end of an edge, which keeps its arrow upright
   private static final int MARGIN = 20;
-  private static final int TERMINAL_RADIUS = 21; // of the circles of x_t, h_{t-1} and h_t
+  private static final int TERMINAL_RADIUS = 21; // circles for x_t, h_{t-1} and h_t
   private static final int MEAN_HEIGHT = 26;
   private static final int LEGEND_ITEM = 92;
   private static final int LEGEND_WIDTH = LEGEND_ITEM * Activation.COUNT + 110;
@@ -39,7 +39,7 @@ public final class CellSvg {
   private CellSvg(RecurrentCell cell) {
     this.cell = cell;
     this.layout = CellLayout.of(cell);
-    // the hash code of a text, because the hash code of an enum differs between processes
+    // hash a string, because enum hash codes differ between processes
     this.id = "cell-" + Integer.toHexString((cell.output().label() + cell).hashCode());
     this.row = ROW + Math.min(60, layout.longestSpan() * COLUMN / 10);
     this.width = 2 * MARGIN + Math.max(LEGEND_WIDTH, layout.columnCount() * COLUMN);

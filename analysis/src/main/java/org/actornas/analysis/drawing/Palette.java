@@ -3,8 +3,8 @@ package org.actornas.analysis.drawing;
 import org.actornas.protocol.architecture.Activation;
 
 /**
- * Colours of activations: the hues of Okabe and Ito, which colour-blind readers can tell apart, as
- * light tints under dark text. They also differ in lightness, for black-and-white print.
+ * The colours of activations. They are light tints of the Okabe-Ito palette, which is safe for
+ * colour-blind readers. They also differ in lightness, for black-and-white print.
  */
 enum Palette {
   BLUE("#97c8ee", "#0072b2"),

@@ -11,11 +11,11 @@ import org.actornas.protocol.status.Remedy;
  * @param times how often it was sampled
  */
 public record Candidate(Architecture architecture, double perplexity, int times) {
-  /** If at least this many candidates are all the same cell, it is not a coincidence. */
+  /** The minimum number of candidates needed to diagnose a collapsed policy. */
   private static final int ENOUGH = 5;
 
   /**
-   * Says how many distinct cells the candidates are. Returns empty if all candidates are distinct.
+   * Describes the duplicates among the candidates. Returns empty if all candidates are distinct.
    *
    * @param sampled the number of candidates
    * @param distinct the number of distinct cells among the candidates

@@ -4,8 +4,8 @@ import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 
 /**
- * The states and probabilities that a controller's LSTM computed for some architectures, either
- * while it sampled them or when they were fed to it. Callers must not change the arrays.
+ * The states and probabilities that a controller's LSTM computed for some architectures. The
+ * architectures were either sampled by the LSTM or fed to it. Callers must not change the arrays.
  *
  * @param architectures n architectures, all with the same number of nodes
  * @param finalHidden [n, H] the hidden state from which the last decision was drawn

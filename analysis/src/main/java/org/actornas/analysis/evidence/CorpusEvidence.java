@@ -3,7 +3,7 @@ package org.actornas.analysis.evidence;
 import org.actornas.protocol.status.UnknownWords;
 
 /**
- * The text of a run.
+ * Statistics of a run's corpus.
  *
  * @param vocabulary number of words
  * @param unigramPerplexity the perplexity of a model that knows only word frequencies, on the

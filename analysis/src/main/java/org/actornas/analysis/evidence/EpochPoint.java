@@ -1,6 +1,6 @@
 package org.actornas.analysis.evidence;
 
-/** Values of a row of epochs.csv. docs/files.md describes each column. */
+/** One row of epochs.csv. See docs/files.md for the columns. */
 public record EpochPoint(
     int epoch,
     double trainPerplexity,
@@ -10,6 +10,6 @@ public record EpochPoint(
     double meanEntropy,
     Losses losses) {
 
-  /** The mean losses of the policy updates. A loss that no update had is NaN. */
+  /** The mean losses of the policy updates. A loss is NaN if no update computed it. */
   public record Losses(double policy, double reconstruction) {}
 }

@@ -10,7 +10,7 @@ import org.actornas.protocol.work.Report;
  * architectures.
  *
  * @param evaluations in the order in which the controller accepted them
- * @param decisions how sure the controller was in each epoch
+ * @param decisions the controller's confidence in each epoch
  */
 public record ProgramEvidence(
     SearchEvidence.Run run,

@@ -32,14 +32,14 @@ public record RunEvidence(
    * @param untrained the trace of the run's initial policy, for architectures that this policy
    *     sampled
    * @param trained the trace of the final policy, for the candidates. If the strategy has no policy
-   *     network, an untrained one was fed the candidates
+   *     network, the trace comes from an untrained network
    */
   public record Traces(ControllerTrace untrained, ControllerTrace trained) {}
 
   /**
    * Sorts runs by their best cells, the best run first. The best candidate of each run is judged by
    * its perplexity after the short training from scratch. Perplexities under the shared weights of
-   * different runs cannot be compared, so they decide only if none of these candidates was trained.
+   * different runs cannot be compared, so they serve only as a tie-breaker.
    */
   public static final Comparator<RunEvidence> BEST_FIRST =
       Comparator.comparingDouble(RunEvidence::retrainedPerplexity)
@@ -84,7 +84,7 @@ public record RunEvidence(
     return RecurrentCell.space(cell(candidates.get(0).architecture()).nodes());
   }
 
-  /** Returns the cell with an architecture of this run. */
+  /** Converts an architecture of this run to a cell. */
   public RecurrentCell cell(Architecture architecture) {
     return new RecurrentCell(architecture, output);
   }

@@ -15,7 +15,7 @@ import java.util.Set;
  * The runs of one strategy and form of reconstruction.
  *
  * @param label {@link SearchEvidence#label} of each run
- * @param runs by ascending seed
+ * @param runs the runs, sorted by seed
  */
 public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs) {
 
@@ -37,7 +37,7 @@ public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs)
         .toList();
   }
 
-  /** The runs of random search that count, one for each seed. */
+  /** Returns the first random search run for each seed. */
   public static <R extends SearchEvidence> List<R> random(List<StrategyRuns<R>> strategies) {
     return strategies.stream()
         .filter(StrategyRuns::isRandom)
@@ -54,8 +54,8 @@ public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs)
   }
 
   /**
-   * The first run of each seed. A second run with the same seed is not independent, so it does not
-   * count in means, spreads and tests.
+   * The first run of each seed. A second run with the same seed is not independent, so it is
+   * excluded from means, spreads and tests.
    */
   public List<R> seeds() {
     Set<Long> seen = new HashSet<>();

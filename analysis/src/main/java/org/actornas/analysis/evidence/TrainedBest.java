@@ -3,7 +3,7 @@ package org.actornas.analysis.evidence;
 /**
  * The result of training a run's best cell from scratch, as in its result.json.
  *
- * @param epochs of training; the last one may be incomplete
+ * @param epochs the number of training epochs; the last one may be incomplete
  * @param outOfTime whether the time budget ended the training
  */
 public record TrainedBest(

@@ -1,4 +1,4 @@
-/** The files of finished runs as values, which the measures and the report read. */
+/** The data of finished runs, as input for the measures and the report. */
 @NullMarked
 package org.actornas.analysis.evidence;
 

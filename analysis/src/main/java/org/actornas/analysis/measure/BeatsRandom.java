@@ -16,7 +16,7 @@ import org.actornas.analysis.measure.RankTests.MannWhitney;
  * A strategy is therefore called better only if it is better in every seed.
  *
  * @param label the trained strategy
- * @param seeds the comparison for each seed for which both strategies have a cell with a finite
+ * @param seeds one comparison per seed in which both strategies have a cell with a finite
  *     perplexity
  * @param missing why there is nothing to compare, if {@code seeds} is empty
  * @param equalBudget whether the runs of each seed have the same number of epochs
@@ -117,7 +117,7 @@ record BeatsRandom(
                                 RankTests.mannWhitney(trained, random))));
   }
 
-  /** The outcome that all seeds have in common. If they differ, {@link Outcome#NOT_SHOWN}. */
+  /** Returns the outcome that all seeds share, or {@link Outcome#NOT_SHOWN} if they disagree. */
   Outcome outcome() {
     List<Outcome> outcomes = seeds.stream().map(Seed::outcome).distinct().toList();
     return outcomes.size() == 1 ? outcomes.get(0) : Outcome.NOT_SHOWN;

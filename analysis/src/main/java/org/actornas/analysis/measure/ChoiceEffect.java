@@ -22,17 +22,17 @@ import org.hipparchus.stat.StatUtils;
  * only a correlation: the choice can look good because it often occurs together with another choice
  * that is good.
  *
- * @param decision in sampling order, from 0
+ * @param decision the index of the decision in sampling order
  * @param choice the value that the decision has in these architectures
  * @param cells number of distinct architectures with the choice
- * @param effect for perplexities the relative difference to the mean, such as -0.03 for 3 % less.
- *     For rewards the difference to the mean
+ * @param effect the difference from the mean: absolute for rewards, relative for perplexities
+ *     (-0.03 means 3 % lower)
  * @param low lower end of the 95 % confidence interval
  * @param high upper end of the 95 % confidence interval
  */
 public record ChoiceEffect(
     int decision, int choice, int cells, double effect, double low, double high) {
-  /** With fewer cells, confidence intervals are too wide to say anything. */
+  /** The minimum number of cells for a useful confidence interval. */
   private static final int ENOUGH = 5;
 
   private static final double UPPER_QUANTILE = 0.975;
@@ -40,7 +40,7 @@ public record ChoiceEffect(
   /**
    * Computes the effect on the reward for each choice that occurs in enough architectures. The
    * choice with the highest mean reward comes first. Architectures with a choice are compared with
-   * all architectures in which the same decision is made. Extremely low rewards are raised.
+   * all architectures in which the same decision applies. Extremely low rewards are clamped.
    * Otherwise, a few training runs that diverged would hide all other effects.
    *
    * @param rewards the reward of each distinct architecture
@@ -62,8 +62,8 @@ public record ChoiceEffect(
   }
 
   /**
-   * The limit to which lower rewards are raised: the lower quartile minus three times the distance
-   * between the quartiles. There is no limit if the quartiles are equal.
+   * The lower bound for clamping rewards: the lower quartile minus three times the interquartile
+   * range. There is no bound if the quartiles are equal.
    */
   private static double lowestUsual(Map<Architecture, Double> rewards) {
     double[] values = rewards.values().stream().mapToDouble(Double::doubleValue).toArray();
@@ -76,7 +76,7 @@ public record ChoiceEffect(
    * Computes the effect on the perplexity for each choice that occurs in enough cells. The choice
    * with the lowest perplexities comes first. Cells are compared with the mean of their group.
    *
-   * @param space the search space of the cells. All decisions must be made in all cells
+   * @param space the search space of the cells. It must have no conditional decisions
    * @param groups cells that were evaluated at about the same time. Perplexities are compared only
    *     within a group, because the shared weights improve during a search.
    */
@@ -96,7 +96,7 @@ public record ChoiceEffect(
   }
 
   /**
-   * @param differences the difference of each architecture to the mean
+   * @param differences each architecture's difference from the mean
    * @param scale converts a difference to an effect
    */
   private static List<ChoiceEffect> ofDecision(
@@ -113,7 +113,7 @@ public record ChoiceEffect(
     return effects;
   }
 
-  /** Sums over the cells with one choice. */
+  /** Running totals for the cells that share a choice. */
   private static final class Tally {
     private int count;
     private double sum;

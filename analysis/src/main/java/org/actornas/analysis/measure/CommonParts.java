@@ -10,8 +10,8 @@ import org.actornas.protocol.architecture.RecurrentCell;
  * <p>The paper's text compares cells node by node. The published code (georgeadam/menas, {@code
  * hidden_state_naive_similarity.py}) compares the edges of graphs that include the inputs x and h,
  * the mean of nodes, and the output. It counts an edge if both graphs have it. It counts an
- * activation for each common edge whose end has the same label in both graphs. So node 0, which two
- * edges enter, counts twice, and common averaged nodes count in both numbers.
+ * activation for each common edge whose target has the same label in both graphs. Node 0 has two
+ * incoming edges, so it counts twice. A node that both cells average adds to both counts.
  *
  * @param activations the number of nodes that have the same activation in both cells, 0 to N
  * @param connections the number of nodes that read the same node in both cells, 0 to N-1

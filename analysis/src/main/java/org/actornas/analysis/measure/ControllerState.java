@@ -17,13 +17,13 @@ import org.hipparchus.stat.StatUtils;
  *
  * @param probabilities for each decision, the probability of the most likely choice, as a mean over
  *     architectures (the paper's Figure 1); empty if there are no architectures
- * @param index the collapse index: mean over neurons of the standard deviation (n - 1) of the final
- *     hidden state over architectures; NaN for fewer than two architectures
+ * @param index the collapse index: each neuron's standard deviation (n - 1) across the final hidden
+ *     states, averaged over neurons; NaN for fewer than two architectures
  * @param effectiveRank exp of the entropy of the normalised singular values of the centred states
  *     (Roy and Vetterli 2007): 1 if the states lie on a line, H if they spread equally in all
  *     directions; NaN if they do not differ
- * @param dependence mean over decisions of the standard deviation (n - 1), over architectures, of
- *     the probability of the most likely choice
+ * @param dependence how much the most likely choice's probability varies across architectures: its
+ *     standard deviation (n - 1), averaged over decisions
  */
 public record ControllerState(
     List<Double> probabilities,
@@ -32,20 +32,20 @@ public record ControllerState(
     double dependence,
     Conditioning conditioning) {
   /**
-   * A smaller collapse index counts as zero. For comparison: the outputs of an LSTM are between -1
-   * and 1.
+   * A collapse index below this value counts as zero. For comparison: the outputs of an LSTM are
+   * between -1 and 1.
    */
   private static final double NEAR_ZERO_INDEX = 1e-3;
 
   private static final double NEAR_ZERO_SHARE = 0.1;
   private static final double NEAR_ZERO_DEPENDENCE = 1e-3;
 
-  /** What a controller's decisions depend on. The limits are conventions. */
+  /** What a controller's decisions depend on. The thresholds are set by convention. */
   public enum Conditioning {
     /**
-     * Neither states nor probabilities differ between architectures: the index is below {@value
-     * #NEAR_ZERO_INDEX} or below {@value #NEAR_ZERO_SHARE} times that of the untrained controller,
-     * and the dependence is below {@value #NEAR_ZERO_DEPENDENCE}.
+     * Neither states nor probabilities differ between architectures. The index is below {@value
+     * #NEAR_ZERO_INDEX} or below {@value #NEAR_ZERO_SHARE} times that of the untrained controller.
+     * The dependence is below {@value #NEAR_ZERO_DEPENDENCE}.
      */
     NOTHING,
     /** States differ but probabilities do not, as in an untrained controller. */
@@ -88,7 +88,7 @@ public record ControllerState(
     return index < nearZeroIndex ? Conditioning.NOTHING : Conditioning.STATE_ONLY;
   }
 
-  /** The mean over columns of the standard deviation over rows. */
+  /** Returns the mean of the columns' standard deviations. */
   private static double meanDeviation(double[][] rows) {
     if (rows.length < 2) {
       return Double.NaN;

@@ -8,8 +8,8 @@ import org.hipparchus.stat.StatUtils;
  * A summary of the perplexities of several cells.
  *
  * @param n the number of finite values, at least 1
- * @param notFinite the number of other values; only {@code medianOfAll} includes them
- * @param medianOfAll the median if values that are not finite rank last
+ * @param notFinite the number of non-finite values; only {@code medianOfAll} includes them
+ * @param medianOfAll the median of all values, with non-finite ones ranked last
  */
 public record Distribution(
     int n, int notFinite, double mean, double min, double median, double max, double medianOfAll) {

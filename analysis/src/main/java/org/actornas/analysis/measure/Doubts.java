@@ -65,7 +65,7 @@ final class Doubts {
         : Optional.empty();
   }
 
-  /** Whether a controller that should learn still samples almost at random. */
+  /** Whether a controller with a policy network still samples almost at random. */
   static boolean isNearlyUntrained(RunEvidence run) {
     if (!run.hasPolicy() || run.epochs().isEmpty() || run.candidates().isEmpty()) {
       return false;

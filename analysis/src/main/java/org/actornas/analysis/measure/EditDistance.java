@@ -72,8 +72,7 @@ final class EditDistance {
     boolean inOrder = a.nodes() <= b.nodes();
     start(inOrder ? a : b, inOrder ? b : a);
     int paired = smaller.nodes();
-    int relabelled =
-        labels == Labels.COUNTED ? paired : 0; // bestScore() subtracts those that agree
+    int relabelled = labels == Labels.COUNTED ? paired : 0; // bestScore() subtracts matching labels
     return (nodes - paired) + relabelled + smaller.edges() + larger.edges() - bestScore();
   }
 
@@ -119,7 +118,7 @@ final class EditDistance {
 
   /**
    * Returns a table with F(j, S, v) at index S * N + v. Its values are valid only if S has as many
-   * nodes as there are below j, and does not contain v.
+   * nodes as j has descendants, and does not contain v.
    */
   private short[] forest(int j) {
     short[] forest = table();
@@ -142,7 +141,7 @@ final class EditDistance {
     return forest;
   }
 
-  /** Divides each set in the best way between the subtrees of the first and the second table. */
+  /** Finds the best partition of each set between the subtrees of the two tables. */
   private void divide(short[] first, short[] second, int secondSize, int size, short[] result) {
     for (int set : setsBySize[size]) {
       int row = set * nodes;
@@ -151,7 +150,7 @@ final class EditDistance {
         if (Integer.bitCount(part) == secondSize) {
           int one = (set ^ part) * nodes;
           int other = part * nodes;
-          for (int v = 0; v < nodes; v++) { // the values for v in the set are not used
+          for (int v = 0; v < nodes; v++) { // entries where v is in the set are unused
             int score = first[one + v] + second[other + v];
             result[row + v] = (short) Math.max(result[row + v], score);
           }
@@ -189,7 +188,7 @@ final class EditDistance {
     return tree;
   }
 
-  /** The part of the score of mapping node j to v that does not depend on other nodes. */
+  /** Scores the mapping of node j to v, ignoring all other nodes. */
   private int own(int j, int v) {
     int score = 0;
     if (labels == Labels.COUNTED && smaller.label(j) == larger.label(v)) {
@@ -209,7 +208,7 @@ final class EditDistance {
     return table == null ? new short[(1 << nodes) * nodes] : table;
   }
 
-  /** A cell with its children and subtree sizes. */
+  /** A cell with each node's children and subtree size. */
   private static final class Tree {
     private final RecurrentCell cell;
     private final int[][] children;

@@ -10,10 +10,9 @@ import org.hipparchus.stat.StatUtils;
 /**
  * The paper's Figure 2: counts of cells by perplexity. All series have the same bins.
  *
- * <p>The bins reach from the lowest value to the highest value that is not an outlier. A value is
- * an outlier if it exceeds the upper quartile of its series by more than three times the distance
- * between the quartiles. If the last bin ends at {@value #WIDE} times the lowest value or more, the
- * bins are equally wide on a logarithmic scale.
+ * <p>The bins range from the lowest value to the highest value that is not an outlier. A value is
+ * an outlier if it exceeds the upper quartile of its series by more than three times the
+ * interquartile range. The bins are logarithmic if they span a factor of at least {@value #WIDE}.
  *
  * @param edges the edges of the bins, ascending. A bin includes its lower edge
  */
@@ -53,7 +52,7 @@ public record Histogram(List<Double> edges, List<Series> series) {
                         ? low * Math.pow(high / low, (double) i / BINS)
                         : low + (high - low) * i / BINS)
             .toArray();
-    edges[BINS] = high; // without a rounding error
+    edges[BINS] = high; // avoids a rounding error
     return Optional.of(
         new Histogram(
             Arrays.stream(edges).boxed().toList(),
@@ -77,7 +76,7 @@ public record Histogram(List<Double> edges, List<Series> series) {
         int found = Arrays.binarySearch(edges, value);
         int bin = found >= 0 ? found : -found - 2;
         counts[Math.min(Math.max(bin, 0), BINS - 1)]++;
-      } else { // NaN too
+      } else { // includes NaN
         beyond++;
       }
     }

@@ -22,7 +22,7 @@ import org.hipparchus.util.MathArrays;
  * <p>Permutation k depends only on the seed and k.
  */
 final class MantelTest {
-  /** Sums of the same numbers in another order can differ by this much. */
+  /** The tolerance for rounding errors caused by the order of summation. */
   private static final double ROUNDING = 1e-12;
 
   private final MeasureSettings settings;
@@ -46,7 +46,7 @@ final class MantelTest {
     return Correlation.of(Math.max(-1, Math.min(1, rho)), p, second.length);
   }
 
-  /** Ranks with mean 0 and sum of squares 1. Ties share their mean rank. */
+  /** Returns ranks normalized to mean 0 and sum of squares 1. Ties share their mean rank. */
   private static double[] standardRanks(PairMatrix matrix) {
     double[] ranks =
         new NaturalRanking(NaNStrategy.FAILED, TiesStrategy.AVERAGE).rank(matrix.values());

@@ -45,7 +45,7 @@ record PairMatrix(int size, double[] values) {
     return Arrays.stream(values).allMatch(value -> value == values[0]);
   }
 
-  /** [n, n], zero on the diagonal. */
+  /** Returns the full [n, n] matrix, with zeros on the diagonal. */
   double[][] square() {
     double[][] square = new double[size][size];
     int pair = 0;

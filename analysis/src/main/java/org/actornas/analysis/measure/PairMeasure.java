@@ -3,7 +3,7 @@ package org.actornas.analysis.measure;
 /**
  * The columns of the paper's Table 1: what two architectures have in common, or how much they
  * differ. If the controller remembers its choices, the distance of hidden states correlates
- * negatively with what is in common and positively with differences.
+ * negatively with similarities and positively with differences.
  */
 public enum PairMeasure {
   COMMON_ACTIVATIONS("common activations"),

@@ -18,8 +18,8 @@ import org.actornas.protocol.status.NumberText;
  *
  * @param summary one sentence about the best architecture
  * @param verdict further sentences, the most important first
- * @param budgets the numbers of evaluations after which strategies are compared, ascending. All
- *     runs have reached them
+ * @param budgets the numbers of evaluations after which strategies are compared, ascending. None
+ *     exceeds the length of the shortest run
  * @param comparisons the comparison of each trained strategy with random search, by label. A
  *     strategy is missing if it has no seed in common with random search
  */

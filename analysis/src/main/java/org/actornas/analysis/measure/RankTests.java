@@ -22,14 +22,14 @@ final class RankTests {
   /**
    * The Mann-Whitney test.
    *
-   * @param pValue two-sided; exact for up to 50 values on both sides together without ties,
-   *     otherwise the normal approximation with corrections for ties and continuity
+   * @param pValue the two-sided p-value. It is exact for up to 50 values in total without ties.
+   *     Otherwise it uses the normal approximation with corrections for ties and continuity
    * @param cliffsDelta the effect size: the share of pairs in which the first value is lower, minus
    *     the share in which it is higher; -1 to 1
    */
   record MannWhitney(double pValue, double cliffsDelta) {}
 
-  /** Tests two sets of perplexities, neither of them empty. */
+  /** Compares two non-empty sets of perplexities. */
   static MannWhitney mannWhitney(double[] first, double[] second) {
     double[] ours = numbers(first);
     double[] theirs = numbers(second);
@@ -46,9 +46,9 @@ final class RankTests {
   }
 
   /**
-   * Kendall's tau-b of two perplexities of the same cells. The two-sided p is exact for up to
-   * {@value #EXACT_TAU} cells without ties, otherwise the normal approximation with a correction
-   * for ties (Kendall 1970).
+   * Kendall's tau-b between two lists of perplexities for the same cells. The two-sided p is exact
+   * for up to {@value #EXACT_TAU} cells without ties. Otherwise it uses the normal approximation
+   * with a correction for ties (Kendall 1970).
    */
   static Correlation kendall(double[] x, double[] y) {
     int n = x.length;
@@ -75,7 +75,7 @@ final class RankTests {
   /** P(|S| &gt;= s). A permutation with d inversions has S = pairs - 2 d. */
   private static double exactS(int s, int n) {
     int pairs = n * (n - 1) / 2;
-    double[] shares = new double[pairs + 1]; // of the permutations, by number of inversions
+    double[] shares = new double[pairs + 1]; // fraction of permutations, by inversion count
     shares[0] = 1;
     for (int k = 2; k <= n; k++) { // the k-th value goes before 0 to k-1 of the earlier ones
       double[] next = new double[pairs + 1];
@@ -106,7 +106,7 @@ final class RankTests {
 
   /**
    * The two-sided p of the sign test; NaN without trials. Does not use Hipparchus's two-sided
-   * binomial test, because it gives 0.625 instead of 1 for 2 of 3.
+   * binomial test, because it gives 0.625 instead of 1 for 2 successes in 3 trials.
    */
   static double signTest(int trials, int successes) {
     if (trials == 0) {
@@ -119,7 +119,7 @@ final class RankTests {
   /**
    * The Wilcoxon signed-rank test of paired values. Pairs without a difference are left out.
    *
-   * @param pValue two-sided and exact, also with ties; NaN without differences
+   * @param pValue two-sided and exact, even with ties; NaN if all differences are zero
    * @param effect the matched-pairs rank-biserial correlation: 1 if all differences are positive,
    *     -1 if all are negative
    */
@@ -131,9 +131,9 @@ final class RankTests {
       return new Wilcoxon(Double.NaN, 0);
     }
     double[] sizes = Arrays.stream(known).map(Math::abs).toArray();
-    int positive = 0; // ranks are doubled, so that those of ties are integers
+    int positive = 0; // ranks are doubled, so that tied ranks are integers
     int total = known.length * (known.length + 1);
-    double[] shares = new double[total + 1]; // of all assignments of signs, by their positive ranks
+    double[] shares = new double[total + 1]; // null distribution of the positive rank sum
     shares[0] = 1;
     for (double difference : known) {
       int rank = 1;
@@ -150,7 +150,7 @@ final class RankTests {
         Math.min(1, 2 * Arrays.stream(shares, 0, smaller + 1).sum()), 2.0 * positive / total - 1);
   }
 
-  /** Corrects p-values for their number (Holm, 1979). NaN stays NaN and does not count. */
+  /** Corrects p-values for multiple comparisons (Holm, 1979). NaN stays NaN and does not count. */
   static double[] holm(double[] pValues) {
     double[] corrected = pValues.clone();
     int[] ascending =
@@ -190,7 +190,7 @@ final class RankTests {
     return Arrays.stream(values).distinct().count() < values.length;
   }
 
-  /** Sums a function of t over all groups of t equal values. */
+  /** Sums a function of the group size over all groups of tied values. */
   private static double tieTerm(double[] values, DoubleUnaryOperator ofGroup) {
     return Arrays.stream(values)
         .distinct()

@@ -16,7 +16,7 @@ import org.actornas.analysis.measure.BeatsRandom.Subject;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
 import org.actornas.protocol.status.NumberText;
 
-/** States in plain sentences whether the controllers learned anything, with the numbers. */
+/** States in plain sentences whether the controllers learned anything, with supporting numbers. */
 final class Verdict {
   private Verdict() {}
 
@@ -145,7 +145,9 @@ final class Verdict {
         .formatted(lower, different, signTest(different, lower));
   }
 
-  /** Returns the end of a sentence: the result of a sign test, which follows an opening bracket. */
+  /**
+   * Formats the result of a sign test. The text closes a parenthesis that the caller has opened.
+   */
   private static String signTest(int trials, int successes) {
     double smallest = RankTests.signTest(trials, trials);
     return "sign test %s).%s"
@@ -201,7 +203,7 @@ final class Verdict {
     return items.stream().filter(condition).count();
   }
 
-  /** The mean of the values that are numbers. */
+  /** Returns the mean, ignoring NaN. */
   private static <T> double mean(List<T> items, ToDoubleFunction<T> value) {
     return items.stream()
         .mapToDouble(value)

@@ -122,10 +122,7 @@ final class EpochSections {
         + "A controller that always draws the same cell has 0. Reward: the policy's reward, including its entropy term. The dashed baseline is the moving average at the end of the epoch. Policy loss L_PG and reconstruction loss L_Sup: means over the updates of the epoch; L_Sup is not weighted.";
   }
 
-  /**
-   * Names the entropy of a controller whose choices are equally likely, for each number of nodes in
-   * the study.
-   */
+  /** Describes the entropy of a uniform policy for each cell size in the study. */
   private static String uniformEntropies(Study study) {
     return study
         .runs()
@@ -164,7 +161,7 @@ final class EpochSections {
         .map(strategy -> strategy.line(strategy.label(), strategy.look(), value));
   }
 
-  /** A figure of the lines that have points; empty if none has. */
+  /** Plots the non-empty lines. Returns no figure if all lines are empty. */
   static Stream<Figure> figure(
       String name, String title, String alternative, Axis y, Stream<Series> lines) {
     List<Series> drawn = lines.filter(line -> !line.points().isEmpty()).toList();

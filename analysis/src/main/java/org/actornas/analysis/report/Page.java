@@ -25,7 +25,7 @@ import org.actornas.analysis.report.Section.Table;
 import org.actornas.analysis.report.figure.Figure;
 
 /**
- * Writes the report as one HTML page. At first, each figure is a picture. The page's script
+ * Writes the report as one HTML page. Each figure loads as a static picture. The page's script
  * replaces the picture with an interactive chart, except in print. The content security policy
  * allows only the page's two scripts, by their hashes, and nothing from the network.
  */

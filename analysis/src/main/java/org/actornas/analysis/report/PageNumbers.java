@@ -21,7 +21,7 @@ final class PageNumbers {
     return format("%+.3f", value);
   }
 
-  /** Formats a number of any size. A number below 0.001 gets an exponent. */
+  /** Formats a number of any size. A number below 0.001 uses scientific notation. */
   static String small(double value) {
     boolean tiny = value != 0 && Math.abs(value) < 1e-3;
     return format(tiny ? "%.1e" : Math.abs(value) < 1 ? "%.4f" : "%.2f", value);

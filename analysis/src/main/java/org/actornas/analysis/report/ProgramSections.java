@@ -39,7 +39,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 
 /** The sections on runs in which a program evaluated the architectures. */
 final class ProgramSections {
-  /** If a figure has more bands than this, they hide each other. */
+  /** The maximum number of bands in a figure. More would hide each other. */
   private static final int MOST_BANDS = 3;
 
   private static final int LISTED = 10;

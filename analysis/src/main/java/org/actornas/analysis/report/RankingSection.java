@@ -15,7 +15,10 @@ import org.actornas.analysis.report.figure.Series.Form;
 import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
 
-/** Compares the ranking of cells under shared weights with the one after training from scratch. */
+/**
+ * Compares the ranking of cells under shared weights with their ranking after training from
+ * scratch.
+ */
 final class RankingSection {
   private RankingSection() {}
 

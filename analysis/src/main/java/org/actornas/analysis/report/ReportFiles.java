@@ -20,7 +20,8 @@ import org.actornas.checkpoint.FileChanges;
 /**
  * Writes the report on runs. The page {@code report.html} needs no other file and no network. The
  * folder {@code figures/} has all figures and tables as PNG and CSV. On one machine, the same runs
- * always give the same bytes. On another machine the pictures can differ, because its fonts differ.
+ * always give the same bytes. On another machine the pictures can differ, because they depend on
+ * the fonts.
  */
 public final class ReportFiles {
   private ReportFiles() {}
@@ -29,7 +30,7 @@ public final class ReportFiles {
    * Writes the report into a folder and creates the folder if necessary. The files of an earlier
    * report are replaced atomically, the page last.
    *
-   * @param findings about at least one run
+   * @param findings the findings of at least one run
    * @return the path of the page
    */
   public static Path write(Path directory, StudyFindings findings) throws IOException {

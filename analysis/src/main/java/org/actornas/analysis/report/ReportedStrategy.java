@@ -26,8 +26,8 @@ record ReportedStrategy(
     List<? extends SearchEvidence> runs,
     List<? extends SearchEvidence> seeds) {
   /**
-   * The looks of strategies that have no colour of their own. Colour-blind readers can tell the
-   * colours apart on white (Okabe and Ito's palette, darkened).
+   * Fallback colours and markers for strategies without a fixed colour. Colour-blind readers can
+   * tell the colours apart on white (Okabe and Ito's palette, darkened).
    */
   private static final List<Look> FURTHER =
       List.of(
@@ -51,8 +51,8 @@ record ReportedStrategy(
   }
 
   /**
-   * Selects the look of a strategy. Each of the built-in strategies has the same colour in every
-   * report. If it occurs again with another form of reconstruction, that form gets another colour.
+   * Selects the style of a strategy. Each of the built-in strategies has the same colour in every
+   * report. Each additional reconstruction form of a strategy gets a fallback colour.
    */
   private static Look look(String name, List<ReportedStrategy> before) {
     boolean isSecond = before.stream().anyMatch(strategy -> strategy.name().equals(name));
@@ -69,7 +69,7 @@ record ReportedStrategy(
     return FURTHER.stream().noneMatch(further -> further.colour().equals(look.colour()));
   }
 
-  /** Returns one of the looks that belong to no particular strategy. */
+  /** Returns the fallback style with the given index. */
   static Look further(int number) {
     Look look = FURTHER.get(number % FURTHER.size());
     return number < FURTHER.size() ? look : look.dashes();
@@ -80,7 +80,7 @@ record ReportedStrategy(
     return runs.get(0).strategy();
   }
 
-  /** The label as part of a file name. */
+  /** Returns the label in a form that is safe for file names. */
   String key() {
     return label
         .toLowerCase(Locale.ROOT)
@@ -89,7 +89,7 @@ record ReportedStrategy(
         .replaceAll("^-|-$", "");
   }
 
-  /** A line over the epochs: the mean over seeds. */
+  /** Returns a line that shows each epoch's mean over seeds. */
   Series line(String name, Look drawn, ToDoubleFunction<EpochPoint> value) {
     return Series.mean(
         name,
@@ -101,7 +101,7 @@ record ReportedStrategy(
 
   /**
    * Formats the mean over seeds, with the standard deviation if several seeds have a value. If some
-   * seeds have no value, adds how many seeds have one.
+   * seeds have no value, appends the number of seeds included.
    *
    * @param values the value of each seed; NaN if the seed has none
    */

@@ -143,10 +143,7 @@ final class SampledCellsSection {
         .toList();
   }
 
-  /**
-   * A vertical line at a value. If the value is beyond the right end of the figure, the line is at
-   * this end.
-   */
+  /** A vertical line at a value. The position is clamped to the right edge of the figure. */
   private static Series mark(String name, double value, boolean dashed, double high, double top) {
     Look look = Look.solid("#222222", Look.Marker.DIAMOND);
     double x = Math.min(value, high);

@@ -26,13 +26,13 @@ record Section(String id, String title, List<Part> parts) {
    */
   record Gallery(String heading, String caption, List<Figure> figures) implements Part {
 
-    /** A gallery, or the reason why it is missing if there are no figures. */
+    /** Returns a gallery, or the notice {@code absent} if there are no figures. */
     static Part of(String heading, String caption, List<Figure> figures, String absent) {
       return figures.isEmpty() ? new Absent(absent) : new Gallery(heading, caption, figures);
     }
   }
 
-  /** HTML. The caller must have escaped the texts in it. */
+  /** Raw HTML. The caller must escape any text in it. */
   record Markup(String html) implements Part {
 
     /** Escapes text for an element or a quoted attribute. */
@@ -53,10 +53,7 @@ record Section(String id, String title, List<Part> parts) {
   record Table(String name, String caption, List<String> head, List<List<String>> rows)
       implements Part {
 
-    /**
-     * The table for other programs. It has an ASCII minus in numbers, and nothing where the page
-     * has a dash.
-     */
+    /** Formats the table as CSV, with ASCII minus signs and empty fields for missing values. */
     String csv() {
       return Csv.text(
           Stream.concat(Stream.of(head), rows.stream())

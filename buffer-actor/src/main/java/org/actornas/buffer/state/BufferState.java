@@ -72,8 +72,8 @@ public final class BufferState {
   }
 
   /**
-   * Returns a buffer in which the architectures of an epoch are stored as well. A second call for
-   * the same epoch changes nothing.
+   * Returns a copy of this buffer with an epoch's architectures added. A second call for the same
+   * epoch changes nothing.
    */
   public BufferState store(int epoch, List<Architecture> architectures) {
     if (epoch <= lastEpoch) {

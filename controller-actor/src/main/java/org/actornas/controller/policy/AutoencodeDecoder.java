@@ -13,8 +13,9 @@ import org.tensorflow.types.TFloat32;
  * with its own weights. It starts from the zero state and reads h_D at every step, never a
  * decision, so it only knows what h_D contains.
  *
- * <p>It reconstructs D-1 decisions: the policy never reads the last one, so no hidden state
- * contains it. The logits have no temperature and no tanh, because the decoder does not explore.
+ * <p>The decoder reconstructs D-1 decisions: the policy never reads the last one, so no hidden
+ * state contains it. The logits have no temperature and no tanh, because the decoder does not
+ * explore.
  *
  * @param context [H, 4H], the weights of the input h_D
  * @param recurrent [H, 4H]

@@ -5,10 +5,10 @@ package org.actornas.controller.policy;
  * the variance of the gradient. Immutable.
  *
  * <p>Each reward changes the baseline: {@code b <- decay * b + (1 - decay) * reward}. The first
- * reward is the first value of b, so the first advantage is 0. The advantage is {@code reward - b}
- * with the <em>updated</em> b, as in both public implementations of ENAS (the one in TensorFlow,
- * and the one in PyTorch that Adam &amp; Lorraine extended). With the old b, the advantage would be
- * larger by the factor {@code 1 / decay}.
+ * reward initializes b, so the first advantage is 0. The advantage is {@code reward - b} with the
+ * <em>updated</em> b, as in both public implementations of ENAS (the one in TensorFlow, and the one
+ * in PyTorch that Adam &amp; Lorraine extended). With the old b, the advantage would be larger by
+ * the factor {@code 1 / decay}.
  *
  * @param decay weight of the old value, in [0, 1); 0.95 in the paper
  * @param value the average so far; 0 before the first reward

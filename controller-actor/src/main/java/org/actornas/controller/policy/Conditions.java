@@ -20,7 +20,7 @@ final class Conditions {
   private final SearchSpace space;
   private final int width;
 
-  /** For each decision so far: 1 for the architectures that make it, 0 for the others, [R]. */
+  /** For each decision so far, [R]: 1 if the architecture makes the decision, otherwise 0. */
   private final List<Operand<TFloat32>> made = new ArrayList<>();
 
   Conditions(Ops tf, DecisionLayout layout) {

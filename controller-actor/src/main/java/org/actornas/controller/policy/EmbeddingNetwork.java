@@ -39,7 +39,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
   private static final float INITIAL_RANGE = 0.2f;
   private static final float LEARNING_RATE = 0.03f;
 
-  /** The number of steps of Adam in each training run. Each step uses all results. */
+  /** The number of Adam steps per call to {@link #train}. Each step uses all results. */
   private static final int TRAINING_STEPS = 30;
 
   /** The weight of the reconstruction loss, relative to the predictor's loss. */
@@ -116,7 +116,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
     this.session = settings.open(graph);
   }
 
-  /** Predicts the scores of embeddings with one hidden layer. */
+  /** A network with one hidden layer that predicts the scores of embeddings. */
   private record Predictor(Ops tf, Variable hidden, Variable output) {
 
     /** Returns a score for each embedding, [R]. */
@@ -128,7 +128,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
     }
 
     /**
-     * Returns a step of gradient ascent for each embedding, [R, EMBEDDING]. It leads to a higher
+     * Returns a step of gradient ascent for each embedding, [R, EMBEDDING]. The step raises the
      * predicted score.
      */
     Operand<TFloat32> ascent(Operand<TFloat32> embeddings) {
@@ -171,7 +171,8 @@ public final class EmbeddingNetwork implements AutoCloseable {
    * Trains the network from its initial weights, so that it depends only on the seed and these
    * results.
    *
-   * @param scores the score of each architecture. The scores should be about standard normal
+   * @param scores the score of each architecture. The scores should be approximately standard
+   *     normal
    */
   public void train(List<Architecture> architectures, double[] scores) {
     variables.write(session, initial);
@@ -195,10 +196,10 @@ public final class EmbeddingNetwork implements AutoCloseable {
   }
 
   /**
-   * Moves the embedding of each architecture by several steps of gradient ascent to a higher
-   * predicted score, and decodes it after each step.
+   * Runs gradient ascent on the predicted score from each architecture's embedding, and decodes the
+   * embedding after each step.
    *
-   * @return all decoded architectures. Duplicates from the same start are left out
+   * @return all decoded architectures. Duplicates from the same starting architecture are left out
    */
   public List<Architecture> improve(List<Architecture> architectures) {
     try (TFloat32 encoded = oneHot(architectures);

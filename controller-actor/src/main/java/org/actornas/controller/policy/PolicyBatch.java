@@ -17,8 +17,8 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * The inputs of {@link PolicyTrainingGraph}: R architectures of D decisions. They are either K
- * sampled or M remembered architectures.
+ * The inputs of {@link PolicyTrainingGraph}: R architectures of D decisions. A batch holds either K
+ * sampled architectures or M remembered ones (from the memory buffer).
  *
  * @param inputs rows of the embedding, [D, R]
  * @param decisions [D, R]
@@ -51,8 +51,8 @@ record PolicyBatch(
   /**
    * Runs the graph on some architectures.
    *
-   * @param request adds outputs and inputs to the run. It adds the tensors of its inputs to the
-   *     list, so that this method closes them
+   * @param request adds fetches and feeds to the runner. It must put the fed tensors in the list,
+   *     so that this method can close them
    * @param read copies values from the result, which is closed afterwards
    */
   <T> T run(
@@ -99,7 +99,7 @@ record PolicyBatch(
   }
 
   /**
-   * The architectures of a run.
+   * The architectures for one run of the graph.
    *
    * @param advantages one for each sampled architecture; empty if they are remembered
    */

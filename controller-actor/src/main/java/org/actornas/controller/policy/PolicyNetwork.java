@@ -126,8 +126,8 @@ public final class PolicyNetwork implements AutoCloseable {
   }
 
   /**
-   * Computes the part of the next {@link #update} that does not depend on rewards. The result of
-   * the update is the same without this call, but it takes longer.
+   * Precomputes the part of the next {@link #update} that does not depend on rewards. This call is
+   * optional and only speeds up the update.
    *
    * @param remembered the architectures that the update will reconstruct
    */
@@ -153,8 +153,8 @@ public final class PolicyNetwork implements AutoCloseable {
   }
 
   /**
-   * Computes the policy's distributions for given architectures. If this policy has sampled an
-   * architecture, the result equals the sample except for rounding errors.
+   * Computes the policy's distributions for given architectures. For an architecture that this
+   * policy sampled, the result matches the sample up to rounding.
    *
    * @throws IllegalArgumentException if an architecture does not belong to the search space
    */
@@ -176,7 +176,7 @@ public final class PolicyNetwork implements AutoCloseable {
    * Restores a snapshot.
    *
    * @throws IllegalArgumentException if a variable is missing, unknown or has the wrong size. The
-   *     policy does not change then
+   *     policy is left unchanged
    */
   public void restore(PolicySnapshot snapshot) {
     variables.write(session, snapshot.variables());

@@ -22,7 +22,7 @@ public record PolicySettings(
    * The entropy term, which makes the policy try more architectures.
    *
    * @param use where the entropy is used
-   * @param weight factor of the entropy; 0 turns it off
+   * @param weight the entropy coefficient; 0 disables the term
    */
   public record EntropyTerm(EntropyUse use, float weight) {}
 

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  *     too. Do not change the arrays
  */
 public record PolicySnapshot(long version, Map<String, float[]> variables) {
-  /** Added to the name of a variable, this gives the name of its first moment in Adam. */
+  /** The name suffix of a variable's first Adam moment. */
   public static final String FIRST_MOMENT = "/adam-m";
 
-  /** Added to the name of a variable, this gives the name of its second moment in Adam. */
+  /** The name suffix of a variable's second Adam moment. */
   public static final String SECOND_MOMENT = "/adam-v";
 
   public PolicySnapshot {
@@ -35,7 +35,7 @@ public record PolicySnapshot(long version, Map<String, float[]> variables) {
     return new PolicySnapshot(0, initial);
   }
 
-  /** Whether a variable with this name is a moment of Adam. */
+  /** Whether a variable with this name is an Adam moment. */
   static boolean isMoment(String name) {
     return name.endsWith(FIRST_MOMENT) || name.endsWith(SECOND_MOMENT);
   }

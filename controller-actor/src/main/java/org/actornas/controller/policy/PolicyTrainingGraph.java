@@ -26,12 +26,12 @@ import org.tensorflow.types.TInt32;
 
 /**
  * Updates the policy by Adam on {@code L = L_PG + w * L_Sup}. L_Sup does not depend on the rewards,
- * so its gradient is computed first, by a run of its own. The second run computes the gradient of
- * L_PG, adds the other one and takes the step.
+ * so its gradient is computed first, in a separate run of the graph. The second run computes the
+ * gradient of L_PG, sums both gradients and takes the step.
  *
  * <p>Both runs use the same graph, which computes both losses with teacher forcing. Its R rows are
- * either K sampled or M remembered architectures. The loss that does not belong to them has the
- * weight 0.
+ * either K sampled or M remembered architectures. L_Sup has weight 0 for sampled rows, and L_PG for
+ * remembered rows.
  */
 final class PolicyTrainingGraph {
   private final Ops tf;
@@ -47,9 +47,10 @@ final class PolicyTrainingGraph {
   private final Operand<TFloat32> argmaxProbabilities; // [D, R]
   private final Operand<TFloat32> finalHidden; // [R, H]
   private final List<Variable> learned;
-  private final List<Output<TFloat32>> gradients; // of this run's rows
-  private final List<PlaceholderWithDefault<TFloat32>> earlier; // of the remembered rows; or 0
-  private final List<Operand<TFloat32>> sums; // of both
+  private final List<Output<TFloat32>> gradients; // for the current batch
+  private final List<PlaceholderWithDefault<TFloat32>>
+      earlier; // gradients of remembered rows, or 0
+  private final List<Operand<TFloat32>> sums; // gradients + earlier
   private final Adam adam;
 
   /**
@@ -86,7 +87,7 @@ final class PolicyTrainingGraph {
     this.policyGradientLoss = policyGradientLoss();
     this.reconstructionLoss =
         !reconstructs || layout.decisions() == 1
-            ? tf.constant(0f) // with a single decision, no hidden state has read any
+            ? tf.constant(0f) // with a single decision, there is nothing to reconstruct
             : switch (settings.reconstruction().form()) {
               case NLL ->
                   new ReconstructionLoss(tf, batch.remembered())
@@ -218,7 +219,7 @@ final class PolicyTrainingGraph {
   /**
    * L_Sup of some remembered architectures.
    *
-   * @param gradients of w * L_Sup, one for each variable
+   * @param gradients the gradients of w * L_Sup, one for each variable
    */
   record Reconstruction(double loss, List<float[]> gradients) {}
 
@@ -238,7 +239,7 @@ final class PolicyTrainingGraph {
    * Takes a step of Adam.
    *
    * @param step counted from 1
-   * @param reconstruction computed with the present policy; empty if nothing is remembered
+   * @param reconstruction computed with the current policy; empty if nothing is remembered
    */
   PolicyUpdate update(
       Session session, long step, Rows rows, Optional<Reconstruction> reconstruction) {

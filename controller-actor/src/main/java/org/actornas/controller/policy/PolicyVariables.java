@@ -26,7 +26,7 @@ record PolicyVariables(
     Variable output,
     Variable outputBias) {
 
-  /** The end of the name of every output layer's bias. These biases start at 0. */
+  /** The name suffix of every output layer's bias. These biases start at 0. */
   static final String OUTPUT_BIAS = "output-bias";
 
   static PolicyVariables add(Variables variables, DecisionLayout layout, int hidden) {

@@ -14,16 +14,15 @@ import org.tensorflow.types.TInt32;
 
 /**
  * Reconstructs, from each hidden state, every decision that this state has read. Each decision has
- * one linear layer, which all states share. So all states must keep the decision in the same place.
+ * one linear layer, which all states share. So all states must encode the decision in the same way.
  *
  * <pre>
  *   q_ts = softmax(h_t V_s + b_s)                    for s < t
  *   L_Sup = -1/(D-1) sum_s 1/(D-1-s) sum_{t > s} log q_ts(a_s)       mean over architectures
  * </pre>
  *
- * Steps are counted from 0, so h_t has read a_0 to a_{t-1}. No state has read the last decision. In
- * the loss, all decisions have the same weight. So have all states that have read the same
- * decision.
+ * Steps are counted from 0, so h_t has read a_0 to a_{t-1}. No state has read the last decision.
+ * The loss averages over the states that have read a decision, and then over the decisions.
  *
  * @param output [H, (D-1) * C], the matrices V_s side by side
  * @param outputBias [(D-1) * C], the vectors b_s one after another

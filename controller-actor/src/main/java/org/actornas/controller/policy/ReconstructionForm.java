@@ -8,7 +8,7 @@ public enum ReconstructionForm implements Labelled {
   NLL,
   /**
    * The loss in the code that Adam &amp; Lorraine published. It passes probabilities instead of
-   * logits to a cross-entropy, and leaves out the first decision.
+   * logits to the cross-entropy, and leaves out the first decision.
    */
   SOFTMAX_CE,
   /** A decoder LSTM reconstructs the decisions from the final hidden state. */

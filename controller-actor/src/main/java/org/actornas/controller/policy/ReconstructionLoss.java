@@ -29,8 +29,8 @@ record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
   /**
    * Computes the loss as the published code of Adam &amp; Lorraine does (georgeadam/menas, {@code
    * SupervisedController}). That code passes probabilities p to a cross-entropy that expects
-   * logits. The loss of a decision a is then {@code log(sum_v exp(p_v)) - p_a}. The code leaves out
-   * the first decision, so the mean is over M(D-1) decisions.
+   * logits. The loss of a decision a is then {@code log(sum_v exp(p_v)) - p_a}. That code also
+   * omits the first decision, so the mean is over M(D-1) decisions.
    *
    * <p>Because p is at most 1, the loss of a decision with C choices cannot fall below {@code log(e
    * + C - 1) - 1}, and its gradient is weak. Teacher forcing starts from the zero state with the

@@ -32,8 +32,8 @@ record RewardReadout(Variable output, Variable outputBias) {
    * advantage^2} is left out, because it has no gradient.
    *
    * @param hidden h [R, H]
-   * @param advantages [R] advantage / K; 0 in the rows of other architectures
-   * @param weights [R] 1 / K; 0 in the rows of other architectures
+   * @param advantages [R] advantage / K; 0 in the rows of remembered architectures
+   * @param weights [R] 1 / K; 0 in the rows of remembered architectures
    */
   Operand<TFloat32> loss(
       Ops tf, Operand<TFloat32> hidden, Operand<TFloat32> advantages, Operand<TFloat32> weights) {

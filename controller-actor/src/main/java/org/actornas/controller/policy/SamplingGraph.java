@@ -83,8 +83,9 @@ final class SamplingGraph {
   }
 
   /**
-   * Samples a choice for each row. It is the number of sums {@code p_0, p_0 + p_1, ...} that are at
-   * most u. The last sum is left out, so that rounding errors cannot lead beyond the last choice.
+   * Samples a choice for each row. The choice is the number of cumulative sums {@code p_0, p_0 +
+   * p_1, ...} that are at most u. The last sum is left out, so that rounding errors cannot produce
+   * an out-of-range choice.
    *
    * @param u [B, 1] random numbers in [0, 1)
    * @return [B], 0 to choices - 1

@@ -66,9 +66,9 @@ final class Variables {
   }
 
   /**
-   * Returns the initial value of each variable, drawn uniformly from [-range, range]. It depends
-   * only on the seed and the name of the variable. The biases of the output layers and the moments
-   * of Adam are 0.
+   * Returns the initial value of each variable, drawn uniformly from [-range, range]. Each value
+   * depends only on the seed and the name of the variable. The biases of the output layers and
+   * Adam's moments are 0.
    */
   Map<String, float[]> initial(CounterRandom random, float range) {
     Map<String, float[]> values = new LinkedHashMap<>();
@@ -103,8 +103,8 @@ final class Variables {
   /**
    * Sets all variables.
    *
-   * @throws IllegalArgumentException if a variable is missing, unknown or has the wrong size. No
-   *     variable changes then
+   * @throws IllegalArgumentException if a variable is missing, unknown or has the wrong size. All
+   *     variables are left unchanged
    */
   void write(Session session, Map<String, float[]> values) {
     rejectUnknown(values);

@@ -32,8 +32,8 @@ final class Curves {
   private final Map<Architecture, Double> perplexitiesOfCandidates = new LinkedHashMap<>();
 
   /**
-   * @param drawing draws a cell, if this machine can
-   * @param recorded cells that an earlier process evaluated after the last epoch that ended
+   * @param drawing draws a cell; returns empty if drawing is unavailable
+   * @param recorded cells that an earlier process evaluated after the last completed epoch
    */
   Curves(
       SearchSpace space,
@@ -73,7 +73,7 @@ final class Curves {
     events.scalars(first.step(), values);
   }
 
-  /** Records the numbers of an epoch, and how its perplexities are distributed. */
+  /** Records the metrics of an epoch and the distribution of its perplexities. */
   void epoch(EpochSummary epoch) {
     Map<String, Double> values = new LinkedHashMap<>();
     for (Metric metric : Metric.values()) {
@@ -86,7 +86,7 @@ final class Curves {
       cells(epoch.epoch());
       cellsOfEpoch.clear();
     }
-    perplexitiesOfCandidates.clear(); // from an earlier end, if the search was extended
+    perplexitiesOfCandidates.clear(); // left over if a finished search was extended
   }
 
   /**

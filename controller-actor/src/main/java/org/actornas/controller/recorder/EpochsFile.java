@@ -19,8 +19,8 @@ import org.actornas.controller.search.Metric;
 
 /**
  * {@code epochs.csv}: a header and a row for each epoch, with a column for each {@link Metric}. A
- * field is empty if there was nothing to average. Numbers have seven significant digits, as many as
- * the floats that most of them come from.
+ * field is empty if there was nothing to average. Numbers have seven significant digits, the
+ * precision of a float.
  */
 public final class EpochsFile {
   /**
@@ -39,13 +39,13 @@ public final class EpochsFile {
   private EpochsFile() {}
 
   /**
-   * A row that was read.
+   * A parsed row.
    *
-   * @param epoch its number, from 1
+   * @param epoch the epoch number, from 1
    * @param seconds duration of the epoch
    */
   public record Epoch(int epoch, Map<Metric, Double> values, double seconds) {
-    /** The value of a metric; NaN for a mean over nothing. */
+    /** The value of a metric; NaN if there was nothing to average. */
     public double value(Metric metric) {
       return values.getOrDefault(metric, Double.NaN);
     }
@@ -89,7 +89,7 @@ public final class EpochsFile {
   /**
    * Reads the file.
    *
-   * @throws DamagedFileException naming the line that is wrong
+   * @throws DamagedFileException if a line is invalid
    */
   public static RecordedLines<Epoch> read(Path file) throws IOException {
     return RecordedLines.read(file, HEADER, EpochsFile::parse);

@@ -54,7 +54,7 @@ public final class EventFile implements Closeable {
    *
    * @param folder created if it does not exist
    * @param host name of this machine. Characters that are unusual in file names become {@code _}.
-   * @param clock for the name of the file and the time of each event
+   * @param clock provides the timestamps for the file name and the events
    */
   public static EventFile create(Path folder, String host, InstantSource clock) throws IOException {
     return create(folder, host, clock, FileChanges.unfenced());
@@ -93,8 +93,7 @@ public final class EventFile implements Closeable {
    *
    * @param step the position on the x-axis
    * @param values the value of each curve, by its tag, such as {@code epoch/mean_perplexity}.
-   *     TensorBoard groups curves by the part before the slash. NaN, a mean over nothing, gives no
-   *     point.
+   *     TensorBoard groups curves by the part before the slash. NaN values are skipped.
    */
   public void scalars(long step, Map<String, Double> values) {
     Summary.Builder summary = Summary.newBuilder();
@@ -113,7 +112,7 @@ public final class EventFile implements Closeable {
    * left out. If no value is finite, nothing is written.
    *
    * @param step the position on the x-axis
-   * @param tag such as {@code epoch/perplexities}
+   * @param tag a name such as {@code epoch/perplexities}
    */
   public void histogram(long step, String tag, double[] values) {
     double[] finite = Arrays.stream(values).filter(Double::isFinite).toArray();
@@ -132,7 +131,7 @@ public final class EventFile implements Closeable {
    * Writes a text, which TensorBoard shows as Markdown.
    *
    * @param step the position on the x-axis
-   * @param tag such as {@code epoch/best_cell}
+   * @param tag a name such as {@code epoch/best_cell}
    */
   public void text(long step, String tag, String markdown) {
     TensorProto text =
@@ -149,7 +148,7 @@ public final class EventFile implements Closeable {
    * Writes a picture.
    *
    * @param step the position on the x-axis
-   * @param tag such as {@code epoch/best_cell_picture}
+   * @param tag a name such as {@code epoch/best_cell_picture}
    */
   public void image(long step, String tag, BufferedImage image) {
     ByteString.Output png = ByteString.newOutput();
@@ -174,9 +173,7 @@ public final class EventFile implements Closeable {
                                     .setEncodedImageString(png.toByteString())))));
   }
 
-  /**
-   * Writes the settings of the run. The tab HParams of TensorBoard compares runs by their settings.
-   */
+  /** Writes the settings of the run. TensorBoard's HParams tab compares runs by their settings. */
   public void settings(Map<String, String> settings) {
     SessionStartInfo.Builder session =
         SessionStartInfo.newBuilder().setStartTimeSecs(seconds(clock.instant()));

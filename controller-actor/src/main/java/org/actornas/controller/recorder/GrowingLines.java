@@ -13,14 +13,14 @@ import java.util.function.Function;
 import org.actornas.checkpoint.DamagedFileException;
 
 /**
- * The lines of a file while a search appends to it. Each call of {@link #read} parses only the new
- * lines. If the file was cut, because the search was resumed from a checkpoint, the whole file is
- * read again. Thread-safe.
+ * Reads the lines of a file while a search appends to it. Each call of {@link #read} parses only
+ * the new lines. If the file was truncated when the search resumed, the whole file is read again.
+ * Thread-safe.
  */
 public final class GrowingLines<T> {
   /**
-   * Each call compares up to this many of the bytes that the previous call read last. If they have
-   * changed, the file was cut and written again.
+   * How many of the last bytes read are checked again on the next call. A mismatch means that the
+   * file was truncated and rewritten.
    */
   private static final int COMPARED_BYTES = 4096;
 
@@ -32,7 +32,7 @@ public final class GrowingLines<T> {
   private byte[] last = {};
 
   /**
-   * @param parser throws {@link IllegalArgumentException} if a line is wrong
+   * @param parser throws {@link IllegalArgumentException} if a line is invalid
    */
   GrowingLines(Path file, Function<String, T> parser) {
     this.file = file;
@@ -42,7 +42,7 @@ public final class GrowingLines<T> {
   /**
    * Returns the values of all complete lines.
    *
-   * @throws DamagedFileException naming the line that is wrong
+   * @throws DamagedFileException if a line is invalid
    */
   public synchronized List<T> read() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -90,7 +90,7 @@ public final class GrowingLines<T> {
     last = new byte[0];
   }
 
-  /** Reads bytes at a position, but fewer than {@code length} if the file ends earlier. */
+  /** Reads up to {@code length} bytes at a position. */
   private static byte[] bytes(FileChannel channel, long position, int length) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocate(length);
     while (buffer.hasRemaining() && channel.read(buffer, position + buffer.position()) > 0) {

@@ -63,11 +63,11 @@ public final class HistoryFile {
       String time) {}
 
   /**
-   * The keys of the line of an architecture that a program has evaluated, in their order.
+   * The JSON keys, in order, for an architecture that a program evaluated.
    *
-   * @param failure only in the line of a program that failed
-   * @param stopped only in the line of a program that was stopped early
-   * @param promotions only in the line of a program that has passed a rung
+   * @param failure present only if the program failed
+   * @param stopped present only if the program was stopped early
+   * @param promotions present only if the program has passed a rung
    */
   private record ProgramLine(
       String stage,
@@ -144,8 +144,7 @@ public final class HistoryFile {
   /**
    * Reads the file.
    *
-   * @param space the search space
-   * @throws DamagedFileException naming the line that is wrong
+   * @throws DamagedFileException if a line is invalid
    */
   public static RecordedLines<EvaluatedArchitecture> read(Path file, SearchSpace space)
       throws IOException {
@@ -178,7 +177,7 @@ public final class HistoryFile {
   }
 
   private static EvaluatedArchitecture evaluated(CellLine line, SearchSpace space) {
-// the name of the worker is interned, because a few names occur in up to millions of lines
+    // the name of the worker is interned, because a few names occur in up to millions of lines
     return new EvaluatedArchitecture(
         new EvaluatedArchitecture.Position(Phase.labelled(line.stage), line.epoch, line.step),
         architecture(line.decisions, space),
@@ -199,8 +198,8 @@ public final class HistoryFile {
   }
 
   /**
-   * Returns the architecture of a line. A decision that is not made is null, or 0 in a file of an
-   * earlier version.
+   * Returns the architecture of a line. A decision that is not made is null, or 0 in files from
+   * older releases.
    */
   private static Architecture chosen(List<@Nullable Integer> decisions, SearchSpace space) {
     Architecture architecture =

@@ -1,5 +1,4 @@
 package org.actornas.controller.recorder;
-import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.FileChanges;
@@ -36,7 +36,8 @@ public final class PolicyFile {
 
   @JsonNaming(SnakeCaseStrategy.class)
   @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Keys(@Nullable Integer version, @Nullable Long policyVersion, @Nullable String variables) {}
+  private record Keys(
+      @Nullable Integer version, @Nullable Long policyVersion, @Nullable String variables) {}
 
   /**
    * @param run the run's folder

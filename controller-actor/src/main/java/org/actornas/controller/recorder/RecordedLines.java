@@ -24,10 +24,10 @@ public record RecordedLines<T>(List<T> lines, boolean torn) {
   /**
    * Reads a file.
    *
-   * @param header the first line; empty if the file has none. A file of an earlier version may lack
+   * @param header the first line; empty if the file has none. Files from older releases may lack
    *     the last columns.
-   * @param parser throws {@link IllegalArgumentException} if a line is wrong
-   * @throws DamagedFileException naming the line that is wrong
+   * @param parser throws {@link IllegalArgumentException} if a line is invalid
+   * @throws DamagedFileException if a line is invalid
    */
   public static <T> RecordedLines<T> read(Path file, String header, Function<String, T> parser)
       throws IOException {

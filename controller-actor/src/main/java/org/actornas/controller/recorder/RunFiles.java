@@ -89,11 +89,10 @@ public final class RunFiles implements AutoCloseable {
    * Opens the files.
    *
    * @param run the run's folder, which must exist
-   * @param space the search space
    * @param host name of this machine
    * @param changes makes the changes to the folder
    * @param settings the settings that TensorBoard shows, by key
-   * @param drawing draws a cell for TensorBoard, if this machine can
+   * @param drawing draws a cell for TensorBoard, where supported
    * @param kept the part of each file that the last checkpoint covers, by name; empty for a new run
    */
   static RunFiles open(
@@ -160,9 +159,7 @@ public final class RunFiles implements AutoCloseable {
     return HistoryFile.read(run.resolve(HISTORY), space).lines().stream()
         .filter(
             line ->
-                line.epoch() > ended
-                    || (line.epoch() == ended
-                        && line.stage() == Phase.DERIVATION))
+                line.epoch() > ended || (line.epoch() == ended && line.stage() == Phase.DERIVATION))
         .toList();
   }
 
@@ -197,7 +194,10 @@ public final class RunFiles implements AutoCloseable {
     Objects.requireNonNull(growing.get(name)).write(line, 0, line.length);
   }
 
-  /** Lets users see the new bytes. If that fails, {@link #force} tries again and reports why. */
+  /**
+   * Makes the new bytes visible to readers. If that fails, {@link #force} tries again and reports
+   * why.
+   */
   private void flush() {
     for (GrowingFile file : growing.values()) {
       try {
@@ -223,8 +223,7 @@ public final class RunFiles implements AutoCloseable {
   }
 
   /**
-   * Closes the files. Bytes that can't be written now are lost, but the last checkpoint does not
-   * cover them.
+   * Closes the files. Bytes that can't be written now are lost, but no checkpoint depends on them.
    */
   @Override
   public void close() {

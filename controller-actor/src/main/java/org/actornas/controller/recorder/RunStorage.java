@@ -28,7 +28,9 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 
 /** The files of a run, opened by the leader of its search: the record and the checkpoints. */
 public final class RunStorage implements AutoCloseable {
-  /** The folder of the programs that evaluate architectures. Nothing else uses its files. */
+  /**
+   * The working folder of the programs that evaluate architectures. Nothing else uses its files.
+   */
   public static final String EVALUATIONS = "evaluations";
 
   private static final String CHECKPOINTS = "checkpoints";
@@ -60,11 +62,10 @@ public final class RunStorage implements AutoCloseable {
    * newest undamaged checkpoint and checks that this checkpoint belongs to the search.
    *
    * @param run the run's folder, which must exist
-   * @param identity the text and the settings of the search
-   * @param space the search space
+   * @param identity the corpus and the settings of the search
    * @param settings the settings that TensorBoard shows, by key
    * @param host name of this machine
-   * @param drawing draws a cell for TensorBoard, if this machine can
+   * @param drawing draws a cell for TensorBoard, where supported
    * @throws UnfitFilesException if the files are damaged, belong to another search, or were written
    *     by an earlier version of the program
    */
@@ -105,7 +106,7 @@ public final class RunStorage implements AutoCloseable {
 
   /**
    * Checks that the folder of a run has no links or special files. The folder {@link #EVALUATIONS}
-   * may contain some, because programs of the user write to it.
+   * is exempt, because the user's programs write to it.
    */
   public static void requireOnlyFiles(Path run) throws IOException {
     Path folder = run.toRealPath();
@@ -121,8 +122,8 @@ public final class RunStorage implements AutoCloseable {
   }
 
   /**
-   * The folder for the copies that workers of other nodes make of {@linkplain #evaluation their
-   * folders}. The name of a copy begins with the number of the controller step.
+   * The folder that holds copies of remote workers' {@linkplain #evaluation evaluation folders}.
+   * The name of a copy begins with the number of the controller step.
    */
   public static Path copies(Path run) {
     return run.resolve(EVALUATIONS).resolve("copies");
@@ -222,7 +223,7 @@ public final class RunStorage implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // Most runs have no copies. Otherwise the next checkpoint tries again.
+      // Most runs have no copies folder. After any other error, the next checkpoint retries.
     }
   }
 

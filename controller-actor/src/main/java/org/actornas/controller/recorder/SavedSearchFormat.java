@@ -35,8 +35,8 @@ import org.actornas.protocol.work.Outcome;
 /**
  * Writes and reads the parts of a checkpoint. {@code state} is JSON and contains everything that is
  * small. {@code policy} contains the variables of the policy. {@code weights} contains the blocks
- * of the shared weights one after another (float32, little-endian, row-major). Large weights
- * continue in {@code weights-2} and so on, so that several threads can read them.
+ * of the shared weights one after another (float32, little-endian, row-major). Large models spill
+ * over into {@code weights-2} and so on, so that several threads can read them.
  */
 final class SavedSearchFormat {
   /** The version of the format. Checkpoints of other versions are rejected. */
@@ -115,7 +115,7 @@ final class SavedSearchFormat {
   /**
    * Reads the parts.
    *
-   * @param identity the text and the settings of the search that is to be resumed
+   * @param identity the corpus and the settings of the search that is to be resumed
    * @throws UnfitFilesException if the checkpoint belongs to another search
    */
   static SavedSearch read(Identity identity, SavedParts parts) throws IOException {

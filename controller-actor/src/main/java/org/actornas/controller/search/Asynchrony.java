@@ -5,9 +5,9 @@ package org.actornas.controller.search;
  * staleness of a step is the number of policy updates since its cells were sampled.
  *
  * @param schedule the order of shared training and controller steps
- * @param maxLag L: a step may be sampled only while the policy still has to learn from at most L
- *     earlier steps. In {@link Schedule#ALTERNATING}, the staleness is then at most L. With 0,
- *     learning is strictly on-policy
+ * @param maxLag L: a step may be sampled only if at most L earlier steps still await their policy
+ *     update. In {@link Schedule#ALTERNATING}, the staleness is then at most L. With 0, learning is
+ *     strictly on-policy
  * @param maxStaleness the largest staleness of a step that the policy still learns from, in {@link
  *     Schedule#OVERLAPPED}
  * @param maxImportanceWeight c, at least 1: the weight of a stale cell is {@code min(pi_now /

@@ -6,7 +6,7 @@ import org.actornas.controller.search.ControllerSettings.Checkpoints;
 
 /**
  * Decides when the next checkpoint is due, and whether the last one is too old. Times are
- * nanoseconds of any steady clock.
+ * nanoseconds from a monotonic clock.
  */
 final class CheckpointSchedule {
   private final Checkpoints settings;

@@ -8,7 +8,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
 
 /**
- * An instruction of {@link ControllerCore} to the actor around it.
+ * An instruction from {@link ControllerCore} to the actor that owns it.
  *
  * @param <W> the type of a worker's address, for example {@code ActorRef}
  */
@@ -42,12 +42,12 @@ public sealed interface ControllerAction<W> {
   /** Add lines to the history. */
   record RecordHistory<W>(List<EvaluatedArchitecture> lines) implements ControllerAction<W> {}
 
-  /** Record the numbers of an epoch and the time that it took. */
+  /** Record an epoch's metrics and duration. */
   record RecordEpoch<W>(EpochSummary epoch, Standing standing, Duration took)
       implements ControllerAction<W> {}
 
   /**
-   * Save a checkpoint of the search, together with the present state of the policy, the memory
+   * Save a checkpoint of the search, together with the current state of the policy, the memory
    * buffer, the weights and the files. Answered by {@link ControllerCore#onSaved} or {@link
    * ControllerCore#onNotSaved}.
    *
@@ -61,21 +61,21 @@ public sealed interface ControllerAction<W> {
   record Rest<W>() implements ControllerAction<W> {}
 
   /**
-   * Report that the search is over. Its end is not saved yet.
+   * Report that the search is over. Its final state is not saved yet.
    *
    * @param epochs the number of finished epochs
-   * @param effort the work of the whole search
+   * @param effort the cost of the whole search
    */
   record End<W>(SearchEnd how, int epochs, Effort effort) implements ControllerAction<W> {}
 
   /**
-   * Report that nothing more will be saved: the end of the search is on disk, or the search has
+   * Report that nothing more will be saved: the final checkpoint is on disk, or the search has
    * failed.
    */
   record Finish<W>() implements ControllerAction<W> {}
 
   /**
-   * Fail, because the end of the search cannot be saved. The search can be resumed from its last
+   * Fail, because the final checkpoint cannot be saved. The search can be resumed from its last
    * checkpoint.
    */
   record Break<W>(String reason) implements ControllerAction<W> {}

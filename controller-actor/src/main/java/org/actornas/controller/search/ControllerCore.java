@@ -21,11 +21,11 @@ import org.actornas.protocol.work.WorkerDescription;
  * #actions}.
  *
  * <p>The core sends the policy and the memory buffer one request at a time, and waits for the
- * answer. It takes a checkpoint only while it waits for no answer, so that the parts of a
- * checkpoint match. The saved weights may already contain the pushes of open tasks. The store
- * remembers the outcomes of these pushes, so repeating a task does not change the weights again.
+ * answer. It takes a checkpoint only when no request is pending, so that the saved parts are
+ * consistent. The saved weights may already contain the pushes of open tasks. The store remembers
+ * the outcomes of these pushes, so repeating a task does not change the weights again.
  *
- * <p>Times are nanoseconds of any steady clock.
+ * <p>Times are nanoseconds from a monotonic clock.
  *
  * @param <W> the type of a worker's address, for example {@code ActorRef}
  */
@@ -37,7 +37,7 @@ public final class ControllerCore<W> {
   private final boolean samplesOnDemand;
   private final int architecturesPerStep;
 
-  /** Policy updates before this process continued the search. */
+  /** The number of policy updates before this process resumed the search. */
   private final long earlierUpdates;
 
   private final LeaseDesk<W> desk;
@@ -54,10 +54,10 @@ public final class ControllerCore<W> {
   private Stage stage = Stage.SEARCHING;
   private long now;
 
-  /** Whether the search has ended, and whether its end is saved. */
+  /** Whether the search has ended, and whether its final state is saved. */
   private enum Stage {
     SEARCHING,
-    /** The search is over, but its end is not saved. */
+    /** The search is over, but its final state is not saved. */
     OVER,
     /** The final checkpoint is being written. */
     SAVING_END,
@@ -66,7 +66,7 @@ public final class ControllerCore<W> {
 
   /**
    * @param term the leadership term
-   * @param saved the search as it was saved; empty for a new one
+   * @param saved the state to resume from; empty for a new search
    */
   public ControllerCore(
       ControllerSettings settings,
@@ -119,7 +119,7 @@ public final class ControllerCore<W> {
     @Override
     public void exhausted(Leases.Lost lost, String reason) {
       if (lost.task() instanceof Task.ScratchTraining) {
-        // the search already has its result, which a failure would discard
+        // failing here would discard the result that the search already has
         onDone(lost.id(), lost.worker(), Outcome.Evaluated.FAILED, now);
       } else {
         fail(reason);
@@ -173,8 +173,9 @@ public final class ControllerCore<W> {
   }
 
   /**
-   * Handles a program that has reached a rung. If too many other programs had better rewards there,
-   * the worker is told to stop this one. If the worker has lost the lease, nothing happens.
+   * Handles a program that has reached a rung. If too many other programs had better rewards at
+   * that rung, the worker is told to stop the program. If the worker has lost the lease, nothing
+   * happens.
    *
    * @param report the program's report so far. The lease has only one architecture
    */
@@ -192,7 +193,7 @@ public final class ControllerCore<W> {
   /**
    * Handles a lease that a worker gives back.
    *
-   * @param isLost whether the reason has nothing to do with the task, for example if the store does
+   * @param isLost whether the failure is unrelated to the task, for example because the store does
    *     not answer. Such a failure is not counted
    */
   public void onFailed(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
@@ -201,7 +202,7 @@ public final class ControllerCore<W> {
     proceed();
   }
 
-  /** Handles the end of a worker. */
+  /** Handles a worker's termination. */
   public void onWorkerGone(String workerId, W ref, long now) {
     this.now = now;
     desk.leave(workerId, ref, now);
@@ -342,7 +343,7 @@ public final class ControllerCore<W> {
     proceed();
   }
 
-  /** Leases tasks again. */
+  /** Resumes leasing. */
   public void onContinue(long now) {
     this.now = now;
     isPaused = false;
@@ -449,7 +450,7 @@ public final class ControllerCore<W> {
   }
 
   /**
-   * Returns the next action; empty if the controller must wait for workers. While it waits, the
+   * Returns the next action; empty if the controller must wait for workers. In the meantime, the
    * strategy begins its next update.
    */
   private Optional<Next> next() {
@@ -507,8 +508,8 @@ public final class ControllerCore<W> {
   }
 
   /**
-   * Ends the search. The end of a failed search is not saved, so that the search can be resumed
-   * from a checkpoint before the failure.
+   * Ends the search. A failed search gets no final checkpoint, so that it can be resumed from a
+   * checkpoint before the failure.
    */
   private void end(SearchEnd how) {
     stage = Stage.OVER;

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param search the schedule
  * @param usesMemory whether the strategy fills and reads the memory buffer
- * @param rewardEntropyWeight factor of a cell's entropy in its reward
+ * @param rewardEntropyWeight the weight of a cell's entropy in its reward
  * @param leases rules for workers
  * @param checkpoints when the search is saved
  */
@@ -31,7 +31,7 @@ public record ControllerSettings(
   /**
    * When a search is saved.
    *
-   * @param interval the time between checkpoints. The end of each epoch adds a checkpoint
+   * @param interval the time between checkpoints. A checkpoint is also saved after each epoch
    * @param maxAge the largest age of the last checkpoint. If checkpoints fail for longer, no tasks
    *     are leased
    */

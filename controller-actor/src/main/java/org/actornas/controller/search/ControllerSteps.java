@@ -16,10 +16,10 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 
 /**
- * The controller steps whose cells have been sampled but that have not led to a policy update.
- * Rewards arrive in any order. In the alternating schedule the policy learns in the order of
- * sampling, so that the result does not depend on the speed of workers. In the overlapped schedule
- * it learns in the order of arrival, so that it does not wait for a slow worker.
+ * The controller steps that have been sampled and still await their policy update. Rewards arrive
+ * in any order. In the alternating schedule the policy learns in the order of sampling, so that the
+ * result does not depend on the speed of workers. In the overlapped schedule it learns in the order
+ * of arrival, so that it does not wait for a slow worker.
  */
 final class ControllerSteps {
   private final Rewards rewards;
@@ -61,7 +61,7 @@ final class ControllerSteps {
   }
 
   /**
-   * An update that the policy can take now.
+   * An update that the policy can apply now.
    *
    * @param staleness policy updates since the cells were sampled
    * @param baseline the baseline after the update
@@ -133,8 +133,8 @@ final class ControllerSteps {
   }
 
   /**
-   * Returns the reward that the policy learns from. If a program reported the reward, its rank is
-   * used instead.
+   * Returns the reward that the policy learns from. If a program reported the reward, the reward's
+   * rank is used instead.
    */
   private double learned(Step step, Outcome.Evaluated outcome, int index) {
     double entropy = step.drawn.entropies().get(index);
@@ -153,7 +153,7 @@ final class ControllerSteps {
   /**
    * Returns the next update, if its rewards have arrived.
    *
-   * @param policyVersion the present version of the policy
+   * @param policyVersion the current version of the policy
    */
   Optional<Ready> ready(Baseline baseline, long policyVersion) {
     return next().map(step -> ready(step, baseline, step.staleness(policyVersion)));
@@ -188,10 +188,10 @@ final class ControllerSteps {
   }
 
   /**
-   * Drops steps that are too old to learn from. Goes through the steps in the order in which the
-   * policy learns from them, and stops at the first one that is not too old.
+   * Drops steps that are too old to learn from. Checks the steps in learning order and stops at the
+   * first usable one.
    *
-   * @param policyVersion the present version of the policy
+   * @param policyVersion the current version of the policy
    */
   List<StaleStep> dropStale(long policyVersion) {
     List<StaleStep> dropped = new ArrayList<>();
@@ -213,7 +213,7 @@ final class ControllerSteps {
   }
 
   /**
-   * A step at one moment.
+   * A snapshot of a step.
    *
    * @param outcome empty until its rewards arrive
    */
@@ -221,7 +221,7 @@ final class ControllerSteps {
       Task.Evaluation task, SearchEvent.StepSampled drawn, Optional<Outcome.Evaluated> outcome) {}
 
   /**
-   * All steps at one moment.
+   * A snapshot of all steps.
    *
    * @param steps in the order of sampling
    * @param rewarded tasks whose rewards have arrived, in the order of arrival
@@ -236,7 +236,6 @@ final class ControllerSteps {
         ranks.snapshot());
   }
 
-  /** Restores a snapshot. */
   void restore(Snapshot snapshot) {
     ranks.restore(snapshot.ranked());
     Map<Long, Step> byTask = new HashMap<>();

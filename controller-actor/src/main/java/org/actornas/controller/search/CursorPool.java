@@ -13,14 +13,14 @@ import org.actornas.protocol.work.StreamCursor;
 /**
  * The positions of shared training in the training streams. Tasks that run at the same time have
  * different cursors. There are at least two cursors. A task continues where the last task with the
- * same cursor ended. At the end of the text, it continues at the beginning. A new cursor starts far
- * from the places where the others started. Cursors take turns, so that none falls behind when
- * fewer tasks run.
+ * same cursor ended. A cursor wraps around at the end of the text. A new cursor starts far from the
+ * places where the others started. Cursors take turns, so that none falls behind when fewer tasks
+ * run.
  */
 final class CursorPool {
   /**
-   * The smallest number of cursors. One worker has up to two leases. Without a second cursor, the
-   * result of a search would depend on whether its first worker requested its second lease in time.
+   * The smallest number of cursors. A worker can hold two leases. With a minimum of one cursor, the
+   * result of a search would depend on when the first worker requests its second lease.
    */
   private static final int FEWEST = 2;
 
@@ -42,8 +42,8 @@ final class CursorPool {
   }
 
   /**
-   * Assigns a cursor to a task until the task is done: the one that has been free longest, or a new
-   * one.
+   * Assigns a cursor to a task until the task is done. Takes the cursor that has been free longest,
+   * or creates one.
    */
   void assign(long taskId) {
     boolean needsNew = resting.isEmpty() || cursors.size() < FEWEST;
@@ -96,7 +96,7 @@ final class CursorPool {
   }
 
   /**
-   * The pool at one moment.
+   * A snapshot of the pool.
    *
    * @param resting free cursors, in the order in which they became free
    * @param assigned the cursor of each open task that has been leased, by task
@@ -109,7 +109,6 @@ final class CursorPool {
     return new Snapshot(resting.stream().map(this::standing).toList(), reading);
   }
 
-  /** Restores a snapshot. */
   void restore(Snapshot snapshot) {
     snapshot
         .resting()

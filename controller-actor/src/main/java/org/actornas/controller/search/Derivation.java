@@ -34,7 +34,6 @@ final class Derivation {
    * Plans a task for each race.
    *
    * @param first the number of the first task
-   * @return the tasks
    */
   List<Task.Scoring> plan(SearchEvent.CandidatesSampled drawn, long first) {
     candidates = Optional.of(drawn);
@@ -96,7 +95,7 @@ final class Derivation {
   }
 
   /**
-   * The derivation at one moment.
+   * A snapshot of the derivation.
    *
    * @param candidates empty until they have been sampled
    * @param firstTask the number of the first task
@@ -111,7 +110,6 @@ final class Derivation {
     return new Snapshot(candidates, firstTask, scored());
   }
 
-  /** Restores a snapshot. */
   void restore(Snapshot snapshot) {
     snapshot.candidates().ifPresent(drawn -> plan(drawn, snapshot.firstTask()));
     for (EvaluatedArchitecture line : snapshot.scored()) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.actornas.protocol.work.Outcome;
 
 /**
- * The work of a search so far, in all processes that have led it.
+ * The cost of a search so far, summed over all processes that have led it.
  *
  * @param nanos the nanoseconds spent in each phase
  * @param minibatches number of minibatches of shared training
@@ -26,7 +26,7 @@ public record Effort(Map<Phase, Long> nanos, long minibatches, long evaluatedTok
     return new Effort(nanos, minibatches, evaluatedTokens + evaluated.tokens() * evaluated.size());
   }
 
-  /** Replaces the times. */
+  /** Returns a copy with the given phase times. */
   Effort lasting(Map<Phase, Long> spent) {
     return new Effort(spent, minibatches, evaluatedTokens);
   }

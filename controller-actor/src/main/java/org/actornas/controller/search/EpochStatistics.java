@@ -13,7 +13,7 @@ import org.actornas.controller.policy.PolicyUpdate;
  * @param sums all other sums and counts. A missing one is 0
  */
 public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) {
-  /** The statistics of an epoch that begins. */
+  /** The statistics at the start of an epoch. */
   static final EpochStatistics NONE =
       new EpochStatistics(Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, Map.of());
 
@@ -97,7 +97,7 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
     return more;
   }
 
-  /** Adds controller steps that were given up, because their rewards came too late. */
+  /** Adds controller steps that were dropped because their rewards came too late. */
   EpochStatistics dropped(int staleSteps) {
     return staleSteps == 0 ? this : plus(Sum.STALE_STEPS, staleSteps);
   }

@@ -12,11 +12,10 @@ import org.actornas.protocol.work.Report;
 /**
  * An evaluated architecture: one line of a run's history.
  *
- * @param architecture the cell
- * @param perplexity under the shared weights, or after training from scratch; NaN if a program has
- *     evaluated the architecture
- * @param reward the reward, including the entropy term; 0 for a candidate. If a program has
- *     evaluated the architecture, the reward that it reported, or NaN if it failed
+ * @param perplexity the perplexity with the shared weights, or after training from scratch; NaN if
+ *     a program has evaluated the architecture
+ * @param reward the reward, including the entropy term; 0 for a candidate. For a program, this is
+ *     the reported reward, or NaN if the program failed
  * @param report the report of the program that evaluated the architecture; empty with shared
  *     weights
  */
@@ -73,7 +72,7 @@ public record EvaluatedArchitecture(
    * Returns the best distinct architectures with a result, the best first. An architecture that was
    * evaluated several times is returned once, with its best result.
    *
-   * @param most how many to return at most
+   * @param most the maximum number to return
    */
   public static List<EvaluatedArchitecture> best(List<EvaluatedArchitecture> all, int most) {
     Set<Architecture> seen = new HashSet<>();
@@ -85,13 +84,19 @@ public record EvaluatedArchitecture(
         .toList();
   }
 
-  public Phase stage() { return position.stage(); }
+  public Phase stage() {
+    return position.stage();
+  }
 
-public int epoch() { return position.epoch(); }
+  public int epoch() {
+    return position.epoch();
+  }
 
-public long step() { return position.step(); }
+  public long step() {
+    return position.step();
+  }
 
-/** The result as text for people: a perplexity, or a reward such as {@code reward 0.9713}. */
+  /** The result as human-readable text: a perplexity, or a reward such as {@code reward 0.9713}. */
   public String result() {
     return report.isPresent()
         ? "reward " + NumberText.fourDigits(reward)

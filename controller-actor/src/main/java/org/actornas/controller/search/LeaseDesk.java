@@ -14,8 +14,8 @@ import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 
 /**
- * Leases tasks to workers: it knows the workers, answers their requests, takes expired leases away,
- * and ends a search that makes no progress. Times are nanoseconds of any steady clock.
+ * Leases tasks to workers. The desk tracks the workers, answers their requests, revokes expired
+ * leases, and ends a search that makes no progress. Times are nanoseconds from a monotonic clock.
  *
  * @param <W> the type of a worker's address, for example {@code ActorRef}. Two workers with the
  *     same name have different addresses
@@ -28,8 +28,8 @@ public final class LeaseDesk<W> {
    * @param corpusHash the hash of the corpus that every worker must have read
    * @param leaseTimeout how long a lease lasts without being renewed
    * @param trainAtOnce how many workers may train at the same time
-   * @param maxAttempts after how many failures of workers at one task the search gives up
-   * @param stallTimeouts after how many lease timeouts without progress the search gives up
+   * @param maxAttempts how many failed attempts at one task end the search
+   * @param stallTimeouts how many lease timeouts without progress end the search
    */
   public record Rules(
       String corpusHash,
@@ -47,7 +47,7 @@ public final class LeaseDesk<W> {
     /** Returns the work for a task that is about to be leased. */
     Work workFor(Task task);
 
-    /** The number of pushes that the store must have applied at least. */
+    /** The minimum number of pushes that the store must have applied. */
     long weightsVersion();
 
     /** Sends a message to a worker. */
@@ -56,7 +56,7 @@ public final class LeaseDesk<W> {
     /** Ends the search, because its tasks cannot be done. */
     void giveUp(String reason);
 
-    /** Handles a task at which workers have failed too often. */
+    /** Handles a task that has failed too often. */
     void exhausted(Leases.Lost lost, String reason);
   }
 
@@ -94,10 +94,10 @@ public final class LeaseDesk<W> {
   }
 
   /**
-   * Handles a request for work. A worker whose text differs from that of the search is rejected.
+   * Handles a request for work. A worker whose corpus differs from the search's is rejected.
    *
    * @param currentLease the only lease that the worker has; empty if it has none
-   * @return whether the worker is new, so that its end must be watched
+   * @return whether the worker is new and must be watched for termination
    */
   public boolean request(
       WorkerDescription worker, Optional<LeaseId> currentLease, W ref, long now) {
@@ -111,7 +111,7 @@ public final class LeaseDesk<W> {
       search.tell(ref, new WorkerProtocol.WorkerRejected(reason));
       return false;
     }
-    // a new actor with a known name: the end of the old actor has not been reported yet
+    // a new actor with a known name: the old actor's termination has not been reported yet
     workers.find(id).filter(known -> !known.ref.equals(ref)).ifPresent(old -> dismiss(id, now));
     if (closed) {
       search.tell(ref, new WorkerProtocol.SearchEnded());
@@ -122,7 +122,7 @@ public final class LeaseDesk<W> {
       workers.join(new Workers.Entry<>(worker, ref));
       log.workerJoined(worker);
     }
-    // the worker does not have its other leases: they did not arrive, or it has given them up
+    // the worker either never received its other leases or abandoned them
     lost(leases.workerLost(id, currentLease), "its worker asked for work again", now);
     workers.waits(id);
     grant(now);
@@ -174,7 +174,7 @@ public final class LeaseDesk<W> {
   /**
    * Handles a lease that a worker gives back.
    *
-   * @param isLost whether the reason has nothing to do with the task, for example if the store does
+   * @param isLost whether the failure is unrelated to the task, for example because the store does
    *     not answer. Such a failure is not counted
    */
   public void fail(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
@@ -189,7 +189,7 @@ public final class LeaseDesk<W> {
     }
   }
 
-  /** Handles the end of a worker. A newer worker with the same name is not affected. */
+  /** Handles a worker's termination. A newer worker with the same name is not affected. */
   public void leave(String workerId, W ref, long now) {
     if (workers.isThere(workerId, ref)) {
       dismiss(workerId, now);
@@ -204,7 +204,7 @@ public final class LeaseDesk<W> {
     lost(lost, "the worker is gone", now);
   }
 
-  /** Takes expired leases away, and ends the search if it has made no progress for too long. */
+  /** Revokes expired leases, and ends the search if it has made no progress for too long. */
   public void checkDeadlines(long now) {
     if (closed) {
       return;
@@ -266,14 +266,14 @@ public final class LeaseDesk<W> {
     paused = true;
   }
 
-  /** Leases tasks again. */
+  /** Resumes leasing. */
   public void goOn(long now) {
     paused = false;
     moved(now);
     grant(now);
   }
 
-  /** Whether a worker waits for a task, and no task waits. */
+  /** Whether a worker is waiting and the task queue is empty. */
   boolean lacksTasks() {
     return !closed && !paused && leases.waitingCount() == 0 && workers.isAnyWaiting();
   }

@@ -16,8 +16,8 @@ import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 
 /**
- * Tracks which worker has a lease for which task, and until when. Times are nanoseconds of any
- * steady clock.
+ * Tracks which worker has a lease for which task, and until when. Times are nanoseconds from a
+ * monotonic clock.
  *
  * <pre>
  *             add       grant: attempt + 1        complete
@@ -29,8 +29,8 @@ import org.actornas.protocol.work.Outcome;
  * </pre>
  *
  * The first result of a task counts, even if it belongs to an earlier attempt. A second result is
- * rejected, and so is a result from another leadership term. A task is exhausted when workers have
- * failed at it {@code maxFailures} times. Lost workers do not count as failures.
+ * rejected, and so is a result from another leadership term. A task is exhausted when it has failed
+ * {@code maxFailures} times. Lost workers do not count as failures.
  */
 public final class Leases {
   private final long term;
@@ -67,13 +67,13 @@ public final class Leases {
   public record Granted(LeaseId id, Task task) {}
 
   /**
-   * A lease that was taken away.
+   * A revoked lease.
    *
-   * @param exhausted whether workers have failed at the task too often
+   * @param exhausted whether the task has failed too often
    */
   public record Lost(LeaseId id, String worker, Task task, boolean exhausted) {}
 
-  /** The answer to a result. */
+  /** The decision to accept or reject a result. */
   public sealed interface Completion {
     /** The first result of the task. */
     record Accepted(Task task) implements Completion {}
@@ -85,7 +85,7 @@ public final class Leases {
   /**
    * @param term the leadership term, which is part of every lease
    * @param timeoutNanos how long a lease lasts without being renewed
-   * @param maxFailures after how many failures of workers a task is exhausted
+   * @param maxFailures the number of failures that exhausts a task
    * @param trainAtOnce how many workers may train at the same time, at least 1
    */
   public Leases(long term, long timeoutNanos, int maxFailures, int trainAtOnce) {
@@ -137,8 +137,8 @@ public final class Leases {
   }
 
   /**
-   * Whether a lease that a worker names belongs to the task of this entry. The attempt is ignored,
-   * because the worker may not know the newest one yet.
+   * Whether the given lease is for this entry's task. The attempt is ignored, because the worker
+   * may not know the newest one yet.
    */
   private boolean isOf(Entry entry, Optional<LeaseId> lease) {
     return lease.filter(id -> id.taskId() == entry.task.id() && id.term() == term).isPresent();
@@ -221,8 +221,8 @@ public final class Leases {
   }
 
   /**
-   * Whether the worker of a lease has made progress. The first renewal only says that the worker is
-   * there.
+   * Whether the worker of a lease has made progress. The first renewal only shows that the worker
+   * is alive.
    */
   public boolean isUnderWay(LeaseId id) {
     Entry entry = open.get(id.taskId());
@@ -261,19 +261,19 @@ public final class Leases {
         && ((Outcome.Trained) outcome).minibatches() == task.architectures().size();
   }
 
-  /** Counts a failure of a worker and takes its lease away. */
+  /** Records a failed attempt and revokes the lease. */
   public Optional<Lost> fail(LeaseId id, String worker) {
     Optional<Entry> failed = current(id, worker);
     failed.ifPresent(entry -> entry.failures++);
     return failed.map(this::takeAway);
   }
 
-  /** Takes a lease that a worker gives back. The task does not count as failed. */
+  /** Ends a lease that a worker gives back. The task does not count as failed. */
   public Optional<Lost> giveBack(LeaseId id, String worker) {
     return current(id, worker).map(this::takeAway);
   }
 
-  /** Takes away all leases whose deadline has passed. */
+  /** Revokes all leases whose deadline has passed. */
   public List<Lost> expire(long now) {
     return takeAwayAll(
         open.values().stream()
@@ -282,7 +282,7 @@ public final class Leases {
   }
 
   /**
-   * Takes away the leases of a worker that has ended or no longer has them.
+   * Revokes a worker's leases, except {@code kept}.
    *
    * @param kept the lease that the worker still has; empty if none
    */

@@ -1,5 +1,4 @@
 package org.actornas.controller.search;
-import java.util.stream.Stream;
 
 import java.util.Collections;
 import java.util.EnumSet;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.Standing;
 
@@ -16,13 +16,15 @@ import org.actornas.protocol.status.Standing;
  * A number that a search reports. Each is defined here for all places that show it: epochs.csv,
  * TensorBoard, the console, {@code --json}, the HTTP status and the log.
  *
- * <p>The order is that of the columns of epochs.csv, so a new metric becomes the last constant.
+ * <p>The constants are in the column order of epochs.csv, so add new metrics at the end.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
 public enum Metric {
   /** Learning rate of the shared weights. */
   LEARNING_RATE("learning_rate", "epoch/learning_rate", EpochSummary::learningRate),
-  /** exp of the mean loss of shared training, over the minibatches that were applied. */
+  /**
+   * The exponential of the mean loss of shared training, over the minibatches that were applied.
+   */
   TRAIN_PERPLEXITY(
       "train_perplexity", "epoch/train_perplexity", epoch -> Math.exp(epoch.training().loss())),
   /** Minibatches of shared training. */
@@ -76,7 +78,7 @@ public enum Metric {
   BUFFER_SIZE("buffer_size", "buffer_size", "buffer", 0, epoch -> epoch.policy().bufferSize()),
   /** Policy updates of the whole search. */
   POLICY_VERSION("policy_version", "", epoch -> epoch.policy().version()),
-  /** Controller steps that were given up, because their rewards came too late. */
+  /** Controller steps that were dropped because their rewards came too late. */
   STALE_STEPS(
       "stale_steps", "epoch/stale_steps", epoch -> epoch.statistics().count(Sum.STALE_STEPS)),
   /**
@@ -118,9 +120,9 @@ public enum Metric {
       Collections.unmodifiableSet(EnumSet.of(MEAN_REWARD, BEST_REWARD));
 
   /**
-   * The metrics that a search reports at any time, in the order of the console's table.
+   * The metrics that the live status shows, in the order of the console's table.
    *
-   * @param byProgram whether a program evaluates the architectures, and not the shared weights
+   * @param byProgram whether a program evaluates the architectures
    */
   public static List<Metric> ofStatus(boolean byProgram) {
     return byProgram ? OF_PROGRAM : OF_CELLS;
@@ -128,8 +130,9 @@ public enum Metric {
 
   /** Computes {@link Standing#metrics} from the running epoch. */
   static Map<String, Number> current(EpochSummary epoch, boolean byProgram) {
-    // the message between nodes has the metrics of cells for every search
-return Stream.concat(OF_CELLS.stream(), ofStatus(byProgram).stream()).distinct()
+    // the wire format requires the cell metrics for every kind of search
+    return Stream.concat(OF_CELLS.stream(), ofStatus(byProgram).stream())
+        .distinct()
         .collect(Collectors.toMap(Metric::column, metric -> metric.now.apply(epoch)));
   }
 
@@ -191,17 +194,17 @@ return Stream.concat(OF_CELLS.stream(), ofStatus(byProgram).stream()).distinct()
     return key;
   }
 
-  /** The heading in tables for people. */
+  /** The heading in human-readable tables. */
   public String heading() {
     return heading;
   }
 
-  /** The number of digits after the decimal point in tables for people. */
+  /** The number of decimal places in human-readable tables. */
   public int decimals() {
     return decimals;
   }
 
-  /** The value for a running search, an integer or a double. A mean over nothing is NaN. */
+  /** The value for a running search, an integer or a double. The mean of no values is NaN. */
   public Number of(Standing status) {
     return status.metrics().getOrDefault(column, Double.NaN);
   }

@@ -13,7 +13,7 @@ public enum Phase implements Labelled {
   OVERLAPPED,
   /** The memory buffer is filled. */
   MEMORY,
-  /** The epoch's numbers are complete. */
+  /** The epoch's metrics are complete. */
   EPOCH_END,
   /** Candidates are scored on the whole validation split. */
   DERIVATION,

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Measures how long the phases and epochs of a search take. Times are nanoseconds of any steady
+ * Measures how long the phases and epochs of a search take. Times are nanoseconds from a monotonic
  * clock.
  */
 public final class PhaseClock {

@@ -26,7 +26,8 @@ final class PolicyProgress {
   /**
    * Whether the next step may be sampled.
    *
-   * @param paced the step is due only if at most this many steps have been sampled in this phase
+   * @param paced the pacing limit: no step is due if this phase has already sampled more steps than
+   *     this
    */
   boolean stepIsDue(long paced) {
     if (!settings.usesSharedWeights()) { // steps do not wait for the end of an epoch
@@ -87,7 +88,7 @@ final class PolicyProgress {
   }
 
   /**
-   * The progress at one moment.
+   * A snapshot of the progress.
    *
    * @param version updates that the policy has applied
    * @param updatesInPhase updates applied or dropped in this phase
@@ -107,7 +108,6 @@ final class PolicyProgress {
         baseline, version, updatesInPhase, stepsInSearch, updatesInSearch, steps.snapshot());
   }
 
-  /** Restores a snapshot. */
   void restore(Snapshot snapshot) {
     baseline = snapshot.baseline();
     version = snapshot.version();

@@ -39,9 +39,8 @@ final class Retraining {
   }
 
   /**
-   * Chooses at most {@code count} candidates: the best, the worst, and others at equal distances
-   * between them in the ranking by perplexity. Leaves out duplicates and cells without a finite
-   * perplexity.
+   * Chooses at most {@code count} candidates: the best, the worst, and others evenly spaced between
+   * them in the ranking by perplexity. Leaves out duplicates and cells without a finite perplexity.
    */
   static List<EvaluatedArchitecture> choose(List<EvaluatedArchitecture> scored, int count) {
     List<EvaluatedArchitecture> ranked = EvaluatedArchitecture.best(scored, Integer.MAX_VALUE);
@@ -65,8 +64,7 @@ final class Retraining {
     EvaluatedArchitecture candidate =
         Objects.requireNonNull(open.remove(event.taskId())).candidate();
     return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(
-            Phase.RETRAINING, candidate.epoch(), candidate.step()),
+        new EvaluatedArchitecture.Position(Phase.RETRAINING, candidate.epoch(), candidate.step()),
         candidate.architecture(),
         event.outcome().perplexity(0),
         0,
@@ -84,7 +82,7 @@ final class Retraining {
   }
 
   /**
-   * The retraining at one moment.
+   * A snapshot of the retraining.
    *
    * @param open tasks that are not done
    * @param planned number of all tasks
@@ -95,7 +93,6 @@ final class Retraining {
     return new Snapshot(openTasks(), planned);
   }
 
-  /** Restores a snapshot. */
   void restore(Snapshot snapshot) {
     snapshot.open().forEach(task -> open.put(task.id(), task));
     planned = snapshot.planned();

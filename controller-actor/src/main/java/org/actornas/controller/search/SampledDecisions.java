@@ -12,9 +12,8 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * How sure a policy is of each decision, estimated from cells that it sampled. Cells in which a
- * decision is not made do not count for that decision. If no cell makes it, its entropy is 0, and
- * the share of its most frequent choice is 1.
+ * How sure a policy is of each decision, estimated from cells that it sampled. Each decision is
+ * counted only in the cells that make it. A decision that no cell makes has entropy 0 and share 1.
  *
  * @param policyEntropy mean entropy of the policy for a whole cell, nats
  * @param cells number of sampled cells
@@ -33,9 +32,7 @@ public record SampledDecisions(
     List<Integer> top,
     double dependence) {
 
-  /**
-   * Counts the choices in the controller steps of each epoch. The last epoch may not have ended.
-   */
+  /** Counts the choices in the controller steps of each epoch. The last epoch may be incomplete. */
   public static SortedMap<Integer, SampledDecisions> byEpoch(
       SearchSpace space, List<EvaluatedArchitecture> history) {
     return history.stream()
@@ -94,8 +91,8 @@ public record SampledDecisions(
   }
 
   /**
-   * Estimates the entropy of a decision from n samples. If k choices occur, the entropy of their
-   * shares is too low by about {@code (k - 1) / 2n} (Miller, 1955), so this term is added.
+   * Estimates the entropy of a decision from n samples. If k choices occur, the empirical entropy
+   * is too low by about {@code (k - 1) / 2n} (Miller, 1955), so this term is added.
    */
   private static double entropy(int[] counts, int samples) {
     double entropy = 0;

@@ -33,10 +33,6 @@ public sealed interface SearchEnd {
     }
   }
 
-  /**
-   * The search cannot continue.
-   *
-   * @param reason in words
-   */
+  /** The search cannot continue. */
   record Failed(String reason) implements SearchEnd {}
 }

@@ -4,8 +4,8 @@ import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.Quality;
 
 /**
- * Warns when cells of a search diverge, and when its policy collapses. As long as all cells
- * diverge, or the policy stays collapsed, it warns only once.
+ * Warns when cells of a search diverge, and when its policy collapses. A lasting collapse, or
+ * lasting divergence of all cells, is reported only once.
  */
 public final class SearchHealth {
   /**

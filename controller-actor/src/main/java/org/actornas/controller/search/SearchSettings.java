@@ -42,8 +42,8 @@ public record SearchSettings(
 
   /**
    * Returns the settings for a search whose architectures are evaluated by a program. There is no
-   * shared training. Each worker gets a new architecture when it has none, and the policy learns
-   * from rewards in the order of arrival, however old they are.
+   * shared training. Each worker gets a new architecture as soon as it is idle, and the policy
+   * learns from rewards in the order of arrival, however old they are.
    */
   public SearchSettings byProgram() {
     return new SearchSettings(
@@ -75,8 +75,8 @@ public record SearchSettings(
    */
   public record Candidates(int count, int raceSize, int retrained) {
     /**
-     * About how many passes over the validation split it takes to score all candidates. A race
-     * takes a fifth as many passes as scoring each of its candidates on the whole split.
+     * Estimates the number of passes over the validation split needed to score all candidates.
+     * Racing cuts the number to about a fifth.
      */
     public int passes() {
       return raceSize == 1 ? count : (count + 4) / 5;

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param best the best cell of the last epoch that evaluated one; if a program evaluates the
  *     architectures, the best one of the search
  * @param rungs the rewards of programs at each rung, by task
- * @param effort the work of the search so far
+ * @param effort the cost of the search so far
  */
 public record SearchSnapshot(
     Point point,
@@ -28,7 +28,6 @@ public record SearchSnapshot(
    * The position in the schedule.
    *
    * @param epoch counted from 1
-   * @param phase the current phase
    * @param nextTask number of the next task
    * @param nextArchitecture counter of the next sampled architecture
    */
@@ -55,7 +54,7 @@ public record SearchSnapshot(
             .noneMatch(open -> open.task().step() == step && open.outcome().isEmpty());
   }
 
-  /** Returns a copy with the given effort, which {@link SearchState} does not know. */
+  /** Returns a copy with the given effort, which {@link SearchState} does not track. */
   public SearchSnapshot after(Effort all) {
     return new SearchSnapshot(point, bufferSize, statistics, phases, best, rungs, all);
   }

@@ -11,8 +11,8 @@ import org.actornas.protocol.work.Work;
 
 /**
  * The state of a search: its phase, its open tasks and what comes next. Each event changes the
- * state. These are the phases of the {@linkplain Schedule schedule} {@code alternating}, which is
- * that of section 3 of the paper:
+ * state. The {@code alternating} {@linkplain Schedule schedule} (section 3 of the paper) has these
+ * phases:
  *
  * <pre>
  *   SHARED ------> CONTROLLER ------> MEMORY ------> EPOCH_END ---> SHARED of the next epoch
@@ -50,7 +50,7 @@ public final class SearchState {
    *
    * @param settings the schedule
    * @param usesMemory whether the strategy fills and reads the memory buffer
-   * @param rewardEntropyWeight factor of a cell's entropy in its reward
+   * @param rewardEntropyWeight the weight of a cell's entropy in its reward
    * @param streamLength number of positions in a training stream
    * @param streamSteps T, the number of time steps in a minibatch of shared training
    */
@@ -140,7 +140,7 @@ public final class SearchState {
     return usesMemory ? settings.memory().reconstructed(epoch, bufferSize) : 0;
   }
 
-  /** What the strategy can do for its next update while it waits for the rewards. */
+  /** Returns the part of the next update that can run before the rewards arrive. */
   Optional<Next.Preparation> preparation() {
     return reconstructed() == 0 || policy.openTasks().isEmpty()
         ? Optional.empty()
@@ -151,7 +151,7 @@ public final class SearchState {
     return policy.stepIsDue(phase == Phase.CONTROLLER ? Long.MAX_VALUE : stepsPaced());
   }
 
-  /** C m / S: the controller steps that belong to m trained minibatches. */
+  /** Returns C m / S, the number of controller steps due after m minibatches. */
   private long stepsPaced() {
     return (long) settings.controller().steps()
         * training.tally().minibatches()
@@ -159,7 +159,7 @@ public final class SearchState {
   }
 
   /**
-   * Changes the state by an event.
+   * Applies an event to the state.
    *
    * @throws IllegalStateException if the event is not possible in this state
    */
@@ -258,8 +258,8 @@ public final class SearchState {
   }
 
   /**
-   * Ends the phase if the policy has taken all its updates. In the overlapped schedule, the shared
-   * training of this epoch must also be done, and that of the next epoch must be planned.
+   * Ends the phase if the policy has made all its updates. In the overlapped schedule, this epoch's
+   * shared training must also be done, and the next epoch's must be planned.
    */
   private void endStepsIfDone() {
     boolean othersDone =
@@ -354,7 +354,8 @@ public final class SearchState {
   }
 
   /**
-   * Records an evaluation's reward at a rung of successive halving. Returns whether it continues.
+   * Records an evaluation's reward at a rung of successive halving. Returns whether the evaluation
+   * continues.
    */
   boolean goesOn(int rung, long task, double reward) {
     return halving.goesOn(rung, task, reward);
@@ -374,8 +375,8 @@ public final class SearchState {
   }
 
   /**
-   * Restores a snapshot into a new search. If all epochs of the saved search are done, but this
-   * search has more epochs, it continues with the next one.
+   * Restores a snapshot into a new search. If the saved search had finished and more epochs are now
+   * configured, the next epoch begins.
    */
   public void restore(SearchSnapshot snapshot) {
     epoch = snapshot.point().epoch();
@@ -465,7 +466,7 @@ public final class SearchState {
   /**
    * The best candidate on the whole validation split. Before a candidate is scored, this is the
    * best cell that the current epoch has evaluated on a minibatch. If the current epoch has
-   * evaluated none, the previous epoch counts.
+   * evaluated none, the previous epoch's best cell is used.
    *
    * <p>If a program evaluates the architectures, this is the best one of the whole search.
    */

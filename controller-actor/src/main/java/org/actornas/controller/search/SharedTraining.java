@@ -38,7 +38,7 @@ final class SharedTraining {
     return plannedEpochs > epoch || epoch >= settings.epochs();
   }
 
-  /** Whether so few tasks are left that workers may soon run out of training. */
+  /** Whether workers may soon run out of training tasks. */
   boolean runsShort() {
     return open.size() - cursors.assigned() <= cursors.size();
   }
@@ -49,11 +49,10 @@ final class SharedTraining {
   }
 
   /**
-   * Plans the tasks of the first epoch that has none yet, for newly sampled cells.
+   * Splits newly sampled cells into the tasks of the next unplanned epoch.
    *
    * @param firstTask the number of the first task
    * @param policyVersion the version of the policy that sampled the cells
-   * @return the tasks
    */
   List<Task.Training> plan(List<Architecture> cells, long firstTask, long policyVersion) {
     plannedEpochs++;
@@ -133,7 +132,7 @@ final class SharedTraining {
   record Planned(int epochs, long minibatches) {}
 
   /**
-   * Shared training at one moment.
+   * A snapshot of shared training.
    *
    * @param epoch counted from 1
    * @param tasksDone tasks done in the whole search
@@ -162,7 +161,6 @@ final class SharedTraining {
         cursors.snapshot());
   }
 
-  /** Restores a snapshot. */
   void restore(Snapshot snapshot) {
     epoch = snapshot.epoch();
     plannedEpochs = snapshot.planned().epochs();

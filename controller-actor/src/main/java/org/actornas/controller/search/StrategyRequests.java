@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 
 /**
- * The requests to the search strategy and to the memory buffer. Only one of them is open at a time.
+ * The requests to the search strategy and to the memory buffer. Only one request is open at a time.
  *
  * @param <W> the type of a worker's address
  */
@@ -52,8 +52,8 @@ final class StrategyRequests<W> {
   }
 
   /**
-   * Passes the architectures that the memory buffer has sampled to the strategy. If it learns from
-   * them, the request stays open until the strategy answers.
+   * Passes the memory buffer's sample to the strategy. An update request stays open until the
+   * strategy answers.
    */
   ControllerAction<W> remembered(List<Architecture> architectures) {
     Next asked = close(Next.class);

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.actornas.protocol.work.Rungs;
 
 /**
- * Decides which programs to stop early. When a program reaches a {@linkplain Rungs rung}, it goes
- * on only if its reward is in the best third of all rewards at that rung so far. This is
+ * Decides which programs to stop early. When a program reaches a {@linkplain Rungs rung}, it
+ * continues only if its reward is in the best third of all rewards at that rung so far. This is
  * asynchronous successive halving (ASHA; Li et al., 2020), in which no program waits for another
  * one.
  */
@@ -17,11 +17,11 @@ final class SuccessiveHalving {
   private final List<Map<Long, Double>> rewards = new ArrayList<>();
 
   /**
-   * Notes a reward, and returns whether its program goes on. If an evaluation is repeated, its new
-   * reward replaces the earlier one.
+   * Records a reward and returns whether the program may continue. If an evaluation is repeated,
+   * its new reward replaces the earlier one.
    *
-   * @param reward the reward of the program; NaN if its training has diverged. Such a program never
-   *     goes on
+   * @param reward the reward of the program; NaN if its training has diverged. A diverged program
+   *     is always stopped
    */
   boolean goesOn(int rung, long task, double reward) {
     while (rewards.size() <= rung) {

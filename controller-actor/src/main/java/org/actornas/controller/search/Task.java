@@ -62,7 +62,7 @@ public sealed interface Task {
     }
   }
 
-  /** Finds the best of some candidates on the whole validation split. */
+  /** Finds the best of the given candidates on the whole validation split. */
   record Scoring(long id, List<Architecture> architectures, long policyVersion) implements Task {
     public Scoring {
       architectures = List.copyOf(architectures);

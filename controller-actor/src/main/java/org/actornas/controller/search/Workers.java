@@ -23,7 +23,6 @@ final class Workers<W> {
   private final Map<String, Entry<W>> known = new LinkedHashMap<>();
   private final Deque<String> waiting = new ArrayDeque<>();
 
-  /** One worker. */
   static final class Entry<W> {
     final WorkerDescription description;
     final W ref;
@@ -40,7 +39,7 @@ final class Workers<W> {
     return Optional.ofNullable(known.get(id));
   }
 
-  /** Whether this very worker is known, not only one with the same id. */
+  /** Whether a worker with this id and this address is known. */
   boolean isThere(String id, W ref) {
     return find(id).filter(worker -> worker.ref.equals(ref)).isPresent();
   }
@@ -74,8 +73,8 @@ final class Workers<W> {
   }
 
   /**
-   * Returns the worker that has waited longest and for which there is a task. Workers without a
-   * lease go first.
+   * Returns the longest-waiting worker for which a task is available. Workers without a lease go
+   * first.
    *
    * @param busy the workers that have a lease
    * @param hasTask whether there is a task for a worker

@@ -7,8 +7,8 @@ import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * Describes a population as if each decision were sampled independently. If m members made a
- * decision with C choices, and n of them took a certain choice, its probability is {@code (n + 1) /
- * (m + C)}. Without members, all choices are equally likely.
+ * decision with C choices, and n of them took a certain choice, that choice has probability {@code
+ * (n + 1) / (m + C)}. Without members, all choices are equally likely.
  *
  * @param probabilities for each decision, the probabilities of its choices
  */
@@ -39,8 +39,8 @@ record ChoiceShares(SearchSpace space, List<float[]> probabilities) {
   }
 
   /**
-   * Returns an architecture with its probabilities. A decision that is not made counts as one with
-   * a single choice.
+   * Returns an architecture with its probabilities. A decision that is not made is treated as
+   * having a single choice.
    */
   SampledArchitecture describe(Architecture architecture) {
     int[] values = architecture.decisions();

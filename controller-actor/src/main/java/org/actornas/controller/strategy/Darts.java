@@ -109,8 +109,8 @@ final class Darts implements SearchStrategy {
   }
 
   /**
-   * Returns the architecture with the largest weights, which DARTS itself would choose, and then
-   * sampled ones.
+   * Returns the architecture with the largest weights, which DARTS itself would choose, followed by
+   * sampled architectures.
    */
   @Override
   public List<SampledArchitecture> best(long firstCounter, int count) {
@@ -221,6 +221,6 @@ final class Darts implements SearchStrategy {
 
   @Override
   public void close() {
-    // it has no native memory
+    // no native memory to release
   }
 }

@@ -13,7 +13,8 @@ import org.actornas.protocol.architecture.SearchSpace;
 /**
  * Differential evolution on relaxed decisions (Awad et al., 2020). Choice i of n choices becomes a
  * random point of the interval [i/n, (i+1)/n). A new point is {@code a + F (b - c)} for three
- * random members a, b and c (the variant rand/1). It is crossed with a fourth member.
+ * random members a, b and c (the variant rand/1). This point is then crossed over with a fourth
+ * member.
  *
  * <p>Results arrive in any order, so a result competes with the worst member instead of with its
  * parent. If a member is evaluated again, its new result replaces the old one.

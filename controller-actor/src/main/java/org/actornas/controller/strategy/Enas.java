@@ -63,7 +63,7 @@ record Enas(PolicyNetwork policy) implements SearchStrategy {
    * Returns the importance weights, [K].
    *
    * @param then the probabilities under the older policy that sampled the architectures
-   * @param now the architectures with their probabilities under the present policy
+   * @param now the architectures with their probabilities under the current policy
    */
   static List<Double> weights(Results.OffPolicy then, List<SampledArchitecture> now) {
     List<Double> weights = new ArrayList<>();

@@ -10,8 +10,8 @@ import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * Regularized evolution (Real et al., 2019, algorithm 1). The population consists of the newest
- * results. The best of some random members becomes the parent of a new architecture, which differs
- * from it in one decision.
+ * results. A tournament among random members selects a parent. The new architecture differs from
+ * the parent in one decision.
  */
 record Evolution(SearchSpace space) implements Explorer {
   private static final int TOURNAMENT = 8;

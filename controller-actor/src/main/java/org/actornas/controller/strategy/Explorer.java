@@ -8,7 +8,7 @@ import org.actornas.protocol.architecture.Architecture;
 
 /** Decides which results a search keeps as its population, and what it evaluates next. */
 public interface Explorer {
-  /** The largest size of the population; 0 if results do not matter. */
+  /** The maximum size of the population; 0 if results do not matter. */
   int capacity();
 
   /** Returns the population after a result. By default the newest results are kept. */

@@ -7,7 +7,7 @@ import org.actornas.protocol.architecture.Architecture;
 /**
  * An evaluated architecture of a population.
  *
- * @param reward high is good; negative infinity if the evaluation failed
+ * @param reward higher is better; negative infinity if the evaluation failed
  */
 public record Member(Architecture architecture, float reward) {
   /** Returns the distinct architectures with the highest rewards, the best one first. */

@@ -11,8 +11,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * Neural architecture optimization (Luo et al., 2018): embeds the best architectures, moves the
- * embeddings by gradient ascent to where a predictor expects higher rewards, and decodes them
- * there.
+ * embeddings by gradient ascent towards higher predicted rewards, and decodes the results.
  *
  * @param network closed with this explorer
  */

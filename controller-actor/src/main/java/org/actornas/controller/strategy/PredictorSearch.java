@@ -17,10 +17,10 @@ import org.actornas.protocol.architecture.SearchSpace;
  * Proposes the architecture that a {@link RewardPredictor} prefers among random architectures and
  * variants of the best ones.
  *
- * @param isProgressive whether this is progressive search (Liu et al., 2018), which prefers the
- *     largest predicted reward. At first, its architectures differ only in their first decisions,
- *     and later in more and more decisions. Otherwise, this is Bayesian optimization (Jones et al.,
- *     1998), which prefers the largest expected improvement
+ * @param isProgressive true for progressive search (Liu et al., 2018), false for Bayesian
+ *     optimization (Jones et al., 1998). Progressive search maximizes the predicted reward and
+ *     gradually varies more decisions, starting with the first. Bayesian optimization maximizes the
+ *     expected improvement
  */
 record PredictorSearch(SearchSpace space, boolean isProgressive) implements Explorer {
   /** The number of results before the first prediction. */

@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 
 /**
- * The evaluated architectures that a strategy learns from at once.
+ * The evaluated architectures that a strategy learns from in one update.
  *
  * @param architectures K architectures, at least 1
- * @param rewards [K], high is good; NaN if the evaluation failed
+ * @param rewards [K], higher is better; NaN if the evaluation failed
  * @param advantages [K] the rewards for a policy network, minus the baseline. They include the
  *     entropy term. If a program reported the rewards, their ranks are used instead
  * @param offPolicy the probabilities under the older policy that proposed the architectures; empty

@@ -14,7 +14,7 @@ import org.hipparchus.linear.RealVector;
 /**
  * Predicts rewards of architectures by Gaussian process regression (Rasmussen &amp; Williams, 2006,
  * algorithm 2.1). The covariance of two architectures is {@code exp(-d / l)}, with d the share of
- * decisions that differ. The length l is the most likely one of {@link #LENGTHS}.
+ * decisions that differ. The length scale l is chosen by maximum likelihood from {@link #LENGTHS}.
  *
  * <p>Rewards are replaced by their normal scores, so that their scale and extreme values do not
  * matter.
@@ -76,7 +76,8 @@ final class RewardPredictor {
   }
 
   /**
-   * Replaces rewards by standard normal scores in the same order. Equal rewards have equal scores.
+   * Replaces rewards with standard normal scores based on their ranks. Equal rewards have equal
+   * scores.
    */
   static double[] normalScores(List<Member> results) {
     return results.stream()

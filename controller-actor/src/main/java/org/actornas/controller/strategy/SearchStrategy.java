@@ -84,14 +84,14 @@ public interface SearchStrategy extends AutoCloseable {
   Learned learn(Results results, List<Architecture> remembered);
 
   /**
-   * Begins the next call of {@link #learn} before its results are known. The outcome of that call
-   * stays the same, but it takes less time.
+   * Precomputes part of the next {@link #learn} call before the rewards arrive. This speeds up that
+   * call without changing its result.
    *
    * @param remembered the architectures of the memory buffer for that call
    */
   default void prepare(List<Architecture> remembered) {}
 
-  /** How often the strategy has learned. */
+  /** The number of updates that the strategy has applied. */
   long version();
 
   /** Returns a copy of what the strategy has learned. */
@@ -101,7 +101,7 @@ public interface SearchStrategy extends AutoCloseable {
    * Restores a snapshot.
    *
    * @throws IllegalArgumentException if a variable is missing, unknown or has the wrong size. The
-   *     strategy does not change then
+   *     strategy is left unchanged
    */
   void restore(PolicySnapshot snapshot);
 

@@ -25,7 +25,7 @@ public enum StrategyName implements Labelled {
   NAO(AuxiliaryTask.NONE),
   /** See {@link Darts}. */
   DARTS(AuxiliaryTask.NONE),
-  /** A strategy of the Java program that runs the search. */
+  /** A custom strategy supplied by the Java program that runs the search. */
   JAVA(AuxiliaryTask.NONE);
 
   private final AuxiliaryTask auxiliaryTask;

@@ -419,8 +419,7 @@ class ControllerCoreTest {
     List<String> recorded = new ArrayList<>();
     for (ControllerAction<FakeWorker> action : news) {
       if (action instanceof ControllerAction.RecordHistory<FakeWorker> history) {
-        recorded.add(
-            history.lines().get(0).stage().label() + " " + history.lines().size());
+        recorded.add(history.lines().get(0).stage().label() + " " + history.lines().size());
       } else if (action instanceof ControllerAction.RecordEpoch<FakeWorker> record) {
         recorded.add("epoch " + record.epoch().epoch());
         // two leases of training and two of evaluation

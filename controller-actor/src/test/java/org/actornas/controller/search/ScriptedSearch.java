@@ -85,7 +85,8 @@ public final class ScriptedSearch {
   static SearchSettings settings(int epochs, Asynchrony asynchrony, int retrained) {
     return new SearchSettings(
         epochs,
-        new SearchSettings.SharedPhase(MINIBATCHES, 2, new SearchSettings.LearningRate(20, 0.5f, 2)),
+        new SearchSettings.SharedPhase(
+            MINIBATCHES, 2, new SearchSettings.LearningRate(20, 0.5f, 2)),
         new SearchSettings.ControllerPhase(STEPS, CELLS, 80, 0.95f),
         asynchrony,
         MEMORY,

@@ -1,6 +1,4 @@
 package org.actornas.controller.search;
-import org.actornas.protocol.wire.StandingWire;
-import java.util.Optional;
 
 import static org.actornas.controller.search.ScriptedSearch.CANDIDATES;
 import static org.actornas.controller.search.ScriptedSearch.CELLS;
@@ -16,6 +14,8 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import org.actornas.protocol.wire.StandingWire;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.junit.jupiter.api.Test;
@@ -114,10 +114,7 @@ class SearchStateTest {
     for (EpochSummary epoch : search.epochs) {
       List<EvaluatedArchitecture> lines =
           search.history.stream()
-              .filter(
-                  line ->
-                      line.stage() == Phase.CONTROLLER
-                          && line.epoch() == epoch.epoch())
+              .filter(line -> line.stage() == Phase.CONTROLLER && line.epoch() == epoch.epoch())
               .toList();
       assertThat(lines).hasSize(STEPS * CELLS);
       assertThat(epoch.training().minibatches()).isEqualTo(MINIBATCHES);
@@ -337,11 +334,24 @@ class SearchStateTest {
     assertThat(search.state.standing().bufferCapacity()).isEqualTo(7);
   }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void each_metric_of_the_status_has_a_field_of_its_type_in_the_message_between_nodes(boolean byProgram) {
-EpochSummary epoch = new EpochSummary(1, 1, TrainingTally.NONE, EpochStatistics.NONE, new EpochSummary.Policy(0, 0, 0), Optional.empty());
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void each_metric_of_the_status_has_a_field_of_its_type_in_the_message_between_nodes(
+      boolean byProgram) {
+    EpochSummary epoch =
+        new EpochSummary(
+            1,
+            1,
+            TrainingTally.NONE,
+            EpochStatistics.NONE,
+            new EpochSummary.Policy(0, 0, 0),
+            Optional.empty());
 
-assertThat(Metric.current(epoch, byProgram)).isNotEmpty().allSatisfy((name, value) -> assertThat(StandingWire.getDescriptor().findFieldByName(name).getDefaultValue()).hasSameClassAs(value));
-}
+    assertThat(Metric.current(epoch, byProgram))
+        .isNotEmpty()
+        .allSatisfy(
+            (name, value) ->
+                assertThat(StandingWire.getDescriptor().findFieldByName(name).getDefaultValue())
+                    .hasSameClassAs(value));
+  }
 }

@@ -22,8 +22,8 @@ public final class ClusterClient {
   private static final Duration CONNECT = Duration.ofSeconds(5);
 
   /**
-   * The limit for an answer. It is longer than the limits inside the node, so that the node can
-   * report a failure itself.
+   * The response timeout. It exceeds the node's internal timeouts, so that the node can report a
+   * failure itself.
    */
   private static final Duration ANSWER = Duration.ofSeconds(40);
 
@@ -54,10 +54,12 @@ public final class ClusterClient {
    *
    * @param run the search to show in detail; if empty, the first one in the queue
    */
-  public ClusterStatus status(String run) throws ClusterException, InterruptedException { return read(statusJson(run), ClusterStatus.class); }
+  public ClusterStatus status(String run) throws ClusterException, InterruptedException {
+    return read(statusJson(run), ClusterStatus.class);
+  }
 
-/** Returns the text of {@link #status}, including keys that only a newer node knows. */
-public String statusJson(String run) throws ClusterException, InterruptedException {
+  /** Returns the raw JSON of {@link #status}, including keys that only a newer node knows. */
+  public String statusJson(String run) throws ClusterException, InterruptedException {
     return send(
         HttpRequest.newBuilder(
             node.resolve("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
@@ -133,8 +135,7 @@ public String statusJson(String run) throws ClusterException, InterruptedExcepti
     return read(send(request), Answer.class).message();
   }
 
-  private String send(HttpRequest.Builder request)
-      throws ClusterException, InterruptedException {
+  private String send(HttpRequest.Builder request) throws ClusterException, InterruptedException {
     HttpResponse<String> response;
     try {
       response = http.send(request.timeout(ANSWER).build(), HttpResponse.BodyHandlers.ofString());
@@ -144,9 +145,12 @@ public String statusJson(String run) throws ClusterException, InterruptedExcepti
           "no node of a cluster answers at %s (%s). Start a core node there, or name another one by --core or NAS_CORE"
               .formatted(node, reason(e)));
     }
-    
+
     String message = read(response.body(), Answer.class).message();
-    switch (response.statusCode()) { case OK -> { return response.body().strip(); }
+    switch (response.statusCode()) {
+      case OK -> {
+        return response.body().strip();
+      }
       case UNAVAILABLE ->
           throw new ClusterException(
               ClusterException.Reason.UNREACHABLE,

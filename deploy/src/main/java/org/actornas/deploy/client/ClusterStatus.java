@@ -25,10 +25,10 @@ import org.actornas.protocol.status.WorkerStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to {@code GET /status}. A node writes it, and the commands read it. docs/openapi.yaml
- * describes each key.
+ * The answer to {@code GET /status}. A node writes this record, and the commands read it.
+ * docs/openapi.yaml describes each key.
  *
- * <p>All components before {@code searches} describe the search that the request has named.
+ * <p>All components before {@code searches} describe the requested search.
  */
 @JsonInclude(NON_NULL)
 public record ClusterStatus(

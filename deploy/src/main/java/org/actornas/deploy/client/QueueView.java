@@ -9,7 +9,7 @@ import org.actornas.deploy.client.ClusterStatus.SearchRow;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.protocol.cluster.SearchStage;
 
-/** Shows the open searches of a cluster as a table, in the order in which they get their turn. */
+/** Shows the open searches of a cluster as a table, in queue order. */
 public final class QueueView {
   private static final Set<String> ENDED =
       Arrays.stream(SearchStage.values())

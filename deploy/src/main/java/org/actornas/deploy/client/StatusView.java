@@ -24,7 +24,7 @@ public final class StatusView {
   private static final List<String> COLUMNS =
       List.of("NODE", "ADDRESS", "ROLES", "STATE", "DEVICES", "TOKENS/S", "TASKS", "WORK");
 
-  /** The columns that the table leaves out on a narrow terminal, in this order. */
+  /** The columns to omit on a narrow terminal, least important first. */
   private static final List<String> EXPENDABLE =
       List.of("ADDRESS", "ROLES", "DEVICES", "TASKS", "TOKENS/S");
 
@@ -58,7 +58,7 @@ public final class StatusView {
     return lines;
   }
 
-  /** Breaks a line between words. A word that is too long for a line is broken too. */
+  /** Wraps a line at word boundaries. Splits any word that is longer than a line. */
   public static List<String> wrapped(String line, int width) {
     List<String> pieces = new ArrayList<>();
     String rest = line;
@@ -90,7 +90,7 @@ public final class StatusView {
     if (status.search() != null) {
       lines.addAll(
           ProgressView.block(
-              progress(status, status.search()), null, style)); // as nas run shows it
+              progress(status, status.search()), null, style)); // same format as nas run
     }
     return lines;
   }

@@ -7,8 +7,8 @@ import java.util.Optional;
  * The token that a node requires for changes.
  *
  * @param value the token; empty if none was found
- * @param source the file or environment variable that has the token; if none was found, the missing
- *     file
+ * @param source the file or environment variable that supplied the token, or the file where it was
+ *     expected
  */
 public record Token(Optional<String> value, String source) {
   /** Explains to the user that the token is wrong or missing. */

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
 /**
  * One finding of {@code nas doctor}.
  *
- * @param state how serious it is
+ * @param state the severity
  * @param name what was checked
- * @param detail what was found, and what would be right
+ * @param detail what was found, and what was expected
  */
 record Check(State state, String name, String detail) {
   enum State {

@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.client.ClusterClient;
-import org.actornas.deploy.client.ClusterStatus;
 import org.actornas.deploy.client.QueueView;
 import org.actornas.deploy.client.StatusView;
-import org.actornas.deploy.json.JsonText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -41,7 +39,7 @@ abstract class ClusterCommand implements Callable<Integer> {
 
     @Override
     String send(ClusterClient client) throws Exception {
-      
+
       return json
           ? client.statusJson(search.run())
           : String.join(System.lineSeparator(), StatusView.lines(client.status(search.run())));

@@ -16,7 +16,7 @@ final class CommandException extends Exception {
     this.exitCode = exitCode;
   }
 
-  /** Takes over the message of another exception. */
+  /** Uses the message of the cause. */
   CommandException(ExitCode exitCode, Exception cause) {
     this(exitCode, String.valueOf(cause.getMessage()), cause);
   }

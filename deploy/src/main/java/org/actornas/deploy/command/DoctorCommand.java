@@ -29,7 +29,7 @@ final class DoctorCommand implements Callable<Integer> {
     ResolvedConfig resolved = config.sources().resolve();
     List<Check> checks = new ArrayList<>(Machine.checks(resolved));
     show(checks);
-    // checked last, because TensorFlow takes seconds to load, and a minute the first time
+    // checked last, because TensorFlow takes seconds to load (a minute on first use)
     List<Check> tensorFlow =
         Machine.tensorFlow(
             resolved.settings().evaluation().kind().hasCorpus()

@@ -37,7 +37,9 @@ public enum ExitCode {
   HUNG_UP(129),
   /** The user pressed Ctrl-C (SIGINT). The command saved its state before it ended. */
   INTERRUPTED(130),
-  /** The process ran out of memory. The kernel ends such a process with the same code. */
+  /**
+   * The process ran out of memory. A process killed by the kernel's OOM killer has the same code.
+   */
   OUT_OF_MEMORY(OutOfMemoryEnd.EXIT_CODE),
   /** The process received SIGTERM. The command saved its state before it ended. */
   TERMINATED(143);

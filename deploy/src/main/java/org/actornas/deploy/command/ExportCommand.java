@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 
 @Command(description = "Write an architecture in another format.")
 final class ExportCommand implements Callable<Integer> {
-  /** The format of the written text. */
+  /** The output format. */
   enum Format {
     INTS,
     FIXED_ARC,

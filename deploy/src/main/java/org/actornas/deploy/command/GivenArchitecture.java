@@ -18,14 +18,14 @@ import org.actornas.worker.corpus.Utf8;
 /**
  * An architecture that the user names on the command line.
  *
- * @param nodeForm the form of the cell's nodes; empty if the user's text states neither this form
+ * @param nodeForm the form of the cell's nodes; empty if the input specifies neither the node form
  *     nor the cell's output
  */
 record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm) {
 
   /**
-   * Returns the cell with the form of its nodes. If the user's text states neither this form nor
-   * the cell's output, both come from {@code model}.
+   * Returns the cell with its node form. If the input specifies neither the node form nor the
+   * cell's output, both come from {@code model}.
    */
   ArchitectureJson or(SearchConfig.Model model) {
     return nodeForm
@@ -54,10 +54,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     return text(given, "the text", ExitCode.USAGE);
   }
 
-  /**
-   * Whether the user meant a path. A text with a slash is a path, unless it has a brace or a
-   * parenthesis.
-   */
+  /** Whether the user meant a path. A path contains a slash but no brace or parenthesis. */
   private static boolean isPath(String given) {
     return given.indexOf('/') >= 0 && given.indexOf('{') < 0 && given.indexOf('(') < 0;
   }

@@ -60,20 +60,21 @@ final class Interruption implements AutoCloseable {
   }
 
   /**
-   * Calls {@code action} on the first signal, or at once if it has already come. Replaces the
-   * action of an earlier call. If the signal comes during this call, the action may run twice.
+   * Calls {@code action} on the first signal, or at once if a signal has already arrived. Replaces
+   * the action of an earlier call. If the signal arrives during this call, the action may run
+   * twice.
    */
   void onInterrupt(Consumer<Cause> action) {
     stop = action;
     cause().ifPresent(action);
   }
 
-  /** The first signal, if one has come. */
+  /** The first signal, if one has arrived. */
   Optional<Cause> cause() {
     return Optional.ofNullable(first.getNow(null));
   }
 
-  /** The exit code for the first signal; the code of success if no signal has come. */
+  /** The exit code for the first signal, or 0 if no signal has arrived. */
   int exitCode() {
     return cause().map(Cause::exitCode).orElse(ExitCode.OK.code());
   }

@@ -87,8 +87,8 @@ final class Machine {
   }
 
   /**
-   * Checks that TensorFlow can be loaded and finds the wanted devices. At the first start,
-   * TensorFlow unpacks its native library.
+   * Checks that TensorFlow can be loaded and finds the requested devices. On first use, TensorFlow
+   * unpacks its native library.
    */
   static List<Check> tensorFlow(List<Device> wanted) {
     try {
@@ -148,7 +148,7 @@ final class Machine {
 
   /**
    * Checks that a folder is writable and has enough free space. If the folder does not exist yet,
-   * checks the nearest folder above it that exists.
+   * checks its nearest existing ancestor.
    */
   static Check disk(String name, Path folder, long wanted) {
     Path existing = folder.toAbsolutePath().normalize();

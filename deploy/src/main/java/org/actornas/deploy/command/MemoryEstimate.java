@@ -10,25 +10,22 @@ import org.actornas.protocol.weights.WeightsShape;
 final class MemoryEstimate {
   private static final long MIB = 1L << 20;
 
-  /** Bytes of the JVM with its heap, of TensorFlow and of the memory buffer. */
+  /** Bytes used by the JVM (including its heap), TensorFlow and the memory buffer. */
   private static final long FIXED = 600 * MIB;
 
   /**
-   * Numbers in memory for each word of the vocabulary and each position in a minibatch: the logits,
-   * their softmax and their gradient.
+   * Floats stored per vocabulary word and minibatch position: the logits, their softmax and their
+   * gradient.
    */
   private static final long VALUES_A_WORD = 3;
 
-  /**
-   * Numbers in memory for each unit of a cell node and each position in a minibatch: values for the
-   * backward pass, and gradients.
-   */
+  /** Floats stored per hidden unit, cell node and minibatch position: activations and gradients. */
   private static final long VALUES_A_UNIT = 8;
 
   private MemoryEstimate() {}
 
   /**
-   * Estimates the bytes of the whole process.
+   * Estimates the process's memory use, in bytes.
    *
    * @param words size of the vocabulary
    * @param tokens number of tokens in all splits

@@ -112,7 +112,7 @@ public final class Nas {
     return commandLine(commands(runner, System.out, System.err), System.out, System.err);
   }
 
-  /** All commands by name, in the order of the help. */
+  /** All commands by name, in the order that the help lists them. */
   private static Map<String, Supplier<Object>> commands(
       SearchRunner runner, PrintStream out, PrintStream err) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
@@ -154,7 +154,7 @@ public final class Nas {
         .setUsageHelpAutoWidth(true);
     Arguments.register(nas);
     for (CommandLine command : nas.getSubcommands().values()) {
-      if (command.getCommand() != null) { // otherwise it is only listed
+      if (command.getCommand() != null) { // null if the command is only listed in the help
         command.getCommandSpec().mixinStandardHelpOptions(true).usageMessage().sortOptions(false);
       }
     }

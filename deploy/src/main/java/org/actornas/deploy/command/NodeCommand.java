@@ -106,7 +106,7 @@ final class NodeCommand implements Callable<Integer> {
       ResolvedConfig resolved, String name, NodeMetrics metrics, Interruption interruption)
       throws SearchFailedException, InterruptedException {
     Logger log =
-        LoggerFactory.getLogger(NodeCommand.class); // not static: it would slow down --help
+        LoggerFactory.getLogger(NodeCommand.class); // a static logger would slow down --help
     while (true) {
       ClusterNode node =
           ClusterNode.start(

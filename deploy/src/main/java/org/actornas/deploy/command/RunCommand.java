@@ -143,7 +143,10 @@ final class RunCommand implements Callable<Integer> {
   private record Prepared(
       ResolvedConfig config, boolean isChanged, Optional<Corpus> corpus, long started) {}
 
-  /** Checks everything that could prevent the search, before a new folder is created. */
+  /**
+   * Checks everything that could prevent the search from starting. Runs before a new folder is
+   * created.
+   */
   private static Prepared prepare(ResolvedConfig resolved, boolean isChanged, Preloading libraries)
       throws SearchFailedException {
     long started = System.nanoTime();
@@ -182,7 +185,8 @@ final class RunCommand implements Callable<Integer> {
       Screen screen,
       RunLogging logging)
       throws SearchFailedException, InterruptedException, CommandException {
-    Logger log = LoggerFactory.getLogger(RunCommand.class); // not static: it would slow down --help
+    Logger log =
+        LoggerFactory.getLogger(RunCommand.class); // a static logger would slow down --help
     ResolvedConfig resolved = prepared.config();
     SearchRequest request =
         new SearchRequest(
@@ -195,7 +199,7 @@ final class RunCommand implements Callable<Integer> {
     try {
       RunningSearch search = runner.start(request);
       if (prepared.isChanged()) {
-        run.write(resolved); // only now is it certain that the search can continue
+        run.write(resolved); // written only after the search has resumed successfully
       }
       if (!quiet) {
         screen.log("run " + run.id() + " in " + run.path());

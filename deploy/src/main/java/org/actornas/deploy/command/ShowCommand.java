@@ -128,7 +128,7 @@ final class ShowCommand implements Callable<Integer> {
 
   /**
    * Returns a row for each of the best architectures: its reward, its choices and the folder of its
-   * output. A hyphen means that the architecture does not have the decision.
+   * output. A hyphen means that the decision does not apply to the architecture.
    */
   private static List<List<String>> architectures(RunRecord record) {
     SearchSpace space = record.config().space();

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles signals with the JDK's {@code sun.misc.Signal}. A shutdown hook would not be enough: it
- * does not know which signal came, and it runs only once. {@code sun.misc.Signal} is called by
+ * does not know which signal arrived, and it runs only once. {@code sun.misc.Signal} is called by
  * reflection, because javac warns about its import and no option turns that warning off.
  */
 final class Signals {
@@ -19,7 +19,7 @@ final class Signals {
   }
 
   /**
-   * Runs an action on a new thread each time a signal comes. Does nothing if the JVM does not
+   * Runs an action on a new thread each time a signal arrives. Does nothing if the JVM does not
    * handle the signal, as with -Xrs.
    *
    * @param name name of the signal without SIG, such as {@code INT}

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options that all commands with a configuration have. Each option overrides those declared
- * before it.
+ * The options shared by all commands that read a configuration. Each option overrides those
+ * declared before it.
  *
  * <p>Numbers are read as text first, so that a wrong number is reported together with all other
  * mistakes in the configuration.
@@ -58,8 +58,8 @@ class SourceOptions {
   }
 
   /**
-   * The sources of the configuration for a command on an earlier run: its config.conf, which the
-   * user can replace by another file, and the options.
+   * The configuration sources for an existing run: its config.conf (or the file that the user gave
+   * instead) and the options.
    */
   final ConfigSources sourcesOver(Path run) {
     return over(file == null ? new ConfigSources().run(run) : new ConfigSources().file(file));

@@ -79,7 +79,7 @@ final class StudyCommand implements Callable<Integer> {
     FoundDevices.require(resolved.settings());
     Path study = open(resolved);
     try (FolderLock lock = FolderLock.take(study)) {
-      // the study keeps the configuration of its first start; this command may have another --seed
+      // the study keeps its original configuration, even if this command has a different --seed
       SearchConfig settings =
           new ConfigSources()
               .run(study.resolve("config.conf"))
@@ -176,9 +176,8 @@ final class StudyCommand implements Callable<Integer> {
   }
 
   /**
-   * Reads the configuration of an earlier study, to compare it with the configuration of this
-   * command. Folder, name, seed and strategy may differ, so this method takes them from this
-   * command.
+   * Reads an earlier study's configuration for comparison with the current one. The folder, name,
+   * seed and strategy are allowed to differ, so they are copied from {@code run}.
    */
   private static SearchConfig earlier(Path file, SearchConfig.Run run)
       throws InvalidConfigException {

@@ -46,7 +46,7 @@ final class SubmitCommand implements Callable<Integer> {
       description = "A search with weight 2 gets twice as many workers as one with weight 1 (1).")
   private int weight;
 
-  /** An option of {@code nas run}. This command declares it only to say why it rejects it. */
+  /** An option of {@code nas run}, declared here only to reject it with a helpful message. */
   @Option(names = "--workers", hidden = true)
   private @Nullable String workers;
 
@@ -102,15 +102,12 @@ final class SubmitCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Returns why the search has not begun, for example because there is no worker node; may be
-   * empty.
-   */
+  /** Returns why the search has not begun (such as a lack of worker nodes), or an empty string. */
   private static String message(ClusterClient client, String run) throws InterruptedException {
     try {
       return client.status(run).message();
     } catch (ClusterException e) {
-      return ""; // the search is submitted all the same
+      return ""; // the submission still succeeded
     }
   }
 

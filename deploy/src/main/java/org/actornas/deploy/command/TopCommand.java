@@ -1,6 +1,6 @@
 package org.actornas.deploy.command;
-import java.io.IOException;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,8 @@ final class TopCommand implements Callable<Integer> {
   }
 
   /** Prints the state of the cluster for a script or a file. */
-  private ClusterStatus print(String answer) throws IOException { ClusterStatus status = JsonText.read(answer, ClusterStatus.class);
+  private ClusterStatus print(String answer) throws IOException {
+    ClusterStatus status = JsonText.read(answer, ClusterStatus.class);
     if (json) {
       out.println(answer);
     } else {
@@ -104,7 +105,7 @@ final class TopCommand implements Callable<Integer> {
                   + Sparkline.of(
                       means.subList(Math.max(0, means.size() - most), means.size()), style));
     } catch (ClusterException e) {
-      return List.of(); // the node is no core node, or there is no such run
+      return List.of(); // the node is not a core node, or there is no such run
     }
   }
 

@@ -120,9 +120,9 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /**
-   * Locks the folder. With {@code --json}, the command is usually the program of a search. A
-   * process started by a lost worker may still be training this cell. This method waits until that
-   * process exits.
+   * Locks the folder. With {@code --json}, this command usually runs as a search's evaluation
+   * program. A process started by a lost worker may still be training this cell. This method waits
+   * until that process exits.
    */
   private FolderLock lock(Path folder) throws SearchFailedException, InterruptedException {
     while (json && FolderLock.isTaken(folder)) {
@@ -141,8 +141,7 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /**
-   * Decides what to train and in which folder. Checks everything that could prevent the training
-   * before it creates a folder.
+   * Decides what to train and in which folder. Checks all preconditions before creating the folder.
    */
   private Assignment assignment()
       throws InvalidConfigException, CommandException, SearchFailedException {
@@ -295,7 +294,7 @@ final class TrainCommand implements Callable<Integer> {
     out.flush();
   }
 
-  /** Names the limit that ended a training before its last epoch. */
+  /** Names the limit that ended a training run before its last epoch. */
   private static String ended(EndReason reason, ScratchSettings.Limits limits) {
     return switch (reason) {
       case TIME_BUDGET ->

@@ -4,7 +4,7 @@ import org.actornas.deploy.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that configure a training from scratch. */
+/** The options that configure a training run. */
 final class TrainingOptions extends SourceOptions {
   @Option(names = "--epochs", paramLabel = "N", description = "Maximum number of training epochs.")
   private @Nullable String epochs;

@@ -25,10 +25,10 @@ public record ClusterConfig(
     }
   }
 
-  /** The node's own folder, and its copy of the text. */
+  /** The node's own folder, and its copy of the corpus. */
   public record Storage(Path directory, String corpusPath) {}
 
-  /** The settings that decide who may use the node, and for what. */
+  /** The node's access control settings. */
   public record Access(Http http, Tls tls, boolean trustedNetwork, boolean allowPrograms) {}
 
   /** What a node does. The labels are also the roles in Akka's cluster. */

@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigOrigin;
  * @param key the key, such as {@code nas.search.epochs}; empty if the mistake is not in a key
  * @param value the value as the user wrote it; empty if the key itself is wrong
  * @param where the file and line, or the command-line option, that set the key
- * @param expected what is wrong or what would be right
+ * @param expected what is wrong or what was expected
  */
 public record ConfigProblem(String key, String value, String where, String expected) {
   /**
@@ -19,7 +19,7 @@ public record ConfigProblem(String key, String value, String where, String expec
 
   /**
    * Returns two lines. The first line has the key, its value and where they were set. The second
-   * line says what is wrong or what would be right.
+   * line says what is wrong or what was expected.
    */
   public String text() {
     boolean isShown = !value.isEmpty() && value.length() <= LONGEST;

@@ -31,10 +31,10 @@ import org.actornas.worker.corpus.Utf8;
  * preset, a file, {@code --set key=value}, and the other command-line options.
  */
 public final class ConfigSources {
-  /** The preset of a command without {@code --preset}. */
+  /** The preset used when {@code --preset} is omitted. */
   public static final String DEFAULT_PRESET = "demo";
 
-  /** The presets of the program. A user may add others to {@code preset/} on the class path. */
+  /** The built-in presets. A user may add others to {@code preset/} on the class path. */
   public static final List<String> PRESETS = List.of(DEFAULT_PRESET, "ptb-small", "paper");
 
   /** The defaults of all keys of {@code nas}. Akka loads its own defaults. */
@@ -58,8 +58,8 @@ public final class ConfigSources {
   private boolean forCluster;
 
   /**
-   * Finds the reference.conf of this program, next to a resource that only this program has. Akka
-   * has many files of this name, which take long to parse.
+   * Locates this program's reference.conf relative to a uniquely named resource. This avoids the
+   * slow parsing of Akka's many reference.conf files.
    */
   private static URL reference() {
     try {
@@ -110,8 +110,8 @@ public final class ConfigSources {
   }
 
   /**
-   * Adds the config.conf of a run or a study. The folder may come from somebody else, so the rules
-   * of {@link #text} apply.
+   * Adds the config.conf of a run or a study. The folder may be untrusted, so the rules of {@link
+   * #text} apply.
    */
   public ConfigSources run(Path path) {
     try {
@@ -123,8 +123,8 @@ public final class ConfigSources {
   }
 
   /**
-   * Adds HOCON that somebody else may have written. It may set only the keys of a search, and it
-   * can read neither files nor environment variables of this machine.
+   * Adds untrusted HOCON. The text may set only the keys of a search, and it can read neither files
+   * nor environment variables of this machine.
    *
    * @param origin names the text in error messages
    */
@@ -193,9 +193,9 @@ public final class ConfigSources {
   }
 
   /**
-   * Prepares a configuration for a cluster, where each node sets some keys for itself. Assignments
-   * and options of these keys are rejected. In a file, these keys have no effect, because the file
-   * may be the config.conf of a run on one machine.
+   * Prepares a configuration for a cluster, where each node sets some keys for itself. Setting
+   * these keys on the command line is an error. In a file, these keys have no effect, because the
+   * file may be the config.conf of a run on one machine.
    */
   public ConfigSources forCluster() {
     forCluster = true;
@@ -231,8 +231,8 @@ public final class ConfigSources {
   }
 
   /**
-   * Converts values that came as text, from an option or the environment, to the types of
-   * reference.conf. Numbers keep the digits that they were written with.
+   * Converts string values from options or the environment to the types used in reference.conf.
+   * Numbers keep their original digits.
    */
   private Config typed(Config values) {
     Config typed = values;

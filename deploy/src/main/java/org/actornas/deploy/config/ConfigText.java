@@ -34,7 +34,7 @@ final class ConfigText {
     if (isGroup && !text.isEmpty() && !text.toString().endsWith("{\n")) {
       text.append('\n');
     }
-    // leaves out the comment of nas itself, which is about the file reference.conf
+    // omits the comment on the nas group, which describes reference.conf itself
     List<String> comments = text.isEmpty() ? List.of() : reference.origin().comments();
     for (String comment : comments) {
       text.append(indent).append('#').append(comment).append('\n');
@@ -58,7 +58,7 @@ final class ConfigText {
     text.append(indent).append("}\n");
   }
 
-  /** A number keeps the digits that it was written with. */
+  /** Formats a value. Numbers keep their original digits. */
   private String value(String path) {
     ConfigValue value = values.getValue(path);
     return value.valueType() == ConfigValueType.NUMBER

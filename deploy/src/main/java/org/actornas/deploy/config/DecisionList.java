@@ -36,7 +36,8 @@ final class DecisionList {
   /**
    * Reads the value of a key.
    *
-   * @throws InvalidValueException naming the decision that is wrong, and what would be right
+   * @throws InvalidValueException if a decision is invalid; the message names the decision and says
+   *     what was expected
    */
   static List<Decision> parse(Config config, String key) {
     DecisionList list = new DecisionList();

@@ -15,8 +15,8 @@ public final class InvalidConfigException extends Exception {
   }
 
   /**
-   * The mistakes, in this order: unusable files and options, wrong values, values that do not fit
-   * together, unknown keys.
+   * The mistakes, in this order: unusable files and options, wrong values, conflicting values,
+   * unknown keys.
    */
   public List<ConfigProblem> problems() {
     return problems;

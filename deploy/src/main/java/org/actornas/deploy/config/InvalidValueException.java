@@ -1,6 +1,6 @@
 package org.actornas.deploy.config;
 
-/** Says what is wrong with the value of a key, if the key's usual message would not help. */
+/** Reports an invalid value when the key's default error message would not help. */
 final class InvalidValueException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -21,7 +21,7 @@ import org.actornas.protocol.log.Labelled;
  * @param path the key without {@code nas.}, such as {@code search.epochs}
  * @param expected describes the allowed values in error messages
  * @param labels the allowed words, so that an error message can suggest the nearest one; empty if
- *     the value is not one of a few words
+ *     the key is not an enumeration
  * @param parser converts the value; throws an exception if the value has the wrong type
  */
 record Key<T>(
@@ -38,7 +38,7 @@ record Key<T>(
     static final Range NOT_NEGATIVE = new Range("of at least 0", value -> value >= 0);
     static final Range AT_LEAST_ONE = new Range("of at least 1", value -> value >= 1);
 
-    /** The range of dropout rates and of the decay of an average. */
+    /** The range for dropout rates and moving-average decay rates. */
     static final Range BELOW_ONE =
         new Range("of at least 0 and below 1", value -> value >= 0 && value < 1);
 
@@ -127,9 +127,7 @@ record Key<T>(
     return Path.of(config.getString(key));
   }
 
-  /**
-   * A key whose value is a list, or a text with commas between the elements. It must not be empty.
-   */
+  /** A key whose value is a non-empty list or comma-separated string. */
   static <T> Key<List<T>> list(String path, String expected, Function<String, T> parse) {
     return new Key<>(
         path,
@@ -154,7 +152,7 @@ record Key<T>(
   }
 
   /**
-   * A key whose value is a program and its arguments, as a list or separated by blanks; may be
+   * A key whose value is a program and its arguments, as a list or a space-separated string; may be
    * empty.
    */
   static Key<List<String>> command(String path) {

@@ -10,10 +10,7 @@ import com.typesafe.config.ConfigObject;
 import java.io.File;
 import java.net.URL;
 
-/**
- * Rejects every include, so that a configuration from somebody else can't read files of this
- * machine.
- */
+/** Rejects every include, so that an untrusted configuration can't read local files. */
 final class NoIncludes
     implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
   private final String origin;

@@ -18,7 +18,7 @@ public record ResolvedConfig(SearchConfig settings, Config merged) {
 
   /**
    * Makes the configuration independent of this machine and of the current folder. Chooses
-   * TensorFlow's numbers of threads where they are 0, and makes paths {@link #absolute}.
+   * TensorFlow's thread counts if they are 0, and makes paths {@link #absolute}.
    *
    * @param cores number of cores of this machine
    */
@@ -59,7 +59,7 @@ public record ResolvedConfig(SearchConfig settings, Config merged) {
     return ConfigProblem.place(merged.getValue(key).origin());
   }
 
-  /** The user's own settings of Akka, which override Akka's defaults. */
+  /** The user's Akka settings, which override Akka's defaults. */
   public Config akka() {
     return merged.hasPath("akka") ? merged.withOnlyPath("akka") : ConfigFactory.empty();
   }
@@ -71,16 +71,16 @@ public record ResolvedConfig(SearchConfig settings, Config merged) {
 
   /**
    * Returns the text for the config.conf of a run, from which the run can be repeated. The run's
-   * name is empty, because it belongs to one folder. The keys of {@code nas.cluster} are missing,
-   * because they hold secrets. Akka's keys are missing, because they can name code to execute.
+   * name is empty, because it belongs to one folder. The keys of {@code nas.cluster} are omitted,
+   * because they hold secrets. Akka's keys are omitted, because they can name code to execute.
    */
   public String runText() {
     return text(withoutName().withoutPath("nas.cluster").withoutPath("akka"));
   }
 
   /**
-   * Returns the text of a search that is submitted to a cluster. The keys that each node sets for
-   * itself are missing.
+   * Returns the configuration of a search that is submitted to a cluster. The keys that each node
+   * sets for itself are omitted.
    */
   public String searchText() {
     return text(NodeKeys.without(withoutName()));

@@ -64,7 +64,7 @@ public record SearchConfig(
           "nas.evaluation",
           "nas.weights");
 
-  /** The keys of a training from scratch. */
+  /** The keys of a training run. */
   private static final List<String> TRAINING =
       List.of("nas.run.seed", "nas.corpus.vocabulary", "nas.from-scratch");
 
@@ -72,7 +72,7 @@ public record SearchConfig(
   private static final List<String> RETRAINING =
       List.of("nas.from-scratch", "nas.study.retrain-epochs");
 
-  /** The keys that determine the rewards of a program of the user. */
+  /** The keys that determine the rewards from the user's program. */
   private static final List<String> PROGRAM_REWARD =
       List.of("nas.evaluation.kind", "nas.evaluation.command");
 
@@ -81,15 +81,15 @@ public record SearchConfig(
       List.of(
           "nas.evaluation.kind", "nas.corpus.vocabulary", "nas.search-space", "nas.from-scratch");
 
-  /** The key that says when a search ends. A resumed search may have another value for it. */
+  /** The key that says when a search ends. A resumed search may change its value. */
   private static final String SEARCH_LIMIT = "nas.search.epochs";
 
-  /** The keys that say when a training ends. A resumed training may have other values for them. */
+  /** The keys that say when a training run ends. A resumed training run may change their values. */
   private static final List<String> TRAINING_LIMITS =
       List.of(
           "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
 
-  /** The settings of the short training from scratch by which a study compares candidates. */
+  /** The settings for briefly training a study's candidates from scratch to compare them. */
   public ScratchSettings retraining() {
     return scratch.within(new ScratchSettings.Limits(study.retrainEpochs(), 0, Optional.empty()));
   }
@@ -99,10 +99,7 @@ public record SearchConfig(
     return space.equals(RecurrentCell.space(model.cells().nodes()));
   }
 
-  /**
-   * The content of {@code architecture.json}: a cell, or the choices by the names of their
-   * decisions.
-   */
+  /** The content of {@code architecture.json}: a cell, or the choices keyed by decision name. */
   public String json(Architecture architecture) {
     return searchesCells()
         ? new ArchitectureJson(model.cell(architecture), model.cells().nodeForm()).text().strip()
@@ -121,20 +118,22 @@ public record SearchConfig(
         "at most 100 letters, digits, dots, hyphens and underscores, beginning with a letter or"
             + " digit";
 
-    /** Whether a text is an allowed id. An allowed id can't lead out of the folder of all runs. */
+    /**
+     * Whether a string is a valid id. A valid id can't escape the runs folder when used as a path.
+     */
     public static boolean isId(String text) {
       return text.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     }
   }
 
   /**
-   * The text of a search.
+   * The corpus of a search.
    *
    * @param path {@link #GLOSSES} or a folder
    * @param maxVocabulary largest size of the vocabulary; 0 for all words
    */
   public record Corpus(String path, int maxVocabulary) {
-    /** The path that stands for the text that ships with the program. */
+    /** The path that stands for the corpus that ships with the program. */
     public static final String GLOSSES = "glosses";
 
     public boolean isGlosses() {
@@ -151,7 +150,7 @@ public record SearchConfig(
    */
   public record Model(
       int hidden, int embedding, Cells cells, int batch, int bpttSteps, float initialRange) {
-    /** The cell of an architecture of the search space. */
+    /** Converts an architecture to a cell. */
     public RecurrentCell cell(Architecture architecture) {
       return new RecurrentCell(architecture, cells.output());
     }
@@ -159,13 +158,13 @@ public record SearchConfig(
 
   /** How architectures are evaluated. */
   public enum EvaluationKind {
-    /** As cells of a language model whose weights all cells share. */
+    /** Cells are evaluated in a language model with shared weights. */
     SHARED,
-    /** As cells of a language model. Each cell is trained from scratch. */
+    /** Each cell is trained from scratch in a language model. */
     SCRATCH,
-    /** By a program of the user, which a worker starts. */
+    /** A worker runs the user's program. */
     COMMAND,
-    /** By a Java program of the user, which starts the search. */
+    /** The Java program that starts the search supplies the evaluator. */
     JAVA;
 
     /** Whether the architectures are cells that learn from the corpus. */
@@ -178,11 +177,11 @@ public record SearchConfig(
    * How architectures are evaluated.
    *
    * @param batch number of parallel streams in the minibatch from which a reward is computed
-   * @param splitStreams number of parallel streams into which a whole split is cut to score it
+   * @param splitStreams number of parallel streams used to score a whole split
    * @param program how the user's program runs. The command is empty unless the kind is {@link
    *     EvaluationKind#COMMAND}
-   * @param compareFromStep the first step of a program at which bad architectures are stopped; 0
-   *     for never
+   * @param compareFromStep the first reported step at which bad architectures can be stopped; 0 for
+   *     never
    */
   public record Evaluation(
       EvaluationKind kind,
@@ -211,7 +210,7 @@ public record SearchConfig(
       devices = List.copyOf(devices);
     }
 
-    /** How many workers of all nodes may train the shared weights at the same time. */
+    /** How many workers across all nodes may train the shared weights at the same time. */
     public int mostTrainingAtOnce() {
       return trainAtOnce == 0 ? Integer.MAX_VALUE : trainAtOnce;
     }
@@ -230,9 +229,9 @@ public record SearchConfig(
       Duration maxRetryDelay,
       Duration restartDelay) {}
 
-  /** TensorFlow's threads. 0 stands for the number that {@link #chosen} returns. */
+  /** TensorFlow's thread counts. A count of 0 lets {@link #chosen} decide. */
   public record Threads(int intraOp, int interOp) {
-    /** From this hidden size on, several threads make one operation faster. */
+    /** The smallest hidden size at which multiple threads speed up an operation. */
     private static final int LARGE = 200;
 
     /** Replaces each 0 by a number of threads that suits this machine. */
@@ -242,7 +241,7 @@ public record SearchConfig(
     }
   }
 
-  /** What is logged. The size of a log file is in bytes. */
+  /** The logging settings. File sizes are in bytes. */
   public record Log(Level console, Level file, long maxFileSize, int maxFiles) {}
 
   /** Replaces the folders, devices, threads and log of this search by those of a node. */
@@ -274,8 +273,8 @@ public record SearchConfig(
   }
 
   /**
-   * Returns the identity of a search with these settings. Only a search with the same identity can
-   * resume its run.
+   * Returns the identity of a search with these settings. A run can be resumed only if the identity
+   * matches.
    */
   public Identity searchOf(String corpusHash) {
     Map<String, String> settings = searchSettings();
@@ -288,7 +287,7 @@ public record SearchConfig(
     return new Identity(corpusHash, settings);
   }
 
-  /** Returns the identity of a training from scratch with these settings. */
+  /** Returns the identity of a training run with these settings. */
   public Identity trainingOf(String corpusHash) {
     Map<String, String> settings = trainingSettings();
     settings.keySet().removeAll(TRAINING_LIMITS);
@@ -304,7 +303,7 @@ public record SearchConfig(
     return settings;
   }
 
-  /** The settings that determine the course and the end of a training from scratch, by key. */
+  /** The settings that determine the course and the end of a training run, by key. */
   public Map<String, String> trainingSettings() {
     return settings(TRAINING);
   }
@@ -320,7 +319,7 @@ public record SearchConfig(
     return settings(evaluation.kind() == EvaluationKind.SCRATCH ? SCRATCH_REWARD : PROGRAM_REWARD);
   }
 
-  /** H of the model that the workers of a search train. */
+  /** The hidden size H of the model that the workers of a search train. */
   int trainedHidden() {
     return evaluation.kind() == EvaluationKind.SCRATCH ? scratch.sizes().hidden() : model.hidden();
   }

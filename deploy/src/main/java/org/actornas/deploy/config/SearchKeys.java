@@ -59,10 +59,7 @@ final class SearchKeys {
   /** The largest number of units H for which the LSTM's matrix [2H, 4H] fits into an array. */
   private static final int MAX_POLICY = 16_000;
 
-  /**
-   * The largest number of full log files that stay. Whenever another file is full, all of them are
-   * renamed.
-   */
+  /** The maximum number of rotated log files. Each rotation renames all of them. */
   private static final int MAX_LOG_FILES = 20;
 
   private static final Setting<SearchConfig.Run> RUN =
@@ -297,7 +294,7 @@ final class SearchKeys {
               size("log.max-file-size", 64 * 1024),
               whole("log.max-files", 1, MAX_LOG_FILES)),
           ClusterKeys.ALL,
-          reader -> Optional.of(reader.texts())); // last, because it needs all keys that were read
+          reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
 
   private SearchKeys() {}
 

@@ -13,7 +13,7 @@ import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Vocabulary;
 
-/** The rules of a search's configuration that involve two keys. */
+/** Validation rules that involve two search configuration keys. */
 final class SearchRules {
   private SearchRules() {}
 

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 interface Setting<T> {
 
   /**
-   * Returns the value. If it has a mistake, reports the mistake to the reader and returns nothing.
+   * Returns the value. If the value is invalid, reports the mistake to the reader and returns
+   * empty.
    */
   Optional<T> read(SettingsReader reader);
 
@@ -44,7 +45,8 @@ interface Setting<T> {
       Object[] values = new Object[components.length];
       boolean complete = true;
       for (int i = 0; i < components.length; i++) {
-        Optional<?> value = components[i].read(reader); // also after a mistake, to find others
+        Optional<?> value =
+            components[i].read(reader); // continues after a mistake, to report them all
         if (value.isPresent()) {
           values[i] = value.get();
         } else {

@@ -58,8 +58,8 @@ final class SettingsReader {
   }
 
   /**
-   * Returns the value of a key. If the value is missing or not allowed, reports this and returns
-   * nothing.
+   * Returns the value of a key. If the value is missing or not allowed, reports the mistake and
+   * returns empty.
    */
   <T> Optional<T> read(Key<T> key) {
     String name = name(key.path());
@@ -94,7 +94,8 @@ final class SettingsReader {
   }
 
   /**
-   * Checks that the values of two keys fit together, unless one of the values is wrong by itself.
+   * Checks that the values of two keys are compatible. Skips the check if either value is already
+   * invalid.
    *
    * @param <A> the type of the first key
    * @param <B> the type of the other key
@@ -145,8 +146,8 @@ final class SettingsReader {
   }
 
   /**
-   * Suggests a similar name in the same group, or else in other groups. If there is none, lists the
-   * names in the group.
+   * Suggests a similar name, preferably from the same group. If no name is similar, lists the names
+   * in the group.
    */
   private String meant(String group, String name) {
     List<String> neighbours =
@@ -183,8 +184,7 @@ final class SettingsReader {
   }
 
   /**
-   * Reports that a key has no value. Either the key is null, or what should be a group around it is
-   * something else.
+   * Reports that a key has no value. Either the key is null, or one of its parents is not a group.
    */
   private void reportMissing(String name, Key<?> key) {
     String existing = name;
@@ -207,8 +207,8 @@ final class SettingsReader {
   }
 
   /**
-   * Returns where a value was set. For a group that an option created, this is the place of its
-   * first key.
+   * Returns where a value was set. For a group that an option created, returns where the first key
+   * was set.
    */
   private static String place(ConfigValue value) {
     ConfigValue first = value;

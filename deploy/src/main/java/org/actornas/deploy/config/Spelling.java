@@ -12,9 +12,8 @@ public final class Spelling {
 
   /**
    * Finds the candidate that differs least from a word. Up to a third of the letters may differ, or
-   * one letter in a short word. If no candidate is that close, looks for candidates that begin with
-   * the word and a hyphen, and returns the candidate if there is only one. Case, hyphens and
-   * underscores do not matter.
+   * one letter in a short word. If no candidate is that close, falls back to a unique candidate
+   * that begins with the word and a hyphen. Case, hyphens and underscores do not matter.
    */
   public static Optional<String> nearest(String word, Collection<String> candidates) {
     String wanted = plain(word);
@@ -27,7 +26,7 @@ public final class Spelling {
         .or(() -> onlyContinued(word.toLowerCase(Locale.ROOT), candidates));
   }
 
-  /** Returns {@code ; did you mean NAME?}, or an empty text if no candidate is near. */
+  /** Returns {@code ; did you mean NAME?}, or an empty string if no candidate is near. */
   static String suggestion(String word, Collection<String> candidates) {
     return nearest(word, candidates).map(near -> "; did you mean " + near + "?").orElse("");
   }

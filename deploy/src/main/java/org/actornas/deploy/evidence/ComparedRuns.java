@@ -46,8 +46,7 @@ final class ComparedRuns {
   /**
    * Whether a program has evaluated the architectures of the runs.
    *
-   * @throws IncomparableRunsException if a program has evaluated the architectures of only some
-   *     runs
+   * @throws IncomparableRunsException if only some of the runs used a program
    */
   static boolean areByProgram(List<Path> runs)
       throws UnreadableRunException, IncomparableRunsException {
@@ -64,7 +63,7 @@ final class ComparedRuns {
    * Reads runs in which a program evaluated the architectures.
    *
    * @throws IncomparableRunsException if they have different programs, search spaces, corpora or
-   *     settings of training
+   *     training settings
    */
   static List<ProgramEvidence> programs(List<Path> runs, EvidenceReader reader)
       throws UnreadableRunException, IncomparableRunsException {
@@ -132,7 +131,7 @@ final class ComparedRuns {
 
   /**
    * Returns the finished runs in the folder of a study. If there are none, or if the folder is not
-   * that of a study, returns the folder itself.
+   * a study, returns the folder itself.
    */
   private static List<Path> runsIn(Path folder) throws UnreadableRunException {
     if (RunFacts.exist(folder) || !Files.isRegularFile(folder.resolve("config.conf"))) {
@@ -162,7 +161,7 @@ final class ComparedRuns {
 
   /**
    * Names each run by its id. If several runs have the same id, their names also contain the parent
-   * folder. If this is not enough, the names are the whole paths.
+   * folder. If the names still collide, uses the full paths.
    */
   static List<String> names(List<Path> runs, List<String> ids) {
     List<String> qualified = distinguish(ids, i -> parent(runs.get(i)) + "/" + ids.get(i));

@@ -48,16 +48,16 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.Device;
 
 /**
- * Reads the folder of a finished run for the analysis. If the run searched for cells, it also
- * restores the policy network and computes the network's states and probabilities for the
+ * Reads the folder of a finished run for the analysis. If the run searched for cells, the reader
+ * also restores the policy network and computes the network's states and probabilities for the
  * candidates.
  */
 public final class EvidenceReader {
   private final Consumer<String> warnings;
 
   /**
-   * @param warnings receives a sentence about each problem that did not prevent the reading, such
-   *     as an incomplete last line
+   * @param warnings receives a sentence about each non-fatal problem, such as an incomplete last
+   *     line
    */
   public EvidenceReader(Consumer<String> warnings) {
     this.warnings = warnings;
@@ -136,7 +136,8 @@ public final class EvidenceReader {
     } catch (IOException e) {
       throw new UnreadableRunException(directory, problem(e), e);
     } catch (IllegalArgumentException e) {
-      // the policy or the cells do not fit the configuration, so the files are of different runs
+      // the policy or the cells do not match the configuration, so the files come from different
+      // runs
       throw new UnreadableRunException(
           directory, "its files are of different runs: " + e.getMessage(), e);
     }
@@ -185,10 +186,7 @@ public final class EvidenceReader {
       throws IOException, UnreadableRunException {
     List<EvaluatedArchitecture> end =
         history(directory, config).stream()
-            .filter(
-                line ->
-                    line.epoch() == facts.epochs()
-                        && line.stage() != Phase.CONTROLLER)
+            .filter(line -> line.epoch() == facts.epochs() && line.stage() != Phase.CONTROLLER)
             .sorted(Comparator.comparingLong(EvaluatedArchitecture::step))
             .toList();
     List<Candidate> candidates = candidates(directory, config, end);
@@ -242,9 +240,7 @@ public final class EvidenceReader {
             .filter(line -> line.stage() == Phase.DERIVATION)
             .collect(
                 Collectors.toMap(
-                    EvaluatedArchitecture::step,
-                    EvaluatedArchitecture::perplexity,
-                    (a, b) -> b));
+                    EvaluatedArchitecture::step, EvaluatedArchitecture::perplexity, (a, b) -> b));
     return end.stream()
         .filter(line -> line.stage() == Phase.RETRAINING)
         .map(
@@ -273,7 +269,7 @@ public final class EvidenceReader {
     return distinct(sampled);
   }
 
-  /** Makes one candidate of all copies of a cell, because their evaluations are not independent. */
+  /** Merges duplicate cells into one candidate, because their evaluations are not independent. */
   private static List<Candidate> distinct(List<EvaluatedArchitecture> sampled) {
     Map<Architecture, Candidate> candidates = new LinkedHashMap<>();
     for (EvaluatedArchitecture line : sampled) {
@@ -339,9 +335,9 @@ public final class EvidenceReader {
   /**
    * Describes how a run was made.
    *
-   * @param evaluatedBy the text on which the cells were evaluated, or the program that evaluated
+   * @param evaluatedBy the corpus on which the cells were evaluated, or the program that evaluated
    *     the architectures
-   * @param more facts to show, by their names
+   * @param more facts to show, by name
    */
   private static Provenance provenance(
       String evaluatedBy, Map<String, String> more, Path directory, RunFacts facts)

@@ -46,7 +46,7 @@ public final class RecordedRun {
     this.folder = folder;
   }
 
-  /** Returns the run in a folder. Its name is that of the folder. */
+  /** Returns the run in a folder, named after that folder. */
   public static RecordedRun in(Path folder) {
     return new RecordedRun(String.valueOf(folder.getFileName()), folder);
   }
@@ -71,7 +71,7 @@ public final class RecordedRun {
    */
   public synchronized RunRecord read() throws UnreadableRunException {
     try {
-      RunStorage.requireOnlyFiles(folder); // somebody else's folder may have links
+      RunStorage.requireOnlyFiles(folder); // an untrusted folder may contain links
       RunState state = RunState.of(folder);
       List<EvaluatedArchitecture> evaluated = history(config().space());
       boolean hasFailed =
@@ -106,7 +106,7 @@ public final class RecordedRun {
   }
 
   /**
-   * The facts about the run's text. Earlier versions of the program wrote them only to run.json.
+   * The facts about the run's corpus. Earlier versions of the program wrote them only to run.json.
    */
   private Optional<CorpusFacts> corpus() throws IOException {
     Optional<CorpusFacts> own = CorpusFacts.read(folder);

@@ -17,7 +17,7 @@ import org.actornas.deploy.run.CorpusFacts;
 /**
  * A snapshot of a run's files.
  *
- * @param corpus facts about the text; empty until the search has read it
+ * @param corpus facts about the corpus; empty until the search has read it
  * @param epochs the finished epochs
  * @param history all evaluated architectures
  * @param epochEnded when the last finished epoch ended; if none has finished, when the search
@@ -47,7 +47,7 @@ public record RunRecord(
   }
 
   /**
-   * The text that the shared weights learn from; empty if a program evaluates the architectures.
+   * The corpus that the shared weights learn from; empty if a program evaluates the architectures.
    */
   public Optional<CorpusFacts> sharedCorpus() {
     return isByProgram() ? Optional.empty() : corpus;
@@ -64,15 +64,12 @@ public record RunRecord(
   }
 
   /**
-   * The candidates that were scored on the whole validation split after the last epoch. If the
-   * search was extended after its end, the candidates of the earlier end are left out.
+   * The candidates that were scored on the whole validation split after the last epoch. If a
+   * finished search was extended, its earlier candidates are omitted.
    */
   public Stream<EvaluatedArchitecture> candidates() {
     return history.stream()
-        .filter(
-            cell ->
-                cell.stage() == Phase.DERIVATION
-                    && cell.epoch() == epochs.size());
+        .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == epochs.size());
   }
 
   /**
@@ -94,10 +91,7 @@ public record RunRecord(
   public int retrained() {
     return (int)
         history.stream()
-            .filter(
-                cell ->
-                    cell.stage() == Phase.RETRAINING
-                        && cell.epoch() == epochs.size())
+            .filter(cell -> cell.stage() == Phase.RETRAINING && cell.epoch() == epochs.size())
             .count();
   }
 
@@ -115,8 +109,8 @@ public record RunRecord(
 
   /**
    * Returns the best candidate. If there are no candidates yet, returns the best cell of the latest
-   * epoch or, if a program evaluates the architectures, the best architecture of all epochs. Empty
-   * before the first evaluation.
+   * epoch. If a program evaluates the architectures, considers all epochs instead. Empty before the
+   * first evaluation.
    */
   public Optional<EvaluatedArchitecture> best() {
     Comparator<EvaluatedArchitecture> order = EvaluatedArchitecture.BEST_FIRST;
@@ -125,9 +119,7 @@ public record RunRecord(
       return candidate;
     }
     int epoch = history.get(history.size() - 1).epoch();
-    return history.stream()
-        .filter(line -> isByProgram() || line.epoch() == epoch)
-        .min(order);
+    return history.stream().filter(line -> isByProgram() || line.epoch() == epoch).min(order);
   }
 
   /** The time that the finished epochs took. */
@@ -137,8 +129,8 @@ public record RunRecord(
   }
 
   /**
-   * Estimates the time until a running search ends. It assumes that each remaining epoch takes as
-   * long as the last finished one. Empty if the search does not run or no epoch has finished.
+   * Estimates the time until a running search ends. Assumes that each remaining epoch takes as long
+   * as the last finished one. Empty if the search is not running or no epoch has finished.
    */
   public Optional<Duration> remaining(Instant now) {
     if (state != RunState.RUNNING || epochs.isEmpty()) {
@@ -152,14 +144,14 @@ public record RunRecord(
     return Optional.of(Duration.ofMillis((long) (1000 * (Math.max(0, inEpochs) + afterEpochs))));
   }
 
-  /** The share of the candidates that are not scored yet. */
+  /** The fraction of the candidates that are not scored yet. */
   private double scoringLeft() {
     return 1 - (double) candidates().count() / config.search().candidates().count();
   }
 
   /**
-   * The tokens on which candidates must still be trained from scratch, plus a third of those on
-   * which candidates must still be scored, because scoring is faster.
+   * The remaining work on candidates, in tokens. Training tokens count in full. Scoring tokens
+   * count one third, because scoring is faster.
    */
   private double tokensAfterEpochs(CorpusFacts text) {
     SearchSettings.Candidates planned = config.search().candidates();

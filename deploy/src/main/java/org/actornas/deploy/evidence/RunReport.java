@@ -23,8 +23,8 @@ public record RunReport(Path page, String summary, List<String> verdict) {
    * Writes the report into a folder.
    *
    * @param given folders of runs or studies
-   * @param settings of the permutation tests
-   * @param warnings receives a sentence about each problem that did not prevent the reading
+   * @param settings the permutation test settings
+   * @param warnings receives a sentence about each non-fatal problem
    * @throws IOException if a file of the report can't be written
    */
   public static RunReport write(

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.actornas.checkpoint.Disk;
 
-/** Finds the runs in a folder, also those in the folders of studies. Thread-safe. */
+/** Finds the runs in a folder, including those inside studies. Thread-safe. */
 public final class RunsFolder {
   private final Path folder;
   private final ConcurrentMap<Path, RecordedRun> known = new ConcurrentHashMap<>();
@@ -25,7 +25,7 @@ public final class RunsFolder {
     this.folder = folder;
   }
 
-  /** Returns the runs, the one with the latest result last. Empty if the folder does not exist. */
+  /** Returns the runs, least recently updated first. Empty if the folder does not exist. */
   public List<RecordedRun> runs() throws IOException {
     if (Files.notExists(folder)) {
       return List.of();
@@ -38,7 +38,7 @@ public final class RunsFolder {
     }
     found.removeIf(run -> !Files.isRegularFile(run.resolve(RecordedRun.HISTORY), NOFOLLOW_LINKS));
     known.keySet().retainAll(found);
-    // read before the sorting, because running searches change the times
+    // read the times before sorting, because running searches change them
     Map<RecordedRun, Instant> times = new HashMap<>();
     for (Path run : found) {
       RecordedRun recorded = known.computeIfAbsent(run, path -> new RecordedRun(name(path), path));

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Shows the program's own events from a given level on, but only the errors of libraries. Akka's
+ * Shows the program's events at or above a given level. For libraries, shows only errors. Akka's
  * warnings, for example about an unreachable node, are not needed: the program logs its own event
  * about each such problem.
  */
@@ -37,7 +37,7 @@ final class ConsoleAppender extends AppenderBase<ILoggingEvent> {
 
   /**
    * Whether Akka logged the failure of an actor with that actor's logger. The console leaves this
-   * line out, because an event of the program explains the failure.
+   * line out, because the program's own event explains the failure.
    */
   private static boolean isFailureOfActor(ILoggingEvent event) {
     return RunLogging.isOwn(event)

@@ -124,7 +124,7 @@ public final class ConsoleLine {
   }
 
   private static String oneLine(String text) {
-    // without escape sequences, which would change the terminal
+    // replaces control characters, which could change the terminal's state
     return text.replaceAll("\\s*\\R\\s*", " ").replaceAll("\\p{Cntrl}", "?").strip();
   }
 }

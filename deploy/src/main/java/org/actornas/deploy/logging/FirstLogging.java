@@ -11,8 +11,8 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import org.slf4j.Logger;
 
 /**
- * Makes Logback log only warnings and errors, to standard error. This is for commands without a
- * run, and for the time until a run opens its own {@link RunLogging}. Logback loads this class as a
+ * Makes Logback log only warnings and errors, to standard error. These settings apply to commands
+ * without a run, and until a run opens its own {@link RunLogging}. Logback loads this class as a
  * service. An XML file with the same settings would delay each command by a third of a second.
  *
  * <p>Programs that use {@code org.actornas.api} keep their own logging.

@@ -19,11 +19,11 @@ import org.actornas.protocol.log.LogEvent;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Writes each log event as a flat JSON object on one line. The name of an event of {@link LogEvent}
- * is in {@code event}. The text of any other line is in {@code message}.
+ * Writes each log event as a flat JSON object on one line. The key {@code event} holds the name of
+ * a {@link LogEvent}. Other lines have their text in {@code message}.
  *
  * <p>Logback's own JsonEncoder is not used, because it writes the values of an event as an array.
- * Queries could not address them by name.
+ * Queries could not address the values by name.
  */
 final class JsonLines extends EncoderBase<ILoggingEvent> {
   /** Keys that no event may use for its own values. */
@@ -105,11 +105,11 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
     line.writeStringField("role", origin.role());
     line.writeStringField("run", RunLogging.runOf(event));
     for (Map.Entry<String, String> entry : event.getMDCPropertyMap().entrySet()) {
-      // if the event and the context have the same key, the value of the event counts
+      // if the event and the context have the same key, the event's value wins
       if (!AKKAS.contains(entry.getKey()) && written.add(entry.getKey())) {
         line.writeFieldName(entry.getKey());
         if (WHOLE_NUMBER.matcher(entry.getValue()).matches()) {
-          line.writeNumber(entry.getValue()); // events write such values as numbers too
+          line.writeNumber(entry.getValue()); // matches how events write numbers
         } else {
           line.writeString(entry.getValue());
         }

@@ -19,7 +19,7 @@ final class LinesFromEnd implements AutoCloseable {
   /** The part of the file before this position has not been read yet. */
   private long position;
 
-  /** The end of a line that begins before the position. */
+  /** The tail of a line that begins before {@link #position}. */
   private byte[] rest = {};
 
   LinesFromEnd(Path path) throws IOException {

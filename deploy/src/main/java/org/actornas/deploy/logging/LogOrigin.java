@@ -5,7 +5,7 @@ package org.actornas.deploy.logging;
  *
  * @param node the name of the process and of its log file
  * @param role {@code core}, {@code worker}, or {@code local} for a search in one process
- * @param run the name of the run; empty on a node of a cluster, which works on different runs, see
- *     {@link RunLogging#workOn}
+ * @param run the name of the run; empty on a cluster node, whose run changes. See {@link
+ *     RunLogging#workOn}
  */
 public record LogOrigin(String node, String role, String run) {}

@@ -35,7 +35,7 @@ public record RecordedLog(List<Path> files) {
    * @param least the lowest level of the selected lines
    * @param event name of the event
    * @param run the search that the line belongs to
-   * @param text that the line contains
+   * @param text a substring to match
    */
   public record Filter(Level least, String event, String worker, String run, String text) {
     private boolean selects(JsonNode line) {
@@ -71,7 +71,7 @@ public record RecordedLog(List<Path> files) {
   /**
    * Returns the newest lines that a filter selects, the oldest of them first.
    *
-   * @param after only lines that are later than this time are returned
+   * @param after the exclusive lower bound on the time
    */
   public List<Line> newest(Filter filter, int limit, Instant after) throws IOException {
     List<Line> lines = new ArrayList<>();

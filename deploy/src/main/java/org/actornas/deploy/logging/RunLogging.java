@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Logs to the console and to {@code logs/<node>.jsonl} in the folder of the run or, on a cluster,
- * of the node.
+ * Logs to the console and to {@code logs/<node>.jsonl} in the run's folder (on a cluster, the
+ * node's folder).
  *
- * <p>A separate thread writes the file. No event is lost: while its queue is full, threads that log
- * an event wait, and {@link #close} writes the rest of the queue.
+ * <p>A separate thread writes the file. No event is lost: logging blocks while the queue is full,
+ * and {@link #close} flushes the queue.
  */
 public final class RunLogging implements AutoCloseable {
   private static final String OWN = "org.actornas";
@@ -75,8 +75,7 @@ public final class RunLogging implements AutoCloseable {
       Consumer<String> console) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     context.reset();
-    context
-        .start(); // an earlier run may have stopped it, and only a started context can be stopped
+    context.start(); // an earlier run may have stopped the context, and close() needs it started
     context.putProperty(RUN, origin.run());
     Level consoleLevel = Level.convertAnSLF4JLevel(settings.console());
     Level fileLevel = Level.convertAnSLF4JLevel(settings.file());
@@ -134,7 +133,9 @@ public final class RunLogging implements AutoCloseable {
     return appender;
   }
 
-  /** Adds a receiver of all events of the program, whatever the levels of console and file are. */
+  /**
+   * Adds an observer of all the program's events, regardless of the console and file log levels.
+   */
   public void observe(Appender<ILoggingEvent> observer) {
     observer.setContext(context);
     observer.start();
@@ -159,8 +160,8 @@ public final class RunLogging implements AutoCloseable {
   }
 
   /**
-   * Whether an event belongs to one of several searches of this process, but has no value that
-   * names the search.
+   * Whether an event belongs to a search that neither the event's values nor the process's logging
+   * context names.
    */
   static boolean isOfOneSearch(ILoggingEvent event) {
     return isOwn(event)
@@ -194,8 +195,8 @@ public final class RunLogging implements AutoCloseable {
   }
 
   /**
-   * Writes the queued events before the process is halted. Gives up after some seconds, in case the
-   * disk does not respond.
+   * Writes the queued events before the process is halted. Gives up after a few seconds, in case
+   * the disk does not respond.
    */
   public static void writeOut() {
     Thread writing =
@@ -215,7 +216,7 @@ public final class RunLogging implements AutoCloseable {
     context.stop();
   }
 
-  /** Accepts all events of libraries, and the program's own events from a given level on. */
+  /** Accepts all events from libraries, and the program's own events at or above a given level. */
   private static final class OwnLevel extends Filter<ILoggingEvent> {
     private final Level least;
 

@@ -142,7 +142,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         }
       }
       default -> {
-        // only counted
+        // other events are only counted
       }
     }
   }

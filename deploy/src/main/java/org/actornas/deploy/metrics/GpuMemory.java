@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The memory of this machine's GPUs, from {@code nvidia-smi}, because TensorFlow's Java interface
- * does not report it. There are no metrics if the program is missing, fails or hangs.
+ * Reads this machine's GPU memory from {@code nvidia-smi}, because TensorFlow's Java interface does
+ * not report it. There are no metrics if that tool is missing, fails or hangs.
  */
 final class GpuMemory implements MultiCollector {
   /**

@@ -46,14 +46,14 @@ public final class NodeMetrics {
     return events.transferredBytes();
   }
 
-  /** The answer to a request of Prometheus. */
+  /** The response to a Prometheus scrape. */
   public record Page(String contentType, String content) {}
 
   /**
-   * Writes all metrics. May block for some seconds.
+   * Writes all metrics. May block for a few seconds.
    *
-   * @param overview the state of the cluster and its searches; if empty, the page has no metrics of
-   *     searches
+   * @param overview the state of the cluster and its searches; if empty, the page has no search
+   *     metrics
    * @param accept the value of the request's header {@code Accept}
    */
   public Page page(Optional<Overview> overview, String accept) {

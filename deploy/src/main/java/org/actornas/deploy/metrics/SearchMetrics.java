@@ -20,8 +20,8 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 
 /**
- * Converts the state of the cluster and its open searches to metrics. If no search is open, it
- * takes the search that ended last. Unknown values are left out.
+ * Converts the state of the cluster and its open searches to metrics. If no search is open, reports
+ * the most recently ended one. Unknown values are left out.
  */
 final class SearchMetrics {
   private static final String PREFIX = "actornas_search_";

@@ -32,7 +32,7 @@ final class Background<C> {
   /**
    * Runs a call and sends the actor its result.
    *
-   * @param failed turns the reason of a failure into a message to the actor
+   * @param failed turns the reason for a failure into a message to the actor
    */
   void run(Callable<? extends C> call, Function<String, ? extends C> failed) {
     CompletableFuture<C> done = new CompletableFuture<>();

@@ -50,8 +50,8 @@ import org.slf4j.LoggerFactory;
 /** Runs a node of a cluster in this process. */
 public final class ClusterNode {
   /**
-   * The time for workers to give their leases back. It can be short, because they do not finish
-   * their computations first.
+   * How long workers have to give their leases back. A short time is enough, because workers
+   * abandon their computations.
    */
   private static final Duration END_PATIENCE = Duration.ofSeconds(5);
 
@@ -67,8 +67,8 @@ public final class ClusterNode {
     /** The cluster removed the node: it was unreachable or on the smaller side of a partition. */
     REMOVED,
     /**
-     * The cluster removed the node, but this process can start it again and rejoin: it is not a
-     * core node, and all its actors have ended.
+     * The cluster removed the node, but this process can restart it. This applies only to a
+     * non-core node whose actors have all ended.
      */
     MAY_REJOIN
   }
@@ -92,9 +92,9 @@ public final class ClusterNode {
    * Starts a node. The node looks for a cluster until it finds one.
    *
    * @param name the name that users see
-   * @param akka the user's settings of Akka
+   * @param akka the user's Akka settings
    * @param code version and commit of the program
-   * @param metrics of this process, for the web server
+   * @param metrics the metrics of this process, for the web server
    * @param pages creates the routes that a core node's web server has besides {@link HttpApi}
    * @throws SearchFailedException if an address or a port cannot be used
    */
@@ -131,8 +131,8 @@ public final class ClusterNode {
   }
 
   /**
-   * Checks that a node uses TLS, or that only trusted machines can reach it. This is quick, so call
-   * it before anything that takes long.
+   * Checks that a node uses TLS, or that only trusted machines can reach it. Call this quick check
+   * before any slow startup step.
    *
    * @throws SearchFailedException if a check fails; the message names the configuration key at
    *     fault
@@ -193,7 +193,7 @@ public final class ClusterNode {
   }
 
   /**
-   * Joins the cluster. This is the last step of the start, so that a node that cannot start never
+   * Joins the cluster. This is the last startup step, so that a node that cannot start never
    * becomes a member.
    */
   private void join() {
@@ -315,8 +315,8 @@ public final class ClusterNode {
   }
 
   /**
-   * Waits until the node has ended. If some actors hang, it returns after a time limit, so that the
-   * process can end and a supervisor can start it again.
+   * Waits until the node has ended. Times out if actors hang, so that the process can exit and be
+   * restarted by a supervisor.
    */
   public End await() throws InterruptedException {
     boolean whole = true;

@@ -30,8 +30,8 @@ record ClusterView(String self, List<Member> members) {
   record Member(String name, String address, List<String> roles, String state, boolean reachable) {}
 
   /**
-   * The beginning of a role that contains the node's name. Akka tells all nodes the roles of a node
-   * that joins, so they also know its name.
+   * The prefix of the role that carries the node's name. Akka sends a joining node's roles to all
+   * members, which thereby learn the name.
    */
   private static final String NAME = "name-is-";
 
@@ -58,7 +58,7 @@ record ClusterView(String self, List<Member> members) {
                     new Member(
                         name(member),
                         text(member.address()),
-                        // without the roles for the data centre (added by Akka) and for the name
+                        // omits Akka's data centre role and the name role
                         member.getRoles().stream()
                             .filter(role -> !role.startsWith("dc-") && !role.startsWith(NAME))
                             .sorted()

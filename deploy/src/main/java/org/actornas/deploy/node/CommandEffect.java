@@ -27,7 +27,7 @@ record CommandEffect(
   }
 
   /**
-   * Decides about a command for an open search.
+   * Determines the effect of a command on an open search.
    *
    * @param hasBegun whether the search has ever started, so that it may have results
    */
@@ -65,8 +65,8 @@ record CommandEffect(
   }
 
   /**
-   * Lets the leader of the search end it with its results so far. A search ends at once if it has
-   * never started, or if it waits after a failure.
+   * Asks the leader to end the search with its results so far. A search that has never started, or
+   * is waiting for a retry, ends at once.
    */
   private static CommandEffect stop(
       HostedSearch search, Hosting now, boolean hasBegun, String reason) {

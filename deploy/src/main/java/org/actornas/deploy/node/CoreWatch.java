@@ -12,7 +12,7 @@ import org.actornas.deploy.config.ClusterConfig;
 
 /**
  * Notices when the last core node leaves the cluster. The other nodes must then look for a new
- * cluster, because a core node that is started again founds a new one.
+ * cluster, because a restarted core node forms a new one.
  */
 final class CoreWatch {
   private final Set<UniqueAddress> cores = new HashSet<>();

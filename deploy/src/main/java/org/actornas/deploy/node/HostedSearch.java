@@ -8,8 +8,8 @@ import org.actornas.protocol.cluster.SearchStage;
  *
  * @param version the version of the file's format, {@value #VERSION}
  * @param run the name of the search
- * @param stage until the search ends, {@link SearchStage#RUNNING} or {@link SearchStage#PAUSED},
- *     even if no node leads the search at the moment; after that, how it ended
+ * @param stage {@link SearchStage#RUNNING} or {@link SearchStage#PAUSED} while the search is open,
+ *     even without a leader; afterwards, the final stage
  * @param priority searches with a higher priority run first
  * @param weight a search with weight 2 gets twice as many devices as one with weight 1
  * @param accepted time of the submission, UTC, ISO 8601
@@ -70,11 +70,11 @@ record HostedSearch(
   enum Hosting {
     /** The search waits for its turn. */
     QUEUED,
-    /** The leader reads the search's files and its text. */
+    /** The leader reads the search's files and its corpus. */
     READING,
     /** The controller runs. */
     WORKING,
-    /** The search is over, and its end is being saved. */
+    /** The search is over, and its final state is being saved. */
     ENDING,
     /** A failure interrupted the search. The host will start it again. */
     WAITING

@@ -1,5 +1,4 @@
 package org.actornas.deploy.node;
-import com.fasterxml.jackson.databind.JsonMappingException;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -17,7 +16,7 @@ import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
@@ -29,8 +28,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.actornas.deploy.client.ClusterStatus;
 import org.actornas.deploy.client.CommandBody;
-import org.actornas.deploy.metrics.NodeMetrics;
 import org.actornas.deploy.json.JsonText;
+import org.actornas.deploy.metrics.NodeMetrics;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
@@ -64,10 +63,8 @@ final class HttpApi extends AllDirectives {
   private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
   private static final String BEARER = "Bearer ";
 
-
   /**
-   * The limit for the answer to a command. It is long enough to read the text of a submitted
-   * search.
+   * The timeout for a command. It leaves the host enough time to read a submitted search's corpus.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(25);
 
@@ -82,7 +79,6 @@ final class HttpApi extends AllDirectives {
   /**
    * @param token required for changes; if empty, all changes are rejected
    * @param outside returns why this node is not a member of a cluster; empty if it is a member
-   * @param metrics of this process
    */
   HttpApi(
       ActorSystem<?> system,
@@ -206,8 +202,8 @@ final class HttpApi extends AllDirectives {
   }
 
   /**
-   * Answers with the metrics of this node. Only nodes with a token add the metrics of the searches,
-   * so that Prometheus does not get these from every node.
+   * Answers with the metrics of this node. Only nodes with a token add the search metrics, so that
+   * Prometheus does not get duplicates from every node.
    */
   private Route metrics() {
     CompletionStage<Optional<Overview>> overview =
@@ -238,7 +234,8 @@ final class HttpApi extends AllDirectives {
   private Route submit(CommandBody body) {
     String config = body.config();
     if (config == null) {
-      return badRequest("config is missing; expected {\"run\": \"name or empty\", \"config\": \"HOCON\", \"priority\": 0, \"weight\": 1}");
+      return badRequest(
+          "config is missing; expected {\"run\": \"name or empty\", \"config\": \"HOCON\", \"priority\": 0, \"weight\": 1}");
     }
     int priority = Objects.requireNonNullElse(body.priority(), 0);
     int weight = Objects.requireNonNullElse(body.weight(), 1);

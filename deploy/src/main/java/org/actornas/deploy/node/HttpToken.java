@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** The token that users need for changes by HTTP. */
+/** The token that authorizes HTTP requests that change state. */
 public final class HttpToken {
   /** The file of the token, in the folder of a core node. Only the node's user can read it. */
   public static final String FILE = "http-token";
@@ -47,7 +47,7 @@ public final class HttpToken {
     return new HttpToken(token);
   }
 
-  /** Compares in constant time, so that the time of an answer tells nothing about the token. */
+  /** Compares in constant time, so that the response time reveals nothing about the token. */
   boolean is(String given) {
     return MessageDigest.isEqual(token, given.getBytes(StandardCharsets.UTF_8));
   }

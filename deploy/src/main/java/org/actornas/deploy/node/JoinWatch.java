@@ -14,7 +14,7 @@ import org.actornas.deploy.config.ClusterConfig;
 import org.actornas.protocol.log.LogEvent;
 
 /**
- * Logs when this node joins the cluster. Until then, it regularly logs why the node has not joined.
+ * Logs when this node joins the cluster. Until then, periodically logs why the node has not joined.
  */
 final class JoinWatch {
   private static final Duration FIRST = Duration.ofSeconds(10);
@@ -46,11 +46,7 @@ final class JoinWatch {
     this.name = name;
   }
 
-  /**
-   * Creates the actor. It ends when the node is a member of the cluster.
-   *
-   * @param name of the node
-   */
+  /** Creates the actor. It ends when the node is a member of the cluster. */
   static Behavior<Command> create(ClusterConfig node, String name) {
     return Behaviors.withTimers(
         timers ->

@@ -35,12 +35,12 @@ final class LedSearch {
   private boolean isEnding;
   private boolean isWaiting;
 
-  /** The time of the steady clock when the controller started. */
+  /** The monotonic time at which the controller started. */
   private long begun;
 
   /**
-   * @param clock for the time since the submission
-   * @param nanoTime a steady clock
+   * @param clock measures the time since submission
+   * @param nanoTime a monotonic clock
    */
   LedSearch(HostedSearch saved, Clock clock, LongSupplier nanoTime) {
     this.saved = saved;
@@ -87,7 +87,7 @@ final class LedSearch {
     paused = Optional.of(standing);
   }
 
-  /** Takes the search, which is over, away from all nodes. Its end is not saved yet. */
+  /** Withdraws the ended search from all nodes. Its final state is not saved yet. */
   void onOver() {
     isEnding = true;
     offered = Optional.empty();
@@ -175,7 +175,7 @@ final class LedSearch {
                 new ControllerProtocol.Status(standing, List.of(), "", 0, Double.NaN, false));
   }
 
-  /** Why no node works on the search; empty if one does. */
+  /** Why no node is working on the search; empty if a node is working on it. */
   private String waiting(WorkerNodes nodes) {
     return nodes.count() == 0
         ? NO_WORKERS

@@ -9,8 +9,8 @@ public final class ListenFailure {
   private ListenFailure() {}
 
   /**
-   * Returns the message of the root cause. For an unknown host, Java has no message, so this method
-   * has its own.
+   * Returns the message of the root cause. Supplies a message for an unknown host, because Java
+   * gives none.
    */
   public static String text(Throwable failure) {
     Throwable root = failure;

@@ -19,7 +19,7 @@ final class LoadMeter {
   /**
    * The counters of a node at one time.
    *
-   * @param nanos the time of a steady clock
+   * @param nanos the time of a monotonic clock
    * @param busyNanos the time that each worker has spent computing
    * @param bytes the size of the weights that the workers have pulled and pushed
    */
@@ -28,8 +28,8 @@ final class LoadMeter {
   private final Deque<Reading> readings = new ArrayDeque<>();
 
   /**
-   * Adds a reading. Returns the mean load since the oldest of the last readings; empty for the
-   * first reading.
+   * Adds a reading. Returns the mean load since the oldest retained reading; empty for the first
+   * reading.
    */
   Optional<NodeLoad> load(Reading now) {
     readings.addLast(now);

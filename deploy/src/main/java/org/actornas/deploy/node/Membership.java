@@ -13,7 +13,7 @@ final class Membership {
   /**
    * Returns the reason; empty for a member.
    *
-   * @param status of this node in Akka's cluster. Before the node has joined, it is "removed"
+   * @param status this node's Akka cluster status, which is "removed" until the node joins
    */
   static Optional<String> missing(ClusterConfig node, MemberStatus status) {
     if (status.equals(MemberStatus.up())

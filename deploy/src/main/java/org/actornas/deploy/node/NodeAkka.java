@@ -44,7 +44,7 @@ final class NodeAkka {
     keys.put("akka.cluster.roles", ClusterView.roles(cluster, name));
     // a minority of the core nodes must not form a cluster
     keys.put("akka.cluster.role.core.min-nr-of-members", cluster.joining().coreNodes() / 2 + 1);
-    // other nodes ask this port when they look for the cluster
+    // other nodes probe this port when they look for the cluster
     keys.put("akka.management.http.hostname", cluster.address().host());
     keys.put("akka.management.http.port", cluster.access().http().port());
     keys.put(

@@ -37,15 +37,15 @@ final class NodeShares {
   }
 
   /**
-   * Returns the search of each node. As few nodes as possible change their search.
+   * Assigns a search to each node, moving as few nodes as possible.
    *
    * @param devices number of devices of each node
    * @param now the search that each node works on now
    * @param searches the searches, in order of precedence. If there are fewer nodes than searches,
    *     the first searches get the nodes
    * @param weights the weight of each search. A search that is missing here has weight 1
-   * @param fits whether a node can work on a search. A node that cannot work on any search gets one
-   *     nevertheless
+   * @param fits whether a node can work on a search. A node that cannot work on any search is still
+   *     assigned one
    */
   static Map<String, String> of(
       Map<String, Integer> devices,
@@ -70,8 +70,8 @@ final class NodeShares {
   }
 
   /**
-   * Moves one node to a search that needs it more. It first tries the searches with the fewest
-   * devices for their weight. Returns whether it has moved a node.
+   * Moves one node to a search that needs it more. Prefers the searches with the fewest devices per
+   * unit of weight. Returns whether a node moved.
    */
   private boolean move() {
     for (String search :
@@ -87,9 +87,9 @@ final class NodeShares {
   }
 
   /**
-   * Whether a node should move to a search. If the search has no node yet, the node moves unless an
-   * earlier search would lose its only node. Otherwise the node moves if this brings the shares
-   * closer to the weights.
+   * Whether a node should move to a search. If the search has no node yet, the node moves unless a
+   * search with higher precedence would lose its only node. Otherwise the node moves if this brings
+   * the shares closer to the weights.
    */
   private boolean isSurplus(String node, String search) {
     String owner = searchOf.getOrDefault(node, search);
@@ -106,10 +106,7 @@ final class NodeShares {
             < cost(owner, share(owner)) + cost(search, share(search));
   }
 
-  /**
-   * Returns the search with the fewest devices for its weight. If there are several, it returns the
-   * first one.
-   */
+  /** Returns the search with the fewest devices per unit of weight. Ties go to the first search. */
   private String poorest(List<String> among) {
     return Collections.min(among, Comparator.comparingDouble(this::wealth));
   }
@@ -119,9 +116,8 @@ final class NodeShares {
   }
 
   /**
-   * Sums a cost over the devices of a search. A device costs more if the search already has many
-   * devices for its weight. The best division of the nodes has the lowest total cost, so moves that
-   * lower this cost come to an end.
+   * Returns the cost of giving a search this many devices. Each additional device costs more, and a
+   * higher weight lowers the cost. Rebalancing terminates because its moves lower the total cost.
    */
   private double cost(String search, int share) {
     return share * (share - 1.0) / 2 / weight(search);

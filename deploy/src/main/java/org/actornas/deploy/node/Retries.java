@@ -9,7 +9,7 @@ final class Retries {
   static final Duration FIRST = Duration.ofSeconds(2);
   static final Duration LAST = Duration.ofMinutes(1);
 
-  /** How often the delay may double. */
+  /** How many times the delay may double. */
   private static final int DOUBLINGS = 5;
 
   private String trouble = "";
@@ -29,7 +29,7 @@ final class Retries {
     return delay.compareTo(LAST) < 0 ? delay : LAST;
   }
 
-  /** The reason of the last failure; empty after a success. */
+  /** The reason for the last failure; empty after a success. */
   String trouble() {
     return trouble;
   }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Saves the state of each search in {@value #FILE} in the folder of its run. If a user deletes this
  * folder, the cluster forgets the search.
  *
- * <p>Only the host that opened the book last can write to it, see {@link Fence}.
+ * <p>Only the host that most recently opened the book can write to it; see {@link Fence}.
  */
 public final class SearchBook {
   /** The file in the folder of each run of a cluster. */
@@ -115,8 +115,8 @@ public final class SearchBook {
   }
 
   /**
-   * Saves the state of a search and waits until it is on disk. If the folder of the search is gone,
-   * an open search can't be saved, and nothing is written about a search that has ended.
+   * Saves the state of a search and waits until it is on disk. If the search's folder is gone,
+   * saving fails for an open search and does nothing for an ended one.
    *
    * @throws FencedOffException if another host has opened the book
    */

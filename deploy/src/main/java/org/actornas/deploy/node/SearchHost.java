@@ -34,25 +34,25 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 
 /**
- * Hosts the searches of a cluster. A cluster has one host, on its oldest core node. It accepts
- * searches, starts a {@link SearchLeader} for each search whose turn it is, and divides the worker
- * nodes among these searches. It saves the effect of a user's command to disk before it answers, so
- * the actor needs a dispatcher for blocking calls. After a failure the host restarts from {@link
- * SearchBook}.
+ * Hosts the searches of a cluster. A cluster has one host, on its oldest core node. The host
+ * accepts searches, starts a {@link SearchLeader} for each search whose turn it is, and divides the
+ * worker nodes among these searches. It saves the effect of a user's command to disk before it
+ * answers, so the actor needs a dispatcher for blocking calls. After a failure the host restarts
+ * from {@link SearchBook}.
  */
 final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   static final String NAME = "search-host";
 
   private static final Duration STATUS_PATIENCE = Duration.ofSeconds(2);
 
-  /** How long a search that makes room for another one may take to save its state. */
+  /** How long a preempted search may take to save its state. */
   private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(20);
 
   /**
    * The objects and settings that the host needs.
    *
    * @param atOnce number of searches that run at the same time
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    */
   record Partners(
       SubmittedRuns searches,
@@ -223,7 +223,10 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     }
   }
 
-  /** Saves the new state of a search. If that fails, nothing changes and the user learns why. */
+  /**
+   * Saves the new state of a search. If that fails, nothing changes and the user receives the
+   * reason.
+   */
   private boolean saved(HostedSearch next, ActorRef<Answered> replyTo) throws IOException {
     try {
       book.save(next);
@@ -291,8 +294,8 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   // ---- the searches
 
   /**
-   * Starts leaders for the searches whose turn it is. Running searches with a later turn make room
-   * for them.
+   * Starts leaders for the searches whose turn it is. Preempts running searches that are further
+   * back in the queue.
    */
   private void leadNext() throws FencedOffException {
     searches.displaced().forEach(this::release);
@@ -342,7 +345,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       LogEvent.SEARCH_QUEUED.log(getContext().getLog(), led.get().run());
       leadNext();
     } else if (led.isPresent() && led.get().saved().stage() == SearchStage.RUNNING) {
-      // no other search needs the place of this one any more, so it continues
+      // no other search needs the slot any more, so this search continues
       released.leader().tell(new SearchLeader.Forward(new ControllerProtocol.ContinueSearch()));
     }
     return this;
@@ -404,7 +407,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
 
   /**
    * Stops the leader of a search after a failure and tries again later. By then, the disk may have
-   * space again, or the text may be mounted.
+   * space again, or the corpus may be mounted.
    */
   private void tryLater(LedSearch search, String reason) {
     letGo(search);
@@ -421,7 +424,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     return this;
   }
 
-  /** Stops the leader of a search that has ended, and moves the search out of the open ones. */
+  /** Stops the leader of a search that has ended, and marks the search as closed. */
   private void close(LedSearch search) {
     letGo(search);
     timers.cancel(new Retry(search.run()));

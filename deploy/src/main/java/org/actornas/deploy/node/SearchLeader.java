@@ -40,9 +40,9 @@ import org.actornas.protocol.transfer.WeightsServer;
 
 /**
  * Leads a search on this node: opens its files, starts its actors, offers it to nodes with devices,
- * and writes the last files at the end. The actor waits for the disk, so it needs a dispatcher for
- * blocking calls. If the search cannot continue, the actor fails with the reason, and the host
- * starts another leader later.
+ * and writes its final files. The actor blocks on disk I/O, so it needs a dispatcher for blocking
+ * calls. If the search cannot continue, the actor fails with the reason, and the host starts
+ * another leader later.
  */
 final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
@@ -67,7 +67,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
   private record NewsArrived(Controller.News news) implements Command {}
 
-  /** News for the host. */
+  /** A notification to the host. */
   sealed interface News {
     /** The sender. The host checks it, because messages of a former leader may still arrive. */
     ActorRef<Command> leader();
@@ -83,10 +83,10 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   /** The search is paused and saved. */
   record Paused(ActorRef<Command> leader, Standing standing) implements News {}
 
-  /** The search is over, but its end is not saved yet. Answered by {@link Finish}. */
+  /** The search is over, but its final state is not saved yet. Answered by {@link Finish}. */
   record Over(ActorRef<Command> leader) implements News {}
 
-  /** The last files of the search are written. */
+  /** The search's final files have been written. */
   record Ended(ActorRef<Command> leader, SearchStage stage, String message) implements News {}
 
   /** How long a node that shuts down waits for the last checkpoint. */
@@ -138,7 +138,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   /**
    * Creates the actor.
    *
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    */
   static Behavior<Command> create(
       HostedSearch search, SubmittedRuns searches, ActorRef<News> host, LongSupplier nanoTime) {
@@ -185,7 +185,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         new Offered(
             getContext().getSelf(),
             new NodeProtocol.Assigned(
-                // the session, which differs each time that the search is resumed
+                // the session id, which changes whenever the search is resumed
                 ActorRefResolver.get(getContext().getSystem())
                     .toSerializationFormat(core.controller()),
                 search.run(),

@@ -18,8 +18,7 @@ import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.SearchStage;
 
 /**
- * The open searches of a cluster, and those that ended last. It decides which searches get a
- * leader.
+ * The open and recently ended searches of a cluster. The queue decides which searches get a leader.
  */
 final class SearchQueue {
   /** The number of ended searches that users see. */
@@ -28,10 +27,10 @@ final class SearchQueue {
   private final int atOnce;
   private final Function<HostedSearch, LedSearch> opening;
 
-  /** The open searches by their names. */
+  /** The open searches by name. */
   private final Map<String, LedSearch> open = new HashMap<>();
 
-  /** The searches that ended last, the latest one first. */
+  /** The recently ended searches, newest first. */
   private final Deque<HostedSearch> ended = new ArrayDeque<>();
 
   /**
@@ -43,7 +42,7 @@ final class SearchQueue {
     this.opening = opening;
   }
 
-  /** Adds an open search, or moves a search that has ended out of the open ones. */
+  /** Adds an open search, or moves an ended search to the list of ended searches. */
   void add(HostedSearch search) {
     if (search.stage().isOpen()) {
       open.put(search.run(), opening.apply(search));
@@ -97,8 +96,8 @@ final class SearchQueue {
   }
 
   /**
-   * The open searches that no user has stopped, in the order of their turn. Stopped searches need
-   * no turn, because they only save their results.
+   * The open searches that no user has stopped, in queue order. Stopped searches need no turn,
+   * because they only save their results.
    */
   private Stream<LedSearch> running() {
     return inTurn().stream().filter(search -> search.saved().stop().isEmpty());
@@ -117,7 +116,7 @@ final class SearchQueue {
   }
 
   /**
-   * The searches that need a leader now. A search that waits after a failure keeps its turn, so no
+   * The searches that need a leader now. A search that is waiting for a retry keeps its turn, so no
    * other search takes its place.
    *
    * @param live number of leaders that have not ended
@@ -151,7 +150,7 @@ final class SearchQueue {
   /**
    * Returns what users see.
    *
-   * @param running the answers of the controllers by the name of their search
+   * @param running the controllers' answers, keyed by search name
    */
   List<SearchStatus> status(Map<String, ControllerProtocol.Status> running, WorkerNodes nodes) {
     List<SearchStatus> searches = new ArrayList<>();

@@ -49,8 +49,8 @@ final class SubmittedRuns {
   private static final int KEY_BYTES = 24;
 
   /**
-   * The smallest buffer for pushes that wait for the weights store. The buffer is larger if two of
-   * the largest pushes need more.
+   * The minimum size of the buffer for pushes that wait for the weights store. The buffer always
+   * has room for two maximum-size pushes.
    */
   private static final long LEAST_TRANSFER_MEMORY = 256L << 20;
 
@@ -58,14 +58,14 @@ final class SubmittedRuns {
   private static final Duration TRANSFER_RETRY = Duration.ofMillis(500);
 
   /**
-   * The most bytes of hidden state and cells in a lease. Akka's messages have at most 256 KiB, and
-   * 4 KiB of these are for the rest of the lease.
+   * The maximum size of the hidden state and cells in a lease. Akka limits messages to 256 KiB, of
+   * which 4 KiB are reserved for the rest of the lease.
    */
   private static final long MAX_LEASE_BYTES = (256L << 10) - 4096;
 
   /**
-   * The assumed size of a cell in a lease. It is more than a cell of 25 nodes needs with one byte
-   * for each decision.
+   * An upper bound on the size of a cell in a lease, assuming 25 cell nodes and one byte per
+   * decision.
    */
   private static final long BYTES_OF_A_CELL = 64;
 
@@ -78,8 +78,7 @@ final class SubmittedRuns {
   /**
    * A search that is ready to begin.
    *
-   * @param parts of the search
-   * @param resources its open files
+   * @param resources the search's open files
    */
   record Ready(SearchParts parts, SearchCore.Resources resources) {}
 
@@ -88,7 +87,7 @@ final class SubmittedRuns {
    * @param name the name of this node, which users see
    * @param code version and commit of the program
    * @param cores number of CPU cores of this machine
-   * @param clock for the names of runs, in the time zone of this machine
+   * @param clock supplies the local time for run names
    */
   SubmittedRuns(SearchConfig node, String name, String code, int cores, Clock clock) {
     this.node = node;
@@ -130,9 +129,9 @@ final class SubmittedRuns {
   }
 
   /**
-   * Creates the parts of a search on this node, from its configuration and its text.
+   * Creates the parts of a search on this node, from its configuration and its corpus.
    *
-   * @throws SearchFailedException if the configuration or the text is invalid
+   * @throws SearchFailedException if the configuration or the corpus is invalid
    */
   SearchParts parts(String run, String config) throws SearchFailedException {
     SearchConfig settings = settings(run, config);
@@ -140,8 +139,8 @@ final class SubmittedRuns {
   }
 
   /**
-   * Creates the parts on a core node. Errors about the text name the node, because the user may
-   * have the text on another machine.
+   * Creates the parts on a core node. Corpus errors mention the node, because the user may have the
+   * corpus on another machine.
    */
   private SearchParts partsOfCore(String run, String config) throws SearchFailedException {
     try {
@@ -158,9 +157,9 @@ final class SubmittedRuns {
    * Creates the folder of a new run. Only one thread at a time can do this, so two runs never get
    * the same name.
    *
-   * @param name of the run; if empty, the name is made from the time and the strategy
+   * @param name the run's name; if empty, one is generated from the time and the strategy
    * @return the name of the run
-   * @throws SearchFailedException if the configuration or the text is invalid, if the run exists,
+   * @throws SearchFailedException if the configuration or the corpus is invalid, if the run exists,
    *     or if its folder cannot be written
    */
   synchronized String begin(String name, String config) throws SearchFailedException {
@@ -216,7 +215,7 @@ final class SubmittedRuns {
   /**
    * Opens a run so that this node can lead it.
    *
-   * @throws SearchFailedException if the configuration or the text is invalid, or if the folder
+   * @throws SearchFailedException if the configuration or the corpus is invalid, or if the folder
    *     cannot be written
    */
   Ready open(String run, String config) throws SearchFailedException {
@@ -244,7 +243,7 @@ final class SubmittedRuns {
 
   /**
    * Makes a store of shared weights accessible to workers on other nodes. Each running search has
-   * its own port. One more port is available for a stopped search that still saves its results.
+   * its own port. One more port is available for a stopped search that is still saving its results.
    */
   WeightsServer serve(ActorSystem<?> system, ActorRef<WeightsProtocol> store, SearchParts parts)
       throws IOException {
@@ -273,7 +272,7 @@ final class SubmittedRuns {
    * Prepares the workers of this node for a search.
    *
    * @param transferred returns the number of bytes of weights that workers have pulled and pushed
-   * @throws SearchFailedException if the configuration or the text is invalid
+   * @throws SearchFailedException if the configuration or the corpus is invalid
    */
   WorkerHost.PreparedCrew crew(NodeProtocol.Assigned search, DoubleSupplier transferred)
       throws SearchFailedException {
@@ -315,7 +314,7 @@ final class SubmittedRuns {
     SearchProgram.require(search);
   }
 
-  /** The settings for weights that travel between nodes. */
+  /** The settings for weight transfers between nodes. */
   TransferSettings transfer(SearchParts parts) {
     ClusterConfig.Tls tls = node.cluster().access().tls();
     return new TransferSettings(

@@ -24,9 +24,9 @@ import org.actornas.protocol.log.LogEvent;
 import org.actornas.tensorflow.NativeResources;
 
 /**
- * Offers the devices of this node to the host of searches, and runs a crew of workers for the
- * search that the node is assigned. If the search gets a new leader, it also gets a new crew. When
- * the node is drained or gets another search, the crew finishes its leases first.
+ * Offers the devices of this node to the search host, and runs a crew of workers for the node's
+ * assigned search. If the search gets a new leader, the node starts a new crew. When the node is
+ * drained or gets another search, the crew finishes its leases first.
  */
 final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   static final Duration ENLIST_INTERVAL = Duration.ofSeconds(2);
@@ -43,7 +43,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
       ActorRef<HostProtocol> host,
       Runnable leaveCluster) {}
 
-  /** Creates the crew for a search. This takes seconds, because it reads the search's text. */
+  /** Creates the crew for a search. This takes seconds, because it reads the search's corpus. */
   interface CrewFactory {
     PreparedCrew prepare(NodeProtocol.Assigned search) throws Exception;
   }
@@ -53,8 +53,8 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
    *
    * @param actor creates the crew's behavior. The crew tells the given actor if the controller
    *     rejects all workers
-   * @param tokens number of tokens that the crew has trained and evaluated
-   * @param load of the crew's workers; empty if it is not known yet
+   * @param tokens number of tokens that the crew has trained on or evaluated
+   * @param load the workers' load; empty if it is not known yet
    * @param natives the models of the crew's workers, which must be closed
    */
   record PreparedCrew(
@@ -66,7 +66,10 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   /** Messages to this actor. */
   sealed interface Command {}
 
-  /** The process ends. Workers end now and give their leases back. Answered by {@link Ended}. */
+  /**
+   * The process is shutting down. Workers end now and give their leases back. Answered by {@link
+   * Ended}.
+   */
   record End(ActorRef<Ended> replyTo) implements Command {}
 
   /** No worker is left. */
@@ -194,8 +197,8 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   }
 
   /**
-   * Prepares a crew for the assigned search. If the former crew has not ended yet, this method does
-   * nothing, and is called again when that crew ends.
+   * Prepares a crew for the assigned search. If the previous crew has not ended yet, this method
+   * does nothing, and is called again when that crew ends.
    */
   private Behavior<Command> prepare() {
     if (assigned.isPresent() && needsCrewFor(assigned.get())) {
@@ -233,14 +236,14 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
     if (needsCrewFor(not.search())) {
       failure = not.reason();
       LogEvent.SEARCH_NOT_PREPARED.log(getContext().getLog(), not.search().run(), not.reason());
-      retryLater(); // the text may be mounted later
+      retryLater(); // the corpus may be mounted later
     }
     return this;
   }
 
   /**
-   * Tries again to work on the assigned search. If the controller has rejected the crew, the crew
-   * is stopped, and a new one starts after its end.
+   * Tries again to work on the assigned search. If the controller has rejected the crew, stops that
+   * crew and then starts a new one.
    */
   private Behavior<Command> onRetry() {
     stopCrew();

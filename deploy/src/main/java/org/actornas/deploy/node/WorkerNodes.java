@@ -15,7 +15,7 @@ import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.NodeStatus;
 
-/** The nodes that offer devices to the host of searches, and the searches that they work on. */
+/** The nodes that offer devices to the search host, and the searches that they work on. */
 final class WorkerNodes {
   /** How long a live node may be silent. After a longer silence, the node has probably ended. */
   private static final long MAX_SILENCE = WorkerHost.ENLIST_INTERVAL.multipliedBy(3).toNanos();
@@ -30,12 +30,12 @@ final class WorkerNodes {
    */
   private final Map<String, NodeProtocol.Assigned> searches = new LinkedHashMap<>();
 
-  /** The number of searches that share the nodes. These are the first ones in {@link #searches}. */
+  /** The number of searches, from the start of {@link #searches}, that share the nodes. */
   private int sharing;
 
   private Map<String, Integer> weights = Map.of();
 
-  /** The tokens that nodes have trained and evaluated for each search, by session. */
+  /** The tokens that nodes have trained on or evaluated for each search, by session. */
   private final Map<String, Long> tokens = new HashMap<>();
 
   /** The last message of a node, and the search that is assigned to the node. */
@@ -55,7 +55,7 @@ final class WorkerNodes {
     }
 
     /**
-     * Stores a new message. Returns the number of tokens that the node has trained and evaluated
+     * Stores a new message. Returns the number of tokens that the node has trained on or evaluated
      * since its previous message.
      */
     private long update(Enlist enlist, long now) {
@@ -108,8 +108,8 @@ final class WorkerNodes {
   }
 
   /**
-   * Returns the address of a live node that used the name of the given node first. Only that node
-   * gets work, because a worker's id contains the name of its node.
+   * Returns the address of a live node that registered earlier under the same name. Only the
+   * earlier node gets work, because a worker's id contains the name of its node.
    */
   private Optional<String> namesake(NodeDescription node) {
     return byAddress.entrySet().stream()
@@ -133,8 +133,8 @@ final class WorkerNodes {
    *
    * @param next the searches, in order of precedence. If there are fewer nodes than searches, the
    *     first searches get the nodes
-   * @param weights of the searches, by session
-   * @param most the number of searches that get nodes. These are the first ones
+   * @param weights the search weights, by session
+   * @param most the number of searches, from the start of {@code next}, that get nodes
    */
   void assign(List<NodeProtocol.Assigned> next, Map<String, Integer> weights, int most) {
     this.weights = weights;
@@ -172,7 +172,7 @@ final class WorkerNodes {
     return Optional.ofNullable(byAddress.get(address)).map(entry -> entry.failures.get(session));
   }
 
-  /** Why no node works on a search; empty if one does. */
+  /** Why no node is working on a search; empty if a node is working on it. */
   Optional<String> trouble(String session) {
     return devices(session).isEmpty()
         ? byAddress.values().stream()
@@ -232,7 +232,7 @@ final class WorkerNodes {
         .toList();
   }
 
-  /** Tokens that the nodes have trained and evaluated for a search. */
+  /** Tokens that the nodes have trained on or evaluated for a search. */
   long tokens(String session) {
     return tokens.getOrDefault(session, 0L);
   }

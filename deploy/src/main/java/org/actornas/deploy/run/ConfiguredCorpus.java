@@ -18,7 +18,7 @@ import org.actornas.worker.scratch.ScratchSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the corpus of a configuration, and checks that both fit together. */
+/** Reads the configured corpus and checks that it is compatible with the other settings. */
 public final class ConfiguredCorpus {
   private static final Logger LOG = LoggerFactory.getLogger(ConfiguredCorpus.class);
 
@@ -40,11 +40,11 @@ public final class ConfiguredCorpus {
   }
 
   /**
-   * Reads the corpus for a search and checks that the search is possible with it. Returns nothing
-   * if the search needs no corpus.
+   * Reads the corpus for a search and checks that it is usable. Returns empty if the search needs
+   * no corpus.
    *
-   * @throws SearchFailedException if the corpus cannot be used, or if only the Java program that
-   *     evaluates the architectures can start this search
+   * @throws SearchFailedException if the corpus cannot be used, or if the search needs a Java
+   *     evaluator and so must be started from Java
    */
   public static Optional<Corpus> loadForSearch(SearchConfig config) throws SearchFailedException {
     EvaluationKind kind = config.evaluation().kind();
@@ -66,7 +66,7 @@ public final class ConfiguredCorpus {
   }
 
   /**
-   * Checks that a search with a corpus is possible.
+   * Checks that a corpus is usable for a search.
    *
    * @throws SearchFailedException if a size is too large for the vocabulary, or if a split is too
    *     short
@@ -90,7 +90,7 @@ public final class ConfiguredCorpus {
   }
 
   /**
-   * Checks that training from scratch with a corpus is possible.
+   * Checks that a corpus is usable for training from scratch.
    *
    * @throws SearchFailedException if a size is too large for the vocabulary, or if a split is too
    *     short

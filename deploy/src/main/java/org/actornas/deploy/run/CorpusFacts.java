@@ -16,15 +16,15 @@ import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Split;
 
 /**
- * Describes the text of a run. The search writes this to {@code corpus.json} when it starts, and to
- * {@code run.json} when it ends.
+ * Describes the corpus of a run. The search writes these facts to {@code corpus.json} when it
+ * starts, and to {@code run.json} when it ends.
  *
  * @param name {@code glosses}, or the name of the folder
  * @param hash SHA-256 of the tokens and the words
  * @param trainTokens number of tokens in the training split, including {@code <eos>}
  * @param vocabulary number of words
  * @param unigramPerplexity perplexity that word frequencies alone reach on the validation split
- * @param unknownWords share of each split's words that the vocabulary lacks
+ * @param unknownWords fraction of each split's words that the vocabulary lacks
  */
 public record CorpusFacts(
     String name,
@@ -49,7 +49,7 @@ public record CorpusFacts(
         corpus.unknownWords());
   }
 
-  /** The facts to show to users, by their names. */
+  /** The facts to show to users, by name. */
   public Map<String, String> shown() {
     Map<String, String> shown = new LinkedHashMap<>();
     shown.put("tokens (train / valid / test)", tokensText());
@@ -75,7 +75,7 @@ public record CorpusFacts(
 
   /**
    * Reads the file of a run's folder. Empty if the search has not started yet, or if it needs no
-   * text.
+   * corpus.
    */
   public static Optional<CorpusFacts> read(Path run) throws IOException {
     Path file = run.resolve(FILE);

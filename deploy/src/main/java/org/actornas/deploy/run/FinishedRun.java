@@ -49,7 +49,6 @@ public final class FinishedRun {
   private final SearchParts parts;
 
   /**
-   * @param id of the run
    * @param code version and commit of the program
    * @param fence writes the files, unless another leader has taken over the run
    */
@@ -191,8 +190,7 @@ public final class FinishedRun {
     files.put("TensorBoard", run.resolve("tensorboard"));
     best.ifPresent(
         architecture ->
-            files.put(
-                "output of the best", RunStorage.evaluation(run, architecture.step())));
+            files.put("output of the best", RunStorage.evaluation(run, architecture.step())));
     files.put("log", run.resolve("logs"));
     files.values().removeIf(file -> !Files.exists(file));
     return files;

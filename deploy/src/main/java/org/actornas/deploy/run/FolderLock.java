@@ -13,8 +13,8 @@ import org.actornas.deploy.terminal.FailureText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a second command out of a folder. The operating system releases the lock when the process
- * ends; the empty file {@code .lock} stays.
+ * Gives one command exclusive use of a folder. The operating system releases the lock when the
+ * process ends; the empty file {@code .lock} stays.
  */
 public final class FolderLock implements AutoCloseable {
   public static final String FILE = ".lock";

@@ -19,7 +19,7 @@ public final class FoundDevices {
   /**
    * Checks that the devices of the configuration exist.
    *
-   * @param config with all defaults resolved
+   * @param config the settings with all defaults resolved
    * @throws SearchFailedException if this machine lacks one of the devices
    */
   public static void require(SearchConfig config) throws SearchFailedException {

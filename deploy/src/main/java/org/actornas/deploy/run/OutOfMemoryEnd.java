@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class OutOfMemoryEnd implements ProcessEnd {
   /**
-   * The exit code of a killed process. The kernel or the JVM may also kill a process that has no
-   * memory left. A supervisor then sees the same code.
+   * The exit code of a killed process. A supervisor sees the same code when the kernel or the JVM
+   * kills a process for lack of memory.
    */
   public static final int EXIT_CODE = 137;
 
@@ -43,7 +43,7 @@ public final class OutOfMemoryEnd implements ProcessEnd {
       LogEvent.MEMORY_EXHAUSTED.log(LOG, failure, resource, failure.toString(), EXIT_CODE);
       writeLog.run();
     } finally {
-      // even if there is not enough memory to write the log
+      // halts even if logging runs out of memory
       halt.accept(EXIT_CODE);
     }
   }

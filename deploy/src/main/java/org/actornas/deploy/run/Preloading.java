@@ -7,7 +7,7 @@ import org.tensorflow.TensorFlow;
 
 /**
  * Loads TensorFlow and the defaults of Akka on another thread, while a command reads its
- * configuration and its text.
+ * configuration and its corpus.
  */
 public final class Preloading implements AutoCloseable {
   private final CompletableFuture<?> tensorFlow =
@@ -19,7 +19,7 @@ public final class Preloading implements AutoCloseable {
     var unused = tensorFlow.thenRunAsync(() -> ConfigFactory.defaultReference(loader));
   }
 
-  /** Waits until TensorFlow is loaded. Throws the error of a library that cannot be loaded. */
+  /** Waits until TensorFlow is loaded. Rethrows any error from loading the library. */
   public void await() {
     try {
       tensorFlow.join();

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates when a search ends. The estimate assumes that each remaining epoch takes as long as the
- * last one. After the epochs, candidates are scored at three times the average speed so far, and
- * trained from scratch at the average speed. Not thread-safe.
+ * last one. It also assumes that candidates are trained from scratch at the average speed so far,
+ * and scored three times as fast. Not thread-safe.
  */
 public final class RemainingTime {
   /** Scoring has no backward pass, which takes about twice as long as the forward pass. */
@@ -21,7 +21,7 @@ public final class RemainingTime {
   private @Nullable Duration lastEpoch;
   private Duration epochBegan = Duration.ZERO;
 
-  /** The current phase after the last epoch; empty during the epochs. */
+  /** The current phase, once all epochs have ended; empty until then. */
   private String counted = "";
 
   /** Number of tasks in this phase that were done before its first estimate. */
@@ -60,7 +60,7 @@ public final class RemainingTime {
   /**
    * Records that an epoch has ended.
    *
-   * @param elapsed since the search began or was resumed
+   * @param elapsed time since the search began or was resumed
    */
   public void epochEnded(Duration took, Duration elapsed) {
     lastEpoch = took;
@@ -69,7 +69,7 @@ public final class RemainingTime {
 
   /**
    * Returns the remaining time, or null if there is no estimate yet. The first estimate needs a
-   * finished epoch. In each phase after the last epoch, it needs a finished task.
+   * finished epoch. In each phase after the last epoch, an estimate needs a finished task.
    *
    * @param elapsed time since the search began or was resumed
    * @param tokens number of tokens that were trained on or evaluated in this time

@@ -55,8 +55,8 @@ public record RunDirectory(String id, Path path) {
   /**
    * Creates the folder and its config.conf.
    *
-   * @param kind such as {@code study}. If the configuration has no name for the run, the name
-   *     consists of the time and this text
+   * @param kind a label such as {@code study}. The default run name consists of the time and this
+   *     label
    * @throws SearchFailedException if a run of that name exists, or the folder can't be written
    */
   public static RunDirectory create(ResolvedConfig config, String kind)
@@ -85,7 +85,7 @@ public record RunDirectory(String id, Path path) {
    * Writes config.conf and waits until it is on disk.
    *
    * @param code version and commit of the program
-   * @param config HOCON that repeats the run
+   * @param config HOCON that reproduces the run
    */
   public void write(String code, long seed, String config) throws IOException {
     String text =
@@ -158,8 +158,8 @@ public record RunDirectory(String id, Path path) {
    *
    * @param epochs the number of epochs that the search should have
    * @throws SearchFailedException if the search is complete and has at least this many epochs, if
-   *     nas train has trained its best cell, or if the run has a file in place of a folder or a
-   *     folder in place of a file
+   *     nas train has trained its best cell, or if the run has a file where a folder is expected,
+   *     or vice versa
    */
   public void requireUnfinished(int epochs) throws SearchFailedException {
     requireKind(FOLDERS, Files::isRegularFile, "a file. It should be a folder");
@@ -231,12 +231,12 @@ public record RunDirectory(String id, Path path) {
       try {
         return new RunDirectory(id, Files.createDirectory(runs.resolve(id)));
       } catch (FileAlreadyExistsException taken) {
-        // another process was faster
+        // another process created the folder first
       }
     }
   }
 
-  /** Names a run by date, time and kind, and by a number if that name exists. */
+  /** Builds a run name from the date, time and kind. Appends a number if the name is taken. */
   public static String newName(Path runs, Clock clock, String kind) {
     String name = TIME.format(LocalDateTime.now(clock)) + "-" + kind;
     String free = name;

@@ -20,12 +20,12 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.protocol.status.UnknownWords;
 
 /**
- * The content of {@code run.json}: facts about a search, its text and its machine. The file is
+ * The content of {@code run.json}: facts about a search, its corpus and its machine. The file is
  * written last. If it is missing, the search has not ended yet or has failed.
  *
- * @param version of this format: 1
+ * @param version the format version, 1
  * @param id the run's name
- * @param strategy such as {@code enas-memory}
+ * @param strategy a name such as {@code enas-memory}
  * @param seed the seed of all random numbers
  * @param code version and commit of the program
  * @param complete true if the search ran to its end; false if it was stopped
@@ -97,7 +97,7 @@ public record RunFacts(
   /**
    * Reads the file of a run's folder.
    *
-   * @throws DamagedFileException if the file has another version, or lacks a key
+   * @throws DamagedFileException if the file has a different version, or lacks a key
    */
   public static RunFacts read(Path directory) throws IOException {
     Path file = directory.resolve(FILE);

@@ -21,8 +21,8 @@ final class RunningLocalSearch implements RunningSearch {
   private static final Logger LOG = LoggerFactory.getLogger(RunningLocalSearch.class);
 
   /**
-   * How long the end of the search waits for running calls into TensorFlow. Calls normally take
-   * much less time, so only a call that hangs is abandoned.
+   * How long shutdown waits for running TensorFlow calls. Calls normally take much less time, so
+   * only a hung call is abandoned.
    */
   private static final Duration CLOSING_LIMIT = Duration.ofSeconds(20);
 
@@ -48,7 +48,7 @@ final class RunningLocalSearch implements RunningSearch {
     this.result = result;
     this.preparing = preparing;
     this.started = Instant.now().minus(preparing);
-    // nobody must wait forever if the actor system ends by itself
+    // unblocks waiting callers if the actor system ends unexpectedly
     var unused =
         system
             .getWhenTerminated()

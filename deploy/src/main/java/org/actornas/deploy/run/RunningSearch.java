@@ -13,7 +13,7 @@ public interface RunningSearch {
 
   /**
    * Asks the search to end with its results so far, and returns at once. {@link #await} then
-   * returns a summary of these results. Any thread may call this method, also repeatedly.
+   * returns a summary of these results. Any thread may call this method, any number of times.
    *
    * @param reason who or what stops the search, for the log
    */

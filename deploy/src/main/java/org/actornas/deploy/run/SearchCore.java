@@ -47,7 +47,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
    * @param storage the files of the run; the recorder closes them
    * @param saved the last checkpoint without its weights; empty for a new search
    * @param policy what the strategy has learned, from the checkpoint or from an earlier run; empty
-   *     if it begins with nothing
+   *     if the strategy starts untrained
    * @param buffer content of the memory buffer, from the checkpoint or from an earlier run
    * @param weights the shared weights, from the checkpoint or new
    * @param natives the models in native memory, such as the policy network. The actor that uses a
@@ -64,7 +64,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
     /**
      * Opens a run and reads its last checkpoint.
      *
-     * @param run its folder
+     * @param run the run's folder
      * @param host name of this machine
      * @throws UnfitFilesException if the files of the run are damaged or belong to another search,
      *     or if the search has begun more epochs than the configuration allows

@@ -8,7 +8,7 @@ public final class SearchFailedException extends Exception {
   public enum Reason {
     /** The configuration, such as a device that does not exist. */
     CONFIGURATION,
-    /** The text, such as a missing file. */
+    /** The corpus, such as a missing file. */
     CORPUS,
     /** The files of the run, such as a damaged checkpoint. */
     FILES,

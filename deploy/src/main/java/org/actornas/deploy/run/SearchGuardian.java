@@ -36,7 +36,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
 
   private record NobodyLeft(WorkerCrew.Rejection worker) implements Command {}
 
-  /** Completes with the end of the search when all files are on disk. */
+  /** Completes with the search's result when all files are on disk. */
   private final CompletableFuture<Controller.Ended> result;
 
   private final SearchParts parts;
@@ -76,9 +76,9 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
   /**
    * Creates the guardian.
    *
-   * @param progress receives the news of the controller
+   * @param progress receives the controller's notifications
    * @param result completes when the search is over and all its files are on disk; fails if an
-   *     actor ends that cannot be replaced
+   *     irreplaceable actor ends
    */
   static Behavior<Command> create(
       SearchParts parts,

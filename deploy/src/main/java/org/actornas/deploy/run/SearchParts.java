@@ -61,7 +61,7 @@ public final class SearchParts {
     /**
      * Returns the method for a worker.
      *
-     * @param progress the method must call this at least once a second during an evaluation
+     * @param progress a callback to invoke at least once a second during an evaluation
      */
     EvaluationMethod open(Runnable progress);
   }
@@ -84,8 +84,8 @@ public final class SearchParts {
   }
 
   /**
-   * @param java the evaluator and the strategy of a Java program; empty for a search of the {@code
-   *     nas} command
+   * @param java the evaluator and the strategy of a Java program; empty for a search started by the
+   *     {@code nas} command
    */
   SearchParts(SearchConfig config, Path folder, Optional<Corpus> corpus, Optional<JavaParts> java) {
     this(config, folder, corpus, java, Optional.empty());
@@ -133,7 +133,7 @@ public final class SearchParts {
     return corpus.map(Corpus::hash).orElse("");
   }
 
-  /** Creates random numbers from the seed of the run. */
+  /** Creates a random number generator from the run's seed. */
   public CounterRandom random() {
     return new CounterRandom(config.run().seed());
   }
@@ -212,7 +212,7 @@ public final class SearchParts {
   /**
    * Opens the strategy. Its network is small and always runs on the CPU.
    *
-   * @param saved what the strategy has learned before; empty if it begins with nothing
+   * @param saved what the strategy has learned before; empty if it starts untrained
    */
   public SearchStrategy strategy(Optional<PolicySnapshot> saved) {
     SearchStrategy strategy =
@@ -285,8 +285,8 @@ public final class SearchParts {
   }
 
   /**
-   * Returns the object that ends this process if it has no memory left. It does nothing in a Java
-   * program that runs the search itself.
+   * Returns the object that ends this process if it has no memory left. The object does nothing if
+   * the search is embedded in a Java program.
    */
   ProcessEnd processEnd() {
     return java.isPresent() ? (resource, failure) -> {} : OutOfMemoryEnd.ofThisProcess();
@@ -321,9 +321,9 @@ public final class SearchParts {
   }
 
   /**
-   * Returns for how many nanoseconds each worker has computed.
+   * Returns each worker's total computing time, in nanoseconds.
    *
-   * @param now a time of the steady clock, in nanoseconds
+   * @param now the monotonic time, in nanoseconds
    */
   public List<Long> busyNanos(long now) {
     return IntStream.rangeClosed(1, config.workers().count())

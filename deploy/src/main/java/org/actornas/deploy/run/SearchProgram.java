@@ -15,13 +15,13 @@ import org.actornas.worker.program.ProgramMissingException;
 import org.actornas.worker.program.ProgramSettings;
 
 /**
- * The program that evaluates the architectures of a search. It is the user's own, or {@code nas
+ * The program that evaluates a search's architectures: either the user's program or {@code nas
  * train}, which trains each cell from scratch.
  */
 public final class SearchProgram {
   private SearchProgram() {}
 
-  /** Returns how the program runs on a device. */
+  /** Returns the settings for running the program on a device. */
   static ProgramSettings settings(SearchConfig config, Device device) {
     ProgramSettings program = config.evaluation().program();
     return config.evaluation().kind() == EvaluationKind.SCRATCH
@@ -50,8 +50,7 @@ public final class SearchProgram {
 
   /**
    * Returns environment variables that tell a program which device to use. CUDA hides all other
-   * GPUs from the program. The program can call {@code nas}, because its folder is in the {@code
-   * PATH}.
+   * GPUs from the program. The {@code PATH} includes {@code nas}, so that the program can call it.
    *
    * @param visible the GPUs that this process may use, as in {@code CUDA_VISIBLE_DEVICES}; empty
    *     for all

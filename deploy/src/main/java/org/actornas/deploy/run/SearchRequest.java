@@ -10,13 +10,13 @@ import org.actornas.worker.corpus.Corpus;
  * Describes the search that is to be started.
  *
  * @param run folder of the run; contains config.conf and logs/
- * @param settings with all defaults resolved
+ * @param settings the settings with all defaults resolved
  * @param corpus the text that the settings name; empty if the search needs none
  * @param started {@link System#nanoTime} when the preparation of the search began
- * @param akka the user's settings of Akka, which override Akka's defaults
+ * @param akka the user's Akka settings, which override Akka's defaults
  * @param listener receives the progress
- * @param java the evaluator and the strategy of a Java program; empty for a search of the {@code
- *     nas} command
+ * @param java the evaluator and the strategy of a Java program; empty for a search started by the
+ *     {@code nas} command
  */
 public record SearchRequest(
     RunDirectory run,
@@ -27,7 +27,7 @@ public record SearchRequest(
     ProgressListener listener,
     Optional<SearchParts.JavaParts> java) {
 
-  /** Requests a search of the {@code nas} command. */
+  /** Creates a request for the {@code nas} command. */
   public SearchRequest(
       RunDirectory run,
       SearchConfig settings,

@@ -9,7 +9,7 @@ import java.util.Properties;
 public final class Version {
   private Version() {}
 
-  /** Returns a text such as {@code 0.1.0 (commit 4e91493)}. */
+  /** Returns a string such as {@code 0.1.0 (commit 4e91493)}. */
   public static String current() {
     Properties build = new Properties();
     try (InputStream properties =

@@ -29,7 +29,7 @@ import org.actornas.tensorflow.SessionSettings;
 
 /**
  * Lets a new search begin with what an earlier one has learned. A policy network starts from the
- * earlier search's final weights and memory buffer. For this, both searches must use the same
+ * earlier search's final weights and memory buffer. In that case, both searches must use the same
  * strategy. Other strategies learn from the results of any search with the same program.
  */
 public final class WarmStart {
@@ -108,7 +108,7 @@ public final class WarmStart {
     }
   }
 
-  /** Returns the first content of the memory buffer. */
+  /** Returns the initial contents of the memory buffer. */
   static BufferSnapshot buffer(SearchConfig config) throws IOException {
     Path earlier = config.run().warmStart();
     if (earlier.toString().isEmpty() || !config.run().strategy().usesMemory()) {
@@ -138,7 +138,7 @@ public final class WarmStart {
     }
   }
 
-  /** Lets a new strategy learn from all rewards of a history. */
+  /** Trains a new strategy on all rewards in a history file. */
   private static PolicySnapshot learned(Path history, SearchConfig config) throws IOException {
     List<EvaluatedArchitecture> results =
         HistoryFile.read(history, config.space()).lines().stream()

@@ -27,9 +27,9 @@ import org.actornas.tensorflow.NativeResources;
 import org.actornas.worker.Worker;
 
 /**
- * Starts the workers of a process. If a worker ends before the search is over, the crew starts it
- * again, unless the controller has rejected it. After {@link Drain} or {@link SearchOver}, the crew
- * ends when its last worker has ended.
+ * Starts the workers of a process. The crew restarts any worker that ends before the search is
+ * over, unless the controller rejected that worker. After {@link Drain} or {@link SearchOver}, the
+ * crew ends when its last worker has ended.
  */
 public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
 
@@ -72,7 +72,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   /**
    * The controller has rejected all workers.
    *
-   * @param reason of the last rejection
+   * @param reason why the last worker was rejected
    */
   public record Rejection(String worker, String reason) {}
 
@@ -105,7 +105,8 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
       SearchParts parts,
       Partners partners) {
     super(context);
-    context.setLoggerName(WorkerCrew.class); // otherwise the first log line decides the name
+    context.setLoggerName(
+        WorkerCrew.class); // otherwise the first log call determines the logger name
     this.parts = parts;
     this.partners = partners;
     this.timers = timers;
@@ -193,7 +194,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     for (int number = 1; number <= settings().count(); number++) {
       if (worker.workerId().equals(name(number))) {
         rejected.add(number);
-        // if the worker's end was noticed before this message, its restart is already planned
+        // if the worker's end was noticed before this message, its restart is already scheduled
         timers.cancel(name(number));
       }
     }

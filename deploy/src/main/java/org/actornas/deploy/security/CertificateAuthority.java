@@ -97,7 +97,7 @@ record CertificateAuthority(CertifiedKey identity) {
   /**
    * Creates the key and the certificate of a node.
    *
-   * @param validity the time from now until the certificate expires. It never expires later than
+   * @param validity the time from now until the certificate expires. A certificate never outlives
    *     the authority
    */
   CertifiedKey issue(String cluster, String node, Instant now, Duration validity) {
@@ -141,7 +141,7 @@ record CertificateAuthority(CertifiedKey identity) {
   private static X509v3CertificateBuilder certificate(
       X500Name issuer, X500Name subject, PublicKey key, Instant now, Instant end)
       throws CertIOException, GeneralSecurityException {
-    // the lowest bit is set, because 0 is no serial number
+    // the lowest bit is set, because 0 is not a valid serial number
     BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM).setBit(0);
     return new JcaX509v3CertificateBuilder(
             issuer, serial, Date.from(now.minus(CLOCK_TOLERANCE)), Date.from(end), subject, key)

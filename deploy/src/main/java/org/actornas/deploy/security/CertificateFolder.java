@@ -42,14 +42,14 @@ public final class CertificateFolder {
 
   /**
    * @param folder the folder, which is created if it does not exist
-   * @param clock sets the start of new certificates
+   * @param clock determines when new certificates become valid
    */
   public CertificateFolder(Path folder, Clock clock) {
     this.folder = folder;
     this.clock = clock;
   }
 
-  /** How long new certificates of the authority and of nodes are valid. */
+  /** The validity periods of new authority and node certificates. */
   public record Validity(Duration authority, Duration nodes) {}
 
   /**
@@ -71,7 +71,7 @@ public final class CertificateFolder {
     }
   }
 
-  /** Whether a text can be the name of a node or a cluster. */
+  /** Whether a string can be the name of a node or a cluster. */
   public static boolean isName(String text) {
     return NAME.matcher(text).matches();
   }
@@ -80,8 +80,8 @@ public final class CertificateFolder {
    * Creates the authority and the certificates of nodes, unless they exist. Checks the files that
    * exist.
    *
-   * @param cluster the name of the cluster. If it is empty, the existing authority gives the name;
-   *     a new authority gets the default name
+   * @param cluster the name of the cluster. If empty, the name comes from the existing authority,
+   *     or is the default for a new authority
    * @throws IllegalArgumentException if a name is not a lower-case DNS name, or is {@code ca}
    * @throws UnusableCertificateException if an existing file can't be used; in this case, nothing
    *     was written

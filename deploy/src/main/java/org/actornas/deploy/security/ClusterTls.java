@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The TLS settings of a node. Nodes use only TLS 1.3, and both ends of a connection show a
+ * The TLS settings of a node. Nodes use only TLS 1.3, and both ends of a connection present a
  * certificate that the cluster's authority signed.
  *
  * @param akka settings that must override all other settings of Akka
@@ -78,8 +78,8 @@ public record ClusterTls(Config akka, List<String> warnings) {
   }
 
   /**
-   * Returns Akka's settings for TLS. Its rotating engine reads replaced files, and always requires
-   * a certificate of the client too.
+   * Returns Akka's settings for TLS. Akka's rotating-keys engine reloads replaced files and always
+   * requires a client certificate.
    */
   private static Config akka(NodeCertificates files) {
     return ConfigFactory.parseMap(

@@ -13,7 +13,7 @@ import org.actornas.protocol.transfer.TlsContexts;
 
 /**
  * The three PEM files by which a node authenticates itself and others. Each new connection for
- * weights reads the files again. So a replaced file is used from the next connection on.
+ * weight transfers rereads the files, so replacements need no restart.
  *
  * @param key the node's private key: RSA, PKCS#8 or PKCS#1, not encrypted
  * @param certificate the node's certificate, signed by the authority itself

@@ -53,7 +53,7 @@ record PemFile(Path path, TlsFile part) {
           "it has a %s; expected a PRIVATE KEY (RSA, PKCS#8, not encrypted) or an RSA PRIVATE KEY"
               .formatted(pem.label()),
           e);
-    } catch (Exception e) { // the decoder throws undeclared exceptions for wrong bytes
+    } catch (Exception e) { // the decoder throws undeclared exceptions for malformed input
       throw unusable("it is not an RSA key: " + e.getMessage(), e);
     }
   }
@@ -63,7 +63,7 @@ record PemFile(Path path, TlsFile part) {
     return certificates().get(0);
   }
 
-  /** The certificate of a file that must have only one. */
+  /** Returns the file's only certificate. Fails if the file contains several. */
   X509Certificate onlyCertificate() throws UnusableCertificateException {
     List<X509Certificate> all = certificates();
     if (all.size() > 1) {
@@ -139,7 +139,10 @@ record PemFile(Path path, TlsFile part) {
         .getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Creates the file with its mode, so that other users can't read a key even for a moment. */
+  /**
+   * Sets the permissions when creating the file, so that other users can't read a key even for a
+   * moment.
+   */
   private void create(byte[] content, String mode) throws IOException {
     try (FileChannel channel =
         FileChannel.open(

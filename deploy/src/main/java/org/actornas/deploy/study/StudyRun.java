@@ -15,8 +15,8 @@ import org.actornas.deploy.config.SearchConfig;
 public record StudyRun(StrategyName strategy, long seed) {
 
   /**
-   * Lists the runs of a study: all strategies with the first seed, then all with the next seed. So
-   * an interrupted study can already compare strategies.
+   * Lists the runs of a study: all strategies with the first seed, then all with the next seed.
+   * This order lets even an interrupted study compare strategies.
    */
   public static List<StudyRun> plan(List<StrategyName> strategies, List<Long> seeds) {
     List<StudyRun> runs = new ArrayList<>();

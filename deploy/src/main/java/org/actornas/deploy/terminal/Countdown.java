@@ -3,10 +3,7 @@ package org.actornas.deploy.terminal;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/**
- * Estimates how long the remaining pieces of some work will take. All pieces take about the same
- * time.
- */
+/** Estimates the remaining time for work that consists of roughly equal pieces. */
 public final class Countdown {
   private final double total;
   private final LongSupplier nanoTime;
@@ -17,7 +14,7 @@ public final class Countdown {
    * Starts to measure.
    *
    * @param doneBefore number of pieces that are done already
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    */
   public Countdown(double doneBefore, double total, LongSupplier nanoTime) {
     this.doneBefore = doneBefore;

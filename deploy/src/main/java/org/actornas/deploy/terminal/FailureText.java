@@ -9,15 +9,15 @@ import java.nio.file.NotDirectoryException;
 import java.util.regex.Pattern;
 
 /**
- * Describes exceptions for users. The message of many exceptions about files is only the name of
- * the file, so this class adds the reason.
+ * Describes exceptions for users. Many file exceptions have only the file name as their message, so
+ * this class adds the reason.
  */
 public final class FailureText {
   private static final Pattern HASH = Pattern.compile("\\b([0-9a-f]{12})[0-9a-f]{52}\\b");
 
   private FailureText() {}
 
-  /** Returns one line. It has the name of the class only if the exception has no message. */
+  /** Returns a one-line description. Uses the class name only if the exception has no message. */
   public static String of(Throwable failure) {
     if (failure instanceof FileSystemException file && file.getFile() != null) {
       return file.getFile() + ": " + reason(file);

@@ -3,7 +3,8 @@ package org.actornas.deploy.terminal;
 import java.util.function.UnaryOperator;
 
 /**
- * A line that is never wider than the terminal. It ends before the first text that does not fit.
+ * A line that is never wider than the terminal. The line is cut before the first string that does
+ * not fit.
  */
 final class FittedLine {
   private final StringBuilder text = new StringBuilder();
@@ -15,7 +16,7 @@ final class FittedLine {
     this.room = style.width();
   }
 
-  /** Appends a text if there is room for all of it. If not, nothing more is appended. */
+  /** Appends a string if all of it fits. Otherwise ignores this string and all later ones. */
   FittedLine add(String plain, UnaryOperator<String> colour) {
     if (plain.length() > room) {
       room = 0;
@@ -29,8 +30,8 @@ final class FittedLine {
   /**
    * Appends a dim name and a value.
    *
-   * @param width room for name and value together. It is fixed, so that the next field does not
-   *     move when the value gets longer
+   * @param width the fixed width of name and value together, so that the next field does not move
+   *     when the value gets longer
    */
   FittedLine field(String name, String value, int width, UnaryOperator<String> colour) {
     int length = name.length() + 1 + value.length();

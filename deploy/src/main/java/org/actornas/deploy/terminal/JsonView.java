@@ -1,5 +1,4 @@
 package org.actornas.deploy.terminal;
-import org.actornas.deploy.json.JsonText;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -12,13 +11,14 @@ import java.util.Map;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.work.Report;
 import org.jspecify.annotations.Nullable;
 
-/** Shows progress and summary as JSON objects of one line. */
+/** Shows progress and summary as single-line JSON objects. */
 final class JsonView {
   private JsonView() {}
 

@@ -12,10 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveScreen implements Screen {
   private static final int REDRAW_MILLIS = 200;
 
-  /**
-   * The width of the time in a log line. If a log line is wrapped, its other lines are indented by
-   * this width.
-   */
+  /** The width of a log line's timestamp. Continuation lines are indented by this width. */
   static final int LOG_INDENT = 9;
 
   private static final int REDRAWS_PER_MEASUREMENT = 25;
@@ -30,7 +27,7 @@ public final class LiveScreen implements Screen {
   private @Nullable Progress lastEpoch;
   private List<Metric> columns = List.of();
 
-  /** Whether the next row needs a heading: it is the first one, or follows lines of the log. */
+  /** Whether the next row needs a heading because it is the first row or follows log lines. */
   private boolean needsHeading = true;
 
   /**

@@ -3,11 +3,14 @@ package org.actornas.deploy.terminal;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Writes numbers for people. NaN becomes a hyphen. */
+/** Formats numbers for display. NaN becomes a hyphen. */
 public final class Numbers {
   private Numbers() {}
 
-  /** About three digits and a unit: {@code 812}, {@code 41.2k}, {@code 7.3M}. */
+  /**
+   * Formats a number with about three digits and a suffix: {@code 812}, {@code 41.2k}, {@code
+   * 7.3M}.
+   */
   static String rough(double value) {
     if (Double.isNaN(value)) {
       return "-";

@@ -1,7 +1,6 @@
 package org.actornas.deploy.terminal;
 
 import java.time.Duration;
-import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.protocol.status.Standing;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +26,8 @@ public record Progress(
     return ShownPhase.of(Phase.labelled(standing.phase()));
   }
 
-  /** The part of the phase that is done, 0 to 1. */
+  /** The completed fraction of the phase, from 0 to 1. */
   double fraction() {
     return standing.total() <= 0 ? 0 : Math.min(1, (double) standing.done() / standing.total());
   }
-
-  
 }

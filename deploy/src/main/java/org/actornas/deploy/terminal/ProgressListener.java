@@ -13,6 +13,6 @@ public interface ProgressListener {
   /** Architectures were evaluated. */
   default void evaluated(List<EvaluatedArchitecture> lines) {}
 
-  /** An epoch has ended with these numbers. */
+  /** Called with the final progress of each epoch. */
   void epochFinished(Progress end);
 }

@@ -23,7 +23,7 @@ public final class ProgressView {
   private static final int MIN_BAR = 5;
   private static final int MAX_BAR = 30;
 
-  /** The columns that a narrow terminal leaves out, in this order. */
+  /** The columns to omit on a narrow terminal, least important first. */
   private static final List<Metric> EXPENDABLE =
       List.of(
           Metric.BUFFER_SIZE,
@@ -37,8 +37,8 @@ public final class ProgressView {
   /**
    * Returns a block of four lines. No line is wider than the terminal.
    *
-   * @param last the previous epoch; null in the first one. A mean of the previous epoch is shown in
-   *     a dim colour until the current epoch has one
+   * @param last the previous epoch; null in the first one. Its means are shown dimmed until the
+   *     current epoch's means are available
    */
   public static List<String> block(Progress now, @Nullable Progress last, Style style) {
     boolean byProgram = now.standing().isByProgram();
@@ -113,7 +113,10 @@ public final class ProgressView {
       String name = isOfSplit ? "best on split" : "minibatch best";
       line.field(name, text(metric, progress), BEST_FIELD, colour);
     } else {
-      String name = metric.heading().replaceFirst(" (ppl|reward)$", ""); // the line names it
+      String name =
+          metric
+              .heading()
+              .replaceFirst(" (ppl|reward)$", ""); // the line's label already names the metric
       line.field(
           metric == Metric.MEAN_REWARD && progress.standing().isByProgram() ? "mean" : name,
           text(metric, progress),

@@ -6,7 +6,7 @@ public interface Screen extends ProgressListener, AutoCloseable {
 
   void summary(Summary summary);
 
-  /** Suggests commands that continue from a search that has ended. */
+  /** Suggests commands to run after a search has ended. */
   void nextSteps(Summary summary);
 
   /** Writes the remaining output and stops. */

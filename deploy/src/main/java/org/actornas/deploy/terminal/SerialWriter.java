@@ -6,8 +6,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes to a screen on its own thread, in the order of the calls, so that a slow pipe or terminal
- * does not delay the search.
+ * Writes to a screen on a dedicated thread, in call order, so that a slow pipe or terminal does not
+ * delay the search.
  */
 final class SerialWriter {
   private static final int CLOSING_SECONDS = 5;
@@ -21,8 +21,8 @@ final class SerialWriter {
           });
 
   /**
-   * Runs a task. After {@link #close} the task runs in the caller's thread, so that no last line is
-   * lost.
+   * Runs a task. After {@link #close} the task runs in the caller's thread, so that late output is
+   * not lost.
    */
   void run(Runnable write) {
     try {
@@ -32,13 +32,13 @@ final class SerialWriter {
     }
   }
 
-  /** Runs a task again and again until the writer is closed. */
+  /** Runs a task periodically until the writer is closed. */
   @SuppressWarnings("FutureReturnValueIgnored") // ends with the thread
   void repeat(Runnable write, long periodMillis) {
     thread.scheduleWithFixedDelay(write, periodMillis, periodMillis, TimeUnit.MILLISECONDS);
   }
 
-  /** Waits a limited time until everything is written. */
+  /** Waits, with a timeout, until all output is written. */
   void close() {
     thread.shutdown();
     try {

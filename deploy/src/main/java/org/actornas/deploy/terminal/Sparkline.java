@@ -10,8 +10,8 @@ public final class Sparkline {
   private Sparkline() {}
 
   /**
-   * Draws one character for each value. The lowest value is the lowest character; a value that is
-   * not finite is a space.
+   * Draws one character for each value. The minimum gets the shortest bar, and non-finite values
+   * become spaces.
    */
   public static String of(List<Double> values, Style style) {
     String levels = style.unicode() ? BLOCKS : ASCII;

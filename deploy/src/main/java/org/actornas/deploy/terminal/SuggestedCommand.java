@@ -5,18 +5,20 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes commands of this program that users can copy to their shell. */
+/** Formats {@code nas} commands that users can paste into a shell. */
 public final class SuggestedCommand {
-  /** A system property: how the user called the program. The start scripts set it. */
+  /**
+   * The system property with the path by which the user invoked the program. The start scripts set
+   * it.
+   */
   private static final String PROGRAM = "nas.program";
 
   private SuggestedCommand() {}
 
   /**
-   * Writes a command. The program is called in the same way as the user called it, for example
-   * {@code ./nas}.
+   * Formats a command, naming the program as the user invoked it, for example {@code ./nas}.
    *
-   * @param arguments such as {@code train --run runs/a}, one word each
+   * @param arguments one string per argument, such as {@code "train", "--run", "runs/a"}
    */
   public static String of(String... arguments) {
     String program =
@@ -27,7 +29,7 @@ public final class SuggestedCommand {
   }
 
   /**
-   * Returns the name by which the user can call a program. It has no folder if the shell finds the
+   * Returns the name by which the user can call a program. Omits the folder if the shell finds the
    * program on its search path.
    *
    * @param called the path by which the program was started
@@ -41,7 +43,7 @@ public final class SuggestedCommand {
     return isOnPath ? String.valueOf(program.getFileName()) : called;
   }
 
-  /** Quotes a text that a shell would not take as one word. */
+  /** Quotes a string that a shell would not take as one word. */
   private static String quoted(String text) {
     return text.matches("[\\w./+:@%,=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

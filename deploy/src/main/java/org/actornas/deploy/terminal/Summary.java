@@ -51,7 +51,7 @@ public record Summary(
     }
   }
 
-  /** The description of a file that only searches for recurrent cells have. */
+  /** The label of the best cell's picture. Only cell searches produce this file. */
   public static final String CELL_PICTURE = "best cell";
 
   /**
@@ -60,7 +60,6 @@ public record Summary(
    * @param strategy name of the strategy, as in the configuration
    * @param epochs number of finished epochs
    * @param complete true if the search ran to its end; false if it was stopped
-   * @param folder of the run
    */
   public record Run(
       String id, String strategy, long seed, int epochs, boolean complete, Path folder) {}
@@ -68,7 +67,7 @@ public record Summary(
   /**
    * An architecture that a program has evaluated.
    *
-   * @param choices the choices by the names of their decisions
+   * @param choices the choices keyed by decision name
    */
   public record Ranked(Map<String, Object> choices, Report report) {
     public Ranked {
@@ -82,7 +81,7 @@ public record Summary(
    *
    * @param scored number of architectures that were evaluated
    * @param planned number of architectures that should have been evaluated
-   * @param distinct number of distinct architectures among them
+   * @param distinct number of distinct architectures evaluated
    * @param infinite number of distinct architectures without a finite result
    */
   public record Samples(int scored, int planned, int distinct, int infinite, Results results) {
@@ -93,7 +92,7 @@ public record Summary(
       for (EvaluatedArchitecture cell : candidates) {
         if (cell.report().isEmpty()) {
           cells.put(cell.architecture(), cell.perplexity());
-        } else { // a program may have evaluated it several times: the best reward counts
+        } else { // a program may evaluate an architecture several times; keep the best reward
           cells.merge(
               cell.architecture(),
               cell.reward(),
@@ -143,7 +142,9 @@ public record Summary(
                     Quality.of(cell.perplexity(), text.unigramPerplexity(), text.vocabulary())));
   }
 
-  /** Returns a sentence for each reason to doubt the result. Some also say what to change. */
+  /**
+   * Returns a sentence for each reason to doubt the result. Some sentences also say what to change.
+   */
   List<String> doubts() {
     if (corpus.isEmpty()) {
       return samples.infinite() == 0
@@ -169,8 +170,8 @@ public record Summary(
   }
 
   /**
-   * The choices of the best architecture by the names of their decisions; empty unless a program
-   * evaluates the architectures.
+   * The choices of the best architecture keyed by decision name; empty unless a program evaluates
+   * the architectures.
    */
   public Map<String, Object> choices() {
     return ranked.isEmpty() ? Map.of() : ranked.get(0).choices();
@@ -181,12 +182,11 @@ public record Summary(
   }
 
   /**
-   * The text that the best cell was measured on: {@code whole-split}, {@code minibatch} or {@code
-   * none}. A single minibatch may have been an easy one.
+   * The data that the best cell was measured on: {@code whole-split}, {@code minibatch} or {@code
+   * none}. A score on a single minibatch may be optimistic.
    */
   public String bestMeasuredOn() {
-    return best.map(
-            cell -> cell.stage() == Phase.DERIVATION ? "whole-split" : "minibatch")
+    return best.map(cell -> cell.stage() == Phase.DERIVATION ? "whole-split" : "minibatch")
         .orElse("none");
   }
 

@@ -146,7 +146,8 @@ final class SummaryView {
     double largest =
         DoubleStream.of(
                 summary.bestPerplexity(),
-                summary.samples().results().mean(), summary.samples().results().median(),
+                summary.samples().results().mean(),
+                summary.samples().results().median(),
                 corpus.unigramPerplexity())
             .filter(Double::isFinite)
             .max()

@@ -3,10 +3,7 @@ package org.actornas.deploy.terminal;
 import java.io.PrintStream;
 import java.util.List;
 
-/**
- * Writes to a terminal: lines that stay and, below them, a block that is rewritten in place.
- * Several threads can use it.
- */
+/** Writes permanent lines to a terminal, above a block that is redrawn in place. Thread-safe. */
 public final class Terminal {
   private static final String ERASE_BELOW = "\033[J";
 

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  */
 public record TerminalProbe(Map<String, String> environment, boolean terminal, Charset charset) {
   /**
-   * A system property: whether standard output is a terminal. The start script sets it, because
-   * Java can't find out.
+   * The system property that says whether standard output is a terminal. The start script sets it,
+   * because Java can't detect this.
    */
   private static final String STDOUT_IS_TERMINAL = "nas.stdout.terminal";
 

@@ -3,7 +3,7 @@ package org.actornas.deploy.terminal;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Writes rows as lines in which each column is as wide as its widest text. */
+/** Formats rows as a table in which each column is as wide as its widest entry. */
 public final class TextTable {
   private static final int GAP = 2;
 
@@ -12,7 +12,7 @@ public final class TextTable {
   /**
    * Writes a table.
    *
-   * @param rows of equal length, the headings first
+   * @param rows equal-length rows, starting with the headings
    */
   public static List<String> lines(List<List<String>> rows) {
     int[] widths =

@@ -1,15 +1,15 @@
 package org.actornas.deploy.terminal;
-import org.actornas.deploy.json.JsonText;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.worker.scratch.TrainedCell;
 import org.actornas.worker.scratch.TrainingListener;
 
 /**
- * Prints the epochs of a training from scratch as JSON. A search whose program is {@code nas train}
+ * Prints the epochs of a training run as JSON. A search whose program is {@code nas train}
  * understands these lines: {@code loss} is the loss on the validation split, in nats per token.
  */
 public final class TrainingJson implements TrainingListener {

@@ -33,7 +33,7 @@ public final class TrainingScreen implements TrainingListener {
   /**
    * @param live whether the progress can be rewritten in place
    * @param epochs the largest number of epochs
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    */
   public TrainingScreen(
       PrintStream out, Style style, boolean live, int epochs, LongSupplier nanoTime) {

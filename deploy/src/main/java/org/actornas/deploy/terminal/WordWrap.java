@@ -11,8 +11,8 @@ final class WordWrap {
    * Breaks a line. A word that is wider than the terminal, such as a path, stays whole, so that
    * users can copy it.
    *
-   * @param line may have colour codes, which take no room
-   * @param indent blanks before each line but the first
+   * @param line the text; colour codes have zero width
+   * @param indent the indentation of continuation lines
    */
   static List<String> lines(String line, int width, int indent) {
     List<String> lines = new ArrayList<>();
@@ -30,8 +30,8 @@ final class WordWrap {
   }
 
   /**
-   * Returns the position of the last blank at which a break makes the line narrow enough. If there
-   * is none, returns the first blank, or -1 if the line has no blank.
+   * Returns the index of the last space at which the line can be broken to fit. Falls back to the
+   * first space, or -1 if there are no spaces.
    */
   private static int lastBreak(String line, int width) {
     int best = -1;

@@ -33,16 +33,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Trains a cell from scratch and exports it to a folder. If the folder has checkpoints of the same
- * training, continues from the last one. Writes curves for TensorBoard, and a checkpoint after each
- * epoch.
+ * training run, continues from the last one. Writes curves for TensorBoard, and a checkpoint after
+ * each epoch.
  */
 public final class CellTraining {
   private static final Logger LOG = LoggerFactory.getLogger(CellTraining.class);
 
-  /**
-   * The most that one step can take from the time budget. If the process is suspended for longer,
-   * the rest does not count.
-   */
+  /** The maximum time charged to the time budget for one step, in case the process is suspended. */
   private static final Duration MAX_STEP = Duration.ofMinutes(5);
 
   private final TrainingPlan plan;
@@ -51,7 +48,7 @@ public final class CellTraining {
 
   /**
    * @param listener receives steps and epochs
-   * @param stopRequested is asked before each step; a stopped training can be resumed
+   * @param stopRequested polled before each step; a stopped training run can be resumed
    */
   public CellTraining(TrainingPlan plan, TrainingListener listener, BooleanSupplier stopRequested) {
     this.plan = plan;
@@ -59,7 +56,7 @@ public final class CellTraining {
     this.stopRequested = stopRequested;
   }
 
-  /** The folder of the checkpoints of a training. */
+  /** The folder of the checkpoints of a training run. */
   public static Path checkpoints(Path directory) {
     return directory.resolve("checkpoints").resolve("from-scratch");
   }
@@ -69,7 +66,7 @@ public final class CellTraining {
    *
    * @return the trained cell, which is exported to best/; empty after a stop
    * @throws org.actornas.checkpoint.UnfitFilesException if the folder has checkpoints, but none is
-   *     whole, or if they belong to another training
+   *     intact, or if they belong to another training run
    * @throws IOException if the folder cannot be written
    * @throws IllegalStateException if no epoch gave a finite validation perplexity
    */
@@ -122,7 +119,7 @@ public final class CellTraining {
     }
   }
 
-  /** Creates a new file for the curves, even if another training started in the same second. */
+  /** Creates a new file for the curves, even if another training run started in the same second. */
   private static EventFile curves(Path folder) throws IOException {
     for (int number = 1; ; number++) {
       String name = number == 1 ? "from-scratch" : "from-scratch-" + number;
@@ -150,7 +147,7 @@ public final class CellTraining {
     Files.createDirectories(best);
     Files.writeString(best.resolve("cell.svg"), CellSvg.draw(plan.cell()));
     Files.writeString(best.resolve("cell.dot"), CellDot.draw(plan.cell()));
-    // last, since result.json says that all files are complete
+    // written last, because result.json marks the export as complete
     BestCellFolder.write(best, trained, plan.corpus().vocabulary());
   }
 

@@ -22,8 +22,8 @@ public record TrainingPlan(
     Path directory, RecurrentCell cell, NodeForm nodeForm, SearchConfig config, Corpus corpus) {
 
   /**
-   * Returns the identity of the training. Only a training with the same identity can resume its
-   * checkpoints.
+   * Returns the identity of the training run. A checkpoint can be resumed only if the identity
+   * matches.
    */
   Identity identity() {
     Identity settings = config.trainingOf(corpus.hash());

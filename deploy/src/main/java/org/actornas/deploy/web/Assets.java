@@ -15,10 +15,7 @@ final class Assets {
           "js", "text/javascript; charset=UTF-8",
           "svg", "image/svg+xml");
 
-  /**
-   * The files that belong to libraries. For each file: the artifact that contains it, and its path
-   * in the artifact.
-   */
+  /** Maps each library file to its artifact and its path within that artifact. */
   private static final Map<String, Library> LIBRARIES =
       Map.of(
           "preact.js",
@@ -31,7 +28,7 @@ final class Assets {
                   "/META-INF/resources/webjars/echarts/%s/dist/echarts.min.js"));
 
   private record Library(String artifact, String path) {
-    /** The path of the file, with the version of the library on the class path. */
+    /** Returns the file's resource path, which includes the library's version. */
     String resource() throws IOException {
       Properties maven = new Properties();
       try (InputStream in =

@@ -13,11 +13,11 @@ import org.actornas.controller.search.Phase;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * Selects and sorts rows of a run's history, and returns a part of them.
+ * Selects and sorts rows of a run's history, and returns one page of them.
  *
  * @param selected whether a row is wanted
- * @param order the value by which the selected rows are sorted; empty for the order of the file.
- *     Rows with equal values keep the order of the file. Rows without the value come last.
+ * @param order the sort key; empty for file order. The sort is stable. Rows with a missing key come
+ *     last.
  * @param descending whether the order is reversed
  * @param offset number of rows to skip
  * @param limit maximum number of rows to return
@@ -45,7 +45,7 @@ record CellQuery(
           each -> each.origin().entropy());
 
   /**
-   * A part of the selected rows.
+   * One page of the selected rows.
    *
    * @param total number of selected rows
    * @param recorded number of all rows in the history
@@ -114,7 +114,9 @@ record CellQuery(
     return all;
   }
 
-  /** Selects the rows between two limits. A row without the value is outside any limit. */
+  /**
+   * Selects the rows whose value is within the given bounds. A missing value satisfies no bound.
+   */
   private static Predicate<EvaluatedArchitecture> within(
       Parameters parameters, String name, ToDoubleFunction<EvaluatedArchitecture> value) {
     Optional<Double> lowest = parameters.number(name + "_from");

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of a run's history, as the page shows it.
  *
- * @param line number of the row's line in history.jsonl, from 1
- * @param report of the program that evaluated the architecture; null if it was evaluated with
- *     shared weights
+ * @param line the line number in history.jsonl, from 1
+ * @param report the evaluation program's report; null if the architecture was evaluated with shared
+ *     weights
  */
 record CellRow(
     int line,

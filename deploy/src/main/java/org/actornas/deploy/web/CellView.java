@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * An architecture and all its evaluations in a run.
  *
  * @param cell the nodes of the recurrent cell; null if a program evaluates the architectures
- * @param names of the decisions
+ * @param names the decision names
  */
 record CellView(
     @JsonUnwrapped @Nullable Cell cell,

@@ -23,8 +23,8 @@ final class Changes {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The longest time without a message. It is shorter than the time after which Akka closes an idle
-   * connection.
+   * The longest time without a message. It is shorter than the timeout for idle connections in
+   * Akka.
    */
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
@@ -32,7 +32,7 @@ final class Changes {
 
   /**
    * Returns events with the name {@code runs}. Each event contains the names of the runs that were
-   * added, changed or deleted since the event before. This call blocks while it reads the folder.
+   * added, changed or deleted since the previous event. This call blocks while it reads the folder.
    */
   static Source<ServerSentEvent, NotUsed> of(RunsFolder runs, Executor blocking) {
     Map<String, String> first = states(runs);

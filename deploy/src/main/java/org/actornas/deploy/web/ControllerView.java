@@ -10,12 +10,12 @@ import org.actornas.protocol.architecture.SearchSpace;
 /**
  * Shows how the controller's decisions change during a search.
  *
- * @param names of the decisions, such as {@code prev_1}
+ * @param names the decision names, such as {@code prev_1}
  * @param choices number of choices of each decision
  */
 record ControllerView(List<String> names, List<Integer> choices, List<Epoch> epochs) {
 
-  /** An epoch, which may not have ended. */
+  /** An epoch, possibly still in progress. */
   record Epoch(int epoch, @JsonUnwrapped SampledDecisions decisions) {}
 
   static ControllerView of(RunRecord record) {

@@ -24,7 +24,7 @@ record EffectsView(long cells, List<Effect> effects) {
   /**
    * The effect of a choice.
    *
-   * @param name of the decision, such as {@code prev_2}
+   * @param name the decision name, such as {@code prev_2}
    * @param label the choice in words, such as {@code node 1}
    */
   record Effect(String name, String label, @JsonUnwrapped ChoiceEffect effect) {}

@@ -15,7 +15,7 @@ public final class KnownHosts extends AllDirectives {
   private final String own;
 
   /**
-   * @param own the host that the server listens at
+   * @param own the host that the server listens on
    */
   public KnownHosts(String own) {
     this.own = own;

@@ -11,13 +11,7 @@ import org.actornas.deploy.logging.RecordedLog;
 import org.actornas.protocol.log.LogEvent;
 import org.slf4j.event.Level;
 
-/**
- * The newest lines of a log that a user wants to see.
- *
- * @param files the names of the log files
- * @param events the names of all events that the program can log
- * @param lines the lines, the oldest first
- */
+/** The newest log lines that match the user's filter. */
 record LogView(List<String> files, List<String> events, List<JsonNode> lines) {
   private static final int MOST_LINES = 5000;
   private static final int USUAL_LINES = 500;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MemoryView(@Nullable State untrained, @Nullable State trained) {
 
-  /** The numbers of {@link ControllerState}. */
+  /** The measurements from a {@link ControllerState}. */
   record State(double index, double effectiveRank, double dependence) {
     static State of(ControllerState state) {
       return new State(state.index(), state.effectiveRank(), state.dependence());

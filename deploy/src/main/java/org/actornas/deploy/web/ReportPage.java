@@ -10,7 +10,7 @@ import org.actornas.deploy.evidence.IncomparableRunsException;
 import org.actornas.deploy.evidence.RunReport;
 import org.actornas.deploy.evidence.UnreadableRunException;
 
-/** Creates the report on some runs as an HTML page. It leaves no files. */
+/** Renders a report on the given runs as an HTML page, without leaving files behind. */
 final class ReportPage {
   private ReportPage() {}
 

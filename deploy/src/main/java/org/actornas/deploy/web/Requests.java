@@ -19,7 +19,7 @@ import org.actornas.deploy.evidence.UnreadableRunException;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 
-/** Answers requests by calls that may block, and reports failures as JSON with a message. */
+/** Runs request handlers that may block, and reports failures as JSON with a message. */
 final class Requests extends AllDirectives {
   private final Executor blocking;
 

@@ -32,14 +32,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns the columns of epochs.csv
  * @param unigramPerplexity the perplexity of a model that knows only the word frequencies; NaN
- *     until the text has been read
+ *     until the corpus has been read
  * @param maxEntropy the entropy of random choices, in nats per cell
- * @param decisions of the search space
  * @param numbers names of the numbers that the program reports besides the reward
  * @param best the best architecture; null before the first evaluation
  * @param trained the best cell after training from scratch; null if it has not been trained
  * @param notes sentences about the results so far
- * @param facts about the run, as pairs of a name and a value
+ * @param facts name-value pairs that describe the run
  */
 record RunDetails(
     @JsonUnwrapped RunSummary summary,
@@ -95,7 +94,7 @@ record RunDetails(
    * The best architecture.
    *
    * @param measuredOn {@code whole-split}, {@code minibatch} or {@code program}
-   * @param report of the program that evaluated the architecture; null if it was evaluated with
+   * @param report the evaluation program's report; null if the architecture was evaluated with
    *     shared weights
    */
   record Best(

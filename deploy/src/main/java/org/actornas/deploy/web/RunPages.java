@@ -56,8 +56,8 @@ public final class RunPages extends AllDirectives {
   /**
    * Describes this server to the page.
    *
-   * @param folder of the runs
-   * @param version and commit of the program
+   * @param folder the runs folder
+   * @param version the program's version and commit
    * @param cluster whether a core node of a cluster serves the page
    */
   public record Place(String folder, String version, boolean cluster) {}
@@ -69,9 +69,9 @@ public final class RunPages extends AllDirectives {
   }
 
   /**
-   * @param folder of the runs
-   * @param nodeLogs the log folder of this node. It has the logs of runs on a cluster, because
-   *     these runs have no log folder of their own
+   * @param folder the runs folder
+   * @param nodeLogs the log folder of this node. Cluster runs log here, because they have no log
+   *     folder of their own
    */
   public RunPages(
       ActorSystem<?> system, Path folder, Path nodeLogs, Place place, InstantSource clock) {
@@ -116,7 +116,7 @@ public final class RunPages extends AllDirectives {
         path("drawing", () -> requests.response(this::drawing)),
         path("export", () -> requests.response(this::export)),
         // a report takes longer than other requests. Only one is created at a time, because it
-        // needs much memory.
+        // needs a lot of memory.
         path("report", () -> withoutRequestTimeout(() -> requests.response(this::report, reports))),
         path(
             "changes",
@@ -144,8 +144,8 @@ public final class RunPages extends AllDirectives {
   }
 
   /**
-   * Reads the log of a run or, if the request names no run, of this node. The logs of runs on a
-   * cluster are in the logs of the nodes.
+   * Reads a run's log, or this node's log if the request names no run. Cluster runs write to the
+   * nodes' logs.
    */
   private LogView log(Parameters parameters) throws IOException, MissingException {
     String name = parameters.text("run").orElse("");

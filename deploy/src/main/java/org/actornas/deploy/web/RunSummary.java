@@ -16,16 +16,16 @@ import org.actornas.deploy.run.CorpusFacts;
  *
  * @param problem why the run can't be read; empty if it can
  * @param epochs number of finished epochs
- * @param meanPerplexity of the cells of the last finished epoch
+ * @param meanPerplexity the mean over the cells of the last finished epoch
  * @param bestPerplexity the lowest perplexity of a candidate on the whole validation split
- * @param seconds that the finished epochs took
+ * @param seconds total duration of the finished epochs
  * @param remainingSeconds estimated time to the end; NaN if unknown
  * @param curve mean perplexity of each epoch, or mean reward if a program evaluates the
  *     architectures
- * @param meanReward of the last finished epoch, if a program evaluates the architectures; NaN if
- *     not
- * @param bestReward the highest reward of all architectures, if a program evaluates them; NaN if
- *     not
+ * @param meanReward the mean reward of the last finished epoch, if a program evaluates the
+ *     architectures; otherwise NaN
+ * @param bestReward the highest reward of all architectures, if a program evaluates them; otherwise
+ *     NaN
  * @param byProgram whether a program evaluates the architectures
  */
 record RunSummary(

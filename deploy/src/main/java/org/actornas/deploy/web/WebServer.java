@@ -24,7 +24,7 @@ public final class WebServer implements AutoCloseable {
    *
    * @param runs the folder of the runs
    * @param port the port; 0 for any free port
-   * @param version and commit of the program
+   * @param version the program's version and commit
    * @throws ExecutionException if the server can't listen at this address
    */
   public static WebServer start(Path runs, String host, int port, String version)

@@ -1,14 +1,13 @@
 package org.actornas.deploy.client;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.controller.search.Metric;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.web.ApiDescription;
 import org.actornas.protocol.ControllerProtocol.Status;
@@ -19,11 +18,8 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
-import org.actornas.protocol.wire.StandingWire;
 import org.actornas.protocol.work.Lease;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterStatusTest {
   @Test
@@ -93,28 +89,27 @@ class ClusterStatusTest {
                     List.of(node)),
                 ""));
 
-    
     ApiDescription.read().require("/status", 200, json);
     JsonMapper lenient = JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
-assertThat(lenient.readTree(json)).isEqualTo(lenient.readTree(
-            "{'stage':'running','run':'r','priority':1,'weight':2,'message':'','search':{'epoch':2,'epochs':9,"
-                + "'phase':'shared','done':1,'total':6,'train_loss':4.0,'mean_perplexity':null,"
-                + "'best_perplexity':7.5,'reward':1.25,'baseline':1.5,'entropy':30.0,"
-                + "'reconstruction_loss':null,'buffer_size':7,'buffer_capacity':9,"
-                + "'last_failure':'the worker is gone','failure_seconds':70.0,"
-                + "'checkpoint_seconds':12.0,'checkpoint_fails':true,"
-                + "'elapsed_seconds':60.0,'remaining_seconds':null},"
-                + "'workers':[{'id':'w-1','device':'cpu','tasks_done':3,"
-                + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
-                + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"
-                + "'searches':[{'stage':'running','run':'r','priority':1,'weight':2,'message':'',"
-                + "'epoch':2,'epochs':9,'checkpoint_seconds':12.0,'checkpoint_fails':true}],"
-                + "'nodes':[{'name':'w','address':'10.0.0.2:25520','roles':['worker'],"
-                + "'member':'up','reachable':true,'devices':['cpu','cpu'],'tokens_per_second':9000,"
-                + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}]}"));
+    assertThat(lenient.readTree(json))
+        .isEqualTo(
+            lenient.readTree(
+                "{'stage':'running','run':'r','priority':1,'weight':2,'message':'','search':{'epoch':2,'epochs':9,"
+                    + "'phase':'shared','done':1,'total':6,'train_loss':4.0,'mean_perplexity':null,"
+                    + "'best_perplexity':7.5,'reward':1.25,'baseline':1.5,'entropy':30.0,"
+                    + "'reconstruction_loss':null,'buffer_size':7,'buffer_capacity':9,"
+                    + "'last_failure':'the worker is gone','failure_seconds':70.0,"
+                    + "'checkpoint_seconds':12.0,'checkpoint_fails':true,"
+                    + "'elapsed_seconds':60.0,'remaining_seconds':null},"
+                    + "'workers':[{'id':'w-1','device':'cpu','tasks_done':3,"
+                    + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
+                    + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"
+                    + "'searches':[{'stage':'running','run':'r','priority':1,'weight':2,'message':'',"
+                    + "'epoch':2,'epochs':9,'checkpoint_seconds':12.0,'checkpoint_fails':true}],"
+                    + "'nodes':[{'name':'w','address':'10.0.0.2:25520','roles':['worker'],"
+                    + "'member':'up','reachable':true,'devices':['cpu','cpu'],'tokens_per_second':9000,"
+                    + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}]}"));
   }
-
-  
 
   @Test
   void a_command_reads_the_status_of_a_program_that_has_no_reward_yet() throws IOException {

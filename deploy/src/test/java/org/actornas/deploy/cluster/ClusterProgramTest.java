@@ -1,5 +1,4 @@
 package org.actornas.deploy.cluster;
-import org.actornas.controller.search.EvaluatedArchitecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;

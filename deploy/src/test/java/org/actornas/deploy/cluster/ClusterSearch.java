@@ -92,11 +92,9 @@ record ClusterSearch(int epochs, List<String> settings) {
     assertThat(steps)
         .allSatisfy(
             line -> {
-              assertThat(line.epoch())
-                  .isEqualTo((int) (line.step() / STEPS) + 1);
+              assertThat(line.epoch()).isEqualTo((int) (line.step() / STEPS) + 1);
               assertThat(line.origin().policyVersion()).isEqualTo(line.step());
-              assertThat(line.origin().weightsVersion())
-                  .isEqualTo((long) LEASES * line.epoch());
+              assertThat(line.origin().weightsVersion()).isEqualTo((long) LEASES * line.epoch());
             });
     assertThat(of(history, Phase.DERIVATION))
         .extracting(EvaluatedArchitecture::step)

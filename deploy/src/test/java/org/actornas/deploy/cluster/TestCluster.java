@@ -23,9 +23,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.deploy.Machine;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.client.ClusterException;
-import org.actornas.deploy.client.ClusterStatus;
 import org.actornas.deploy.client.Token;
-import org.actornas.deploy.json.JsonText;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -408,7 +406,6 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
     System.out.printf("%s: %.1f s%n", what, Duration.between(from, to).toMillis() / 1000.0);
   }
 
-  
   static JsonNode tree(String json) {
     try {
       return new JsonMapper().readTree(json);

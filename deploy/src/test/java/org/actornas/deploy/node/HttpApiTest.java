@@ -161,10 +161,10 @@ class HttpApiTest {
         400,
         "priority is invalid");
     require(
-        post(node.resolve("/search/stop"), TOKEN, "[\"a\"]").join(),
-        400,
-        "the body is invalid");
-    require(post(node.resolve("/search/stop"), TOKEN, "null").join(), 400, "an object"); require(post(node.resolve("/search"), TOKEN, "{\"config\": 5}").join(), 400, "config is invalid");
+        post(node.resolve("/search/stop"), TOKEN, "[\"a\"]").join(), 400, "the body is invalid");
+    require(post(node.resolve("/search/stop"), TOKEN, "null").join(), 400, "an object");
+    require(
+        post(node.resolve("/search"), TOKEN, "{\"config\": 5}").join(), 400, "config is invalid");
     require(
         post(node.resolve("/search/weight"), TOKEN, "{\"weight\": 0}").join(), 400, "at least 1");
   }

@@ -83,9 +83,7 @@ final class Invariants {
                 (long) plan.search().controller().architecturesPerStep()));
     same(
         "scored candidates",
-        saved.history().stream()
-            .filter(line -> line.stage() == Phase.DERIVATION)
-            .toList(),
+        saved.history().stream().filter(line -> line.stage() == Phase.DERIVATION).toList(),
         state.scored());
   }
 
@@ -97,8 +95,7 @@ final class Invariants {
         line.perplexity(),
         SearchPlan.perplexity(line.architecture(), version));
     if (!plan.isOverlapped() || line.stage() == Phase.DERIVATION) {
-      same(
-          "version of the weights", version, (long) line.epoch() * plan.trainingTasks());
+      same("version of the weights", version, (long) line.epoch() * plan.trainingTasks());
     }
   }
 
@@ -118,9 +115,7 @@ final class Invariants {
         state.scored().stream().map(EvaluatedArchitecture::architecture).distinct().count();
     same(
         "candidates trained from scratch",
-        saved.history().stream()
-            .filter(line -> line.stage() == Phase.RETRAINING)
-            .count(),
+        saved.history().stream().filter(line -> line.stage() == Phase.RETRAINING).count(),
         Math.min(plan.search().candidates().retrained(), distinct));
     // there are as many pushes as tasks, and each task has changed the weights, so each took effect
     // once

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.actornas.protocol.log.Labelled;
 
-/**
- * The activation function of a cell node. In decisions, an activation is a number: its position in
- * this list, from 0.
- */
+/** The activation function of a cell node. A decision encodes an activation as its ordinal. */
 public enum Activation implements Labelled {
   TANH,
   RELU,

@@ -6,10 +6,9 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * A point of a {@link SearchSpace}: for each decision, the number of the choice that was made.
- * Immutable.
+ * A point of a {@link SearchSpace}: for each decision, the index of the selected choice. Immutable.
  *
- * <p>The text of an architecture is its decisions in order, separated by blanks.
+ * <p>The text of an architecture is its decisions in order, separated by spaces.
  */
 public final class Architecture {
   private final int[] decisions;
@@ -65,7 +64,7 @@ public final class Architecture {
     return decisions.length;
   }
 
-  /** The decision at a position of the sampling order, from 0. */
+  /** Returns the decision at a zero-based position in sampling order. */
   public int decision(int step) {
     return decisions[step];
   }
@@ -87,7 +86,7 @@ public final class Architecture {
     return differing;
   }
 
-  /** The decisions, separated by blanks. */
+  /** The decisions, separated by spaces. */
   @JsonValue
   public String text() {
     return Arrays.stream(decisions).mapToObj(Integer::toString).collect(Collectors.joining(" "));

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The text forms of a cell: those of this program, and those of other public programs that search
+ * The text forms of a cell: this program's own, and those of other published programs that search
  * the same space.
  *
  * <p>Other programs support only highway nodes, and some have a fixed activation for the first
- * node. A form rejects cells that the other program does not support, and texts of cells outside
- * this program's search space. So a text means the same cell in both programs.
+ * node. Writing fails if the other program does not support the cell. Reading fails if the cell is
+ * outside this program's search space. A text therefore means the same cell in both programs.
  */
 public enum ArchitectureForm {
   /**
@@ -30,21 +30,21 @@ public enum ArchitectureForm {
 
   /**
    * The value of {@code --fixed_arc} in enas_lm (google-research): the decisions without the first
-   * one, which is always tanh. The numbers of two activations differ from those of this program:
-   * sigmoid is 2 and identity is 3.
+   * one, which is always tanh. Two activations are numbered differently in enas_lm: sigmoid is 2
+   * and identity is 3.
    *
    * <p>The text stands for the cell that {@code enas_lm.src.tpu.fixed} builds by default. The
    * output of this cell is the mean of its leaves. With {@code enas_lm.src.fixed} or {@code
-   * --nochild_average_loose_ends}, the output is the mean of all nodes except the first. That is
-   * another cell, unless all these nodes are leaves.
+   * --nochild_average_loose_ends}, the output is the mean of all nodes except the first. The two
+   * outputs are equal only if all those nodes are leaves.
    */
   FIXED_ARC("fixed-arc", "enas_lm's"),
 
   /**
-   * The file dag.json of carpedm20/ENAS-pytorch. ENAS-pytorch gives the mean of the leaves to the
-   * softmax, but carries the value of the last node to the next time step. The file does not record
-   * this difference. This class follows the graph in the file, in which the mean ({@code avg})
-   * leads to the next state ({@code h[t]}).
+   * The file dag.json of carpedm20/ENAS-pytorch. ENAS-pytorch feeds the mean of the leaves to the
+   * softmax, but carries the value of the last node to the next time step. This class instead
+   * follows the graph in the file, where the mean ({@code avg}) becomes the next state ({@code
+   * h[t]}).
    */
   DAG_JSON("dag-json", "ENAS-pytorch's"),
 
@@ -64,8 +64,8 @@ public enum ArchitectureForm {
   private final String label;
 
   /**
-   * The name of the other program in the genitive, such as {@code DARTS's}; empty for the forms of
-   * this program.
+   * The possessive form of the other program's name, such as {@code DARTS's}; empty for the forms
+   * of this program.
    */
   private final String whose;
 
@@ -194,7 +194,7 @@ public enum ArchitectureForm {
   }
 
   /**
-   * Finds the form of a text by its first characters.
+   * Detects the form of a text from its first characters.
    *
    * @throws InvalidArchitectureException if the text has none of the forms
    */

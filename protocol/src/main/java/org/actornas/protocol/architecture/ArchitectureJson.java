@@ -32,9 +32,9 @@ import java.util.stream.StreamSupport;
  * }</pre>
  *
  * <p>If the output of the cell is {@link CellOutput#ALL}, the file also has {@code "output" :
- * "all"}. {@code parents} contains the nodes that nodes 1 to N-1 read. {@code decisions} contains
- * the same activations and parents again, in sampling order. A file is rejected if {@code
- * decisions} contradicts the other values.
+ * "all"}. {@code parents} contains the parents of nodes 1 to N-1. {@code decisions} contains the
+ * same activations and parents again, in sampling order. A file is rejected if {@code decisions}
+ * contradicts the other values.
  */
 public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   private static final int VERSION = 1;
@@ -121,8 +121,8 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   }
 
   /**
-   * Checks that a file equals the one that this class writes for the same decisions. So the values
-   * in the file cannot contradict each other.
+   * Checks that a file is consistent by comparing it with this class's output for the same
+   * decisions.
    */
   private void requireSame(JsonNode file) {
     ObjectNode expected = tree();

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The file dag.json of carpedm20/ENAS-pytorch. For every node, it lists the nodes that read this
- * node, each as {@code [number, name]}. A cell of two nodes:
+ * The file dag.json of carpedm20/ENAS-pytorch. It maps each node to its successors, each as {@code
+ * [number, name]}. A cell of two nodes:
  *
  * <pre>{@code
  * {
@@ -40,7 +40,7 @@ final class DagJson {
   private DagJson() {}
 
   /**
-   * An entry in the list of a node: another node that reads it.
+   * A successor of a node.
    *
    * @param name the name of the node's activation; {@code avg} for the mean and {@code h[t]} for
    *     the output. ENAS-pytorch ignores the case
@@ -87,10 +87,7 @@ final class DagJson {
     return readers;
   }
 
-  /**
-   * Parses a cell and checks that the text has the same content as the one that this class writes
-   * for the cell.
-   */
+  /** Parses a cell and checks that writing it back gives the same content. */
   static RecurrentCell parse(String text) {
     Map<Integer, List<Reader>> given = read(text);
     RecurrentCell cell = RecurrentCell.of(decisions(given));
@@ -109,7 +106,6 @@ final class DagJson {
     return cell;
   }
 
-  /** Returns the decisions of the cell. */
   private static int[] decisions(Map<Integer, List<Reader>> readers) {
     int nodes =
         readers.values().stream()

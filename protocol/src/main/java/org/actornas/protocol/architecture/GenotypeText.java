@@ -36,8 +36,8 @@ final class GenotypeText {
       Pattern.compile("range\\s*\\(\\s*(?:(\\d{1,2})\\s*,\\s*)?(\\d{1,2})\\s*\\)");
 
   /**
-   * Parses a genotype as JSON. The text must have brackets instead of parentheses, and colons
-   * instead of equals signs.
+   * Parses a genotype as JSON. The caller first replaces parentheses with brackets and equals signs
+   * with colons.
    */
   private static final JsonMapper PYTHON =
       ArchitectureJson.MAPPER

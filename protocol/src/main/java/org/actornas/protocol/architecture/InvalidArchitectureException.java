@@ -1,6 +1,6 @@
 package org.actornas.protocol.architecture;
 
-/** A text, file or list of decisions is not an architecture. The message says why. */
+/** Thrown if a text, file or list of decisions is not an architecture. The message says why. */
 public final class InvalidArchitectureException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param output the nodes whose mean is the cell's output
  */
 public record RecurrentCell(Architecture architecture, CellOutput output) {
-  /** The largest number of nodes. */
+  /** The maximum number of nodes. */
   public static final int MAX_NODES = 64;
 
   /**
@@ -127,7 +127,7 @@ public record RecurrentCell(Architecture architecture, CellOutput output) {
         : leaves();
   }
 
-  /** The decisions, separated by blanks. */
+  /** The decisions, separated by spaces. */
   @Override
   public String toString() {
     return architecture.text();

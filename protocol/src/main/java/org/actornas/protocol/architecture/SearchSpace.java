@@ -42,11 +42,10 @@ public record SearchSpace(List<Decision> decisions) {
   }
 
   /**
-   * A condition of a decision: an earlier decision is made, and its choice is one of the given
-   * choices.
+   * Requires that an earlier decision is made and has one of the given choices.
    *
    * @param step the position of the earlier decision, from 0
-   * @param values the numbers of the choices with which the condition holds
+   * @param values the indices of the choices that satisfy the condition
    */
   public record Condition(int step, Set<Integer> values) {
     public Condition {
@@ -124,8 +123,8 @@ public record SearchSpace(List<Decision> decisions) {
   /**
    * Checks that an architecture belongs to this space. A decision that is not made has the value 0.
    *
-   * @throws InvalidArchitectureException if it does not. The message names the first wrong decision
-   *     and says what would be right
+   * @throws InvalidArchitectureException if the architecture is outside the space. The message
+   *     names the first wrong decision and says what would be right
    */
   public void require(Architecture architecture) {
     int[] values = architecture.decisions();
@@ -196,9 +195,9 @@ public record SearchSpace(List<Decision> decisions) {
   }
 
   /**
-   * Changes the choice of one random decision that the architecture makes. If other decisions are
-   * made because of this change, their choices are drawn uniformly. If no decision has another
-   * choice, the method returns the same architecture.
+   * Changes the choice of one random decision that the architecture makes. If the change enables
+   * other decisions, their choices are drawn uniformly. If no decision has more than one choice,
+   * the architecture is returned unchanged.
    */
   public Architecture mutate(Architecture architecture, RandomGenerator random) {
     int[] values = architecture.decisions();

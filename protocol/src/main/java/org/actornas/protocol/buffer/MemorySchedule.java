@@ -1,8 +1,8 @@
 package org.actornas.protocol.buffer;
 
 /**
- * The schedule for filling and reading the memory buffer. Epochs count from 1. The numbers below
- * are those in section 3 of the paper (Adam and Lorraine, 2019).
+ * The schedule for filling and reading the memory buffer. Epochs count from 1. The values below
+ * come from section 3 of the paper (Adam and Lorraine, 2019).
  *
  * @param firstEpoch the first epoch at whose end architectures are stored: 5
  * @param samplesPerEpoch how many architectures are stored at the end of each epoch until the

@@ -23,7 +23,7 @@ public enum SearchStage implements Labelled {
   /** The search cannot be completed. */
   FAILED;
 
-  /** Whether the search has not ended. */
+  /** Whether the search is still open. */
   public boolean isOpen() {
     return this == QUEUED
         || this == STARTING

@@ -2,14 +2,14 @@ package org.actornas.protocol.log;
 
 import java.util.Locale;
 
-/** An enum whose constants have names in logs, in files and on screens. */
+/** An enum whose constants have user-facing names. */
 public interface Labelled {
-  /** The name for users, such as {@code no-gain} for {@code NO_GAIN}. */
+  /** The user-facing name, such as {@code no-gain} for {@code NO_GAIN}. */
   default String label() {
     return labelOf((Enum<?>) this);
   }
 
-  /** The name for users of a constant of any enum. */
+  /** Returns the user-facing name of any enum constant. */
   static String labelOf(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -152,7 +152,7 @@ public enum LogEvent implements Labelled {
 
   private final Level level;
 
-  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> keys;
 
   LogEvent(Level level, String... keys) {

@@ -19,13 +19,16 @@ import java.util.stream.Stream;
 /**
  * Maps the components of a record to the fields of protobuf messages. If the record implements a
  * sealed interface, its fields are in two messages: one of its own, and one that all
- * implementations of the interface have in common. For other records, both are the same message.
+ * implementations of the interface have in common. Any other record uses a single message.
  */
 final class RecordFields {
   private final Constructor<?> constructor;
   private final List<Component> components = new ArrayList<>();
 
-  /** The accessor of the map that holds all other fields; empty if the record has no map. */
+  /**
+   * The accessor of the map that holds the fields without a matching component; empty if the record
+   * has no map.
+   */
   private final Optional<Method> others;
 
   private record Component(Method accessor, FieldDescriptor field, RecordMapper.Form form) {
@@ -48,7 +51,9 @@ final class RecordFields {
       throw new IllegalArgumentException(type + " is not public", e);
     }
     this.others =
-        Arrays.stream(all).reduce((first, second) -> second).filter(last -> last.getType() == Map.class)
+        Arrays.stream(all)
+            .reduce((first, second) -> second)
+            .filter(last -> last.getType() == Map.class)
             .map(RecordComponent::getAccessor);
     for (RecordComponent component :
         Arrays.copyOf(all, all.length - (others.isPresent() ? 1 : 0))) {

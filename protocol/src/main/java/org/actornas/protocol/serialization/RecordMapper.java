@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * number, String, boolean    the same
  * record                     a message
- * sealed interface           a message with a oneof of its implementations; fields beside the
+ * sealed interface           a message with a oneof of its implementations; fields outside the
  *                            oneof are components of all implementations
  * enum                       an enum, whose values begin with its name: SEARCH_STAGE_RUNNING
  * List                       a repeated field
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An {@link Architecture} is not a record, so this class converts it explicitly.
  */
 final class RecordMapper {
-  /** The protobuf form of a type: it turns a value into the content of a field, and back. */
+  /** Converts values of one type to and from protobuf field values. */
   record Form(Function<Object, Object> write, Function<Object, Object> read) {}
 
   private static final Form SAME = new Form(value -> value, value -> value);
@@ -137,8 +137,7 @@ final class RecordMapper {
 
   private Form sealedForm(Class<?> type, Message message) {
     OneofDescriptor oneof = message.getDescriptorForType().getOneofs().get(0);
-    Map<Object, Implementation> implementations =
-        new HashMap<>(); // each implementation by its type and by its field
+    Map<Object, Implementation> implementations = new HashMap<>(); // keyed by both type and field
     for (Class<?> subtype : type.getPermittedSubclasses()) {
       FieldDescriptor field =
           message.getDescriptorForType().findFieldByName(snakeCase(subtype.getSimpleName()));

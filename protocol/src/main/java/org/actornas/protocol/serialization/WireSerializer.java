@@ -37,7 +37,7 @@ public final class WireSerializer extends SerializerWithStringManifest
   /** Identifies this serializer in messages between nodes, so it must never change. */
   public static final int IDENTIFIER = 790_438;
 
-  /** Every message by its manifest. A manifest is never used again for another message. */
+  /** The message types by manifest. Never reuse a manifest for a different type. */
   static final Map<String, Class<? extends WireMessage>> MESSAGES =
       Map.ofEntries(
           entry("C1", ControllerProtocol.RequestWork.class),

@@ -1,4 +1,4 @@
-/** Converts messages between nodes to protobuf and back, for Akka. */
+/** Serializes inter-node messages with protobuf, for Akka. */
 @NullMarked
 package org.actornas.protocol.serialization;
 

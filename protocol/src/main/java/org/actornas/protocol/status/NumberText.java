@@ -2,9 +2,9 @@ package org.actornas.protocol.status;
 
 import java.util.Locale;
 
-/** Writes numbers for people, in the same form on the console, in the status and in reports. */
+/** Formats numbers consistently for the console, the status and reports. */
 public final class NumberText {
-  /** Numbers from this one on are written with an exponent, because only their size matters. */
+  /** The threshold for scientific notation. For larger numbers, only the magnitude matters. */
   private static final double LARGE = 10_000;
 
   private static final double LARGEST_INTEGER = 1e15;

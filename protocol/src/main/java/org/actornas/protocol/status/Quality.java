@@ -7,9 +7,7 @@ import org.actornas.protocol.log.Labelled;
 public enum Quality implements Labelled {
   /** The model predicts better than word frequencies alone. */
   USEFUL,
-  /**
-   * Word frequencies alone predict better, so the model has learned too little to judge its cell.
-   */
+  /** The model predicts worse than word frequencies alone, so it says little about its cell. */
   WORSE_THAN_FREQUENCIES,
   /**
    * The model is no better than choosing words at random. The training diverged or has hardly
@@ -43,8 +41,7 @@ public enum Quality implements Labelled {
   }
 
   /**
-   * Tells users why they should not trust the result of a search whose best cell has this quality;
-   * empty if the quality is good.
+   * Returns a warning for a search whose best cell has this quality; empty if the quality is good.
    *
    * @param perplexity the perplexity of the best cell, as text
    */

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param total the number of steps of this phase
  * @param trainLoss the mean training loss of this epoch so far, nats per token
  * @param bufferCapacity the largest number of entries; 0 if the strategy has no memory buffer
- * @param metrics the current values of metrics, by their columns in epochs.csv
+ * @param metrics the current values of metrics, keyed by column name in epochs.csv
  */
 public record Standing(
     int epoch,

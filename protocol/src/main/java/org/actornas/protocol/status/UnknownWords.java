@@ -5,12 +5,12 @@ import java.util.Optional;
 
 /**
  * The share of words in each split that are not in the vocabulary, 0 to 1. The language model sees
- * all these words as {@code <unk>}, which is easy to predict. So the more unknown words a text has,
- * the less a perplexity says. NaN means that the run was made by an earlier version of the program,
+ * all these words as {@code <unk>}, which is easy to predict. Unknown words therefore make a
+ * perplexity less meaningful. NaN means that the run was made by an earlier version of the program,
  * which did not record the shares.
  */
 public record UnknownWords(double train, double valid, double test) {
-  /** From this share on, users are warned. */
+  /** The share of unknown words that triggers a warning. */
   static final double MANY = 0.3;
 
   public static final UnknownWords NOT_RECORDED =

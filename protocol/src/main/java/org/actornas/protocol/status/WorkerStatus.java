@@ -6,8 +6,8 @@ import org.actornas.protocol.work.Lease.LeaseId;
 /**
  * One worker, as the controller sees it.
  *
- * @param id such as {@code worker-1}
- * @param device such as {@code cpu}
+ * @param id the worker's name, such as {@code worker-1}
+ * @param device its device, such as {@code cpu}
  * @param lease the lease that the worker works on; empty if it has none
  * @param tasksDone number of tasks whose results were accepted
  * @param idle why the worker has no lease; empty if it has one

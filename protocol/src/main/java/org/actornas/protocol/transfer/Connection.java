@@ -22,8 +22,8 @@ import org.actornas.protocol.weights.WeightsAddress;
 
 /**
  * One end of a connection between a worker and a store, with or without TLS. Reads and writes
- * block. Another thread can end a blocked call: it calls {@link #close} or interrupts the blocked
- * thread.
+ * block. Another thread can abort a blocked call by calling {@link #close} or by interrupting the
+ * blocked thread.
  *
  * <p>A connection begins with 36 bytes from the worker: {@link #VERSION} and the SHA-256 of the
  * store's key. {@link FrameChannel} describes the rest.
@@ -39,7 +39,7 @@ final class Connection implements Closeable {
   private static final String[] CIPHERS = {"TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"};
 
   /**
-   * Moves some bytes between a buffer and the peer. Returns their number, or -1 if the peer has
+   * Moves some bytes between a buffer and the peer. Returns the byte count, or -1 if the peer has
    * closed the connection.
    */
   private interface Transfer {
@@ -158,8 +158,8 @@ final class Connection implements Closeable {
   }
 
   /**
-   * Creates a buffer of the kind that is fastest for this connection. TLS needs a buffer with an
-   * array.
+   * Creates a buffer of the kind that is fastest for this connection. TLS needs an array-backed
+   * buffer.
    */
   ByteBuffer newBuffer(int bytes) {
     return encrypted ? ByteBuffer.allocate(bytes) : ByteBuffer.allocateDirect(bytes);
@@ -216,7 +216,7 @@ final class Connection implements Closeable {
     movesBefore = now;
   }
 
-  /** Closes the socket at once, because an orderly end of TLS could block. */
+  /** Closes the socket at once, because a graceful TLS shutdown could block. */
   @Override
   public void close() {
     try {

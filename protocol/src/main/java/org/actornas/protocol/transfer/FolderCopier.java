@@ -19,8 +19,8 @@ import java.util.zip.ZipOutputStream;
 import org.actornas.protocol.weights.WeightsAddress;
 
 /**
- * Copies folders of this node to the node that leads the search, and back. Each call opens a
- * connection of its own and blocks until the copy is complete.
+ * Copies folders between this node and the leader's node. Each call opens a connection of its own
+ * and blocks until the copy is complete.
  */
 public final class FolderCopier {
   private final WeightsAddress leader;
@@ -35,12 +35,12 @@ public final class FolderCopier {
   }
 
   /**
-   * Sends a folder to the leader. The new copy replaces the former one. Links and special files are
-   * left out. Other processes may write to the folder at the same time.
+   * Sends a folder to the leader. The new copy replaces the previous one. Links and special files
+   * are left out. Other processes may write to the folder at the same time.
    *
    * @param name the name of the evaluation
-   * @throws IOException also if a file was deleted in the meantime. The leader then keeps the
-   *     former copy
+   * @throws IOException if the transfer fails or a file is deleted during it. The leader then keeps
+   *     the previous copy
    */
   public void save(String name, Path folder) throws IOException {
     List<Path> files;
@@ -57,7 +57,7 @@ public final class FolderCopier {
         zip.putNextEntry(new ZipEntry(folder.relativize(file).toString()));
         Files.copy(file, zip);
       }
-      zip.close(); // marks the copy as complete, so a failure must skip this call
+      zip.close(); // marks the copy as complete, so it must not run after a failure
       requireEnd(PieceStream.from(frames, () -> {}));
     }
   }

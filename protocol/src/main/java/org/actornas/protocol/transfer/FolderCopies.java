@@ -12,9 +12,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
 
 /**
- * The copies of folders in which programs evaluate architectures. Workers of other nodes send them
- * to this node with a {@link FolderCopier}. If such a node is lost, the next worker gets the copy,
- * so that the program can continue.
+ * Stores copies of the working folders of programs. Workers on other nodes send the copies to this
+ * node with a {@link FolderCopier}. If a worker's node is lost, the next worker gets the copy, so
+ * that the program can continue.
  *
  * <p>Each copy is a ZIP file. It travels in {@linkplain PieceStream pieces}:
  *
@@ -28,13 +28,16 @@ final class FolderCopies {
   static final byte SAVE = 6;
   static final byte LOAD = 7;
 
-  /** The name of an evaluation: its controller step, and the architecture if there are several. */
+  /**
+   * The name of an evaluation: its controller step, plus the architecture's index if the step has
+   * several.
+   */
   private static final Pattern NAME = Pattern.compile("(\\d{1,18})(/\\d{1,9})?");
 
   private final Path folder;
 
   /**
-   * @param folder for the copies. It is created with the first copy
+   * @param folder where copies are stored; created on demand
    */
   FolderCopies(Path folder) {
     this.folder = folder;
@@ -45,7 +48,6 @@ final class FolderCopies {
     return message.kind() == SAVE || message.kind() == LOAD;
   }
 
-  /** Answers a request. */
   void answer(Frame.Head request, FrameChannel frames) throws IOException {
     String name = new DataInputStream(new ByteArrayInputStream(request.fields())).readUTF();
     if (!NAME.matcher(name).matches()) {
@@ -60,7 +62,7 @@ final class FolderCopies {
       if (Files.exists(copy)) {
         Files.copy(copy, pieces);
       }
-      pieces.close(); // marks the copy as complete, so a failure must skip this call
+      pieces.close(); // marks the copy as complete, so it must not run after a failure
     }
   }
 
@@ -81,7 +83,8 @@ final class FolderCopies {
   }
 
   /**
-   * Writes a copy. It may use a tenth of the free space, so that the disk has room for checkpoints.
+   * Writes a copy. The copy may take up to a tenth of the free space, so that the disk has room for
+   * checkpoints.
    *
    * @param free the free space of the disk, in bytes
    */

@@ -157,7 +157,7 @@ final class FrameChannel implements Closeable {
     return array;
   }
 
-  /** Reads and drops the arrays of a frame for which there is no memory. */
+  /** Reads and drops the arrays of a frame that exceeds the memory limit. */
   void skipArrays(Frame.Head head) throws IOException {
     long left = head.arrayBytes() + (long) Integer.BYTES * head.lengths().length;
     while (left > 0) {

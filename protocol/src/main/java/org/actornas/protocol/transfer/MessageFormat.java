@@ -105,7 +105,7 @@ final class MessageFormat {
   /**
    * Reads a worker's message.
    *
-   * @return a function that makes the request. Its argument is the actor that receives the answer
+   * @return a function that builds the request for a given reply address
    * @throws ProtocolException if the frame is not a request
    */
   static Function<ActorRef<Answer>, WeightsProtocol> readRequest(Frame frame)
@@ -195,7 +195,7 @@ final class MessageFormat {
     }
   }
 
-  /** The fields and arrays of a message that is written. */
+  /** The fields and arrays of an outgoing message. */
   private static final class Output extends DataOutputStream {
     final List<float[]> arrays = new ArrayList<>();
 
@@ -229,7 +229,7 @@ final class MessageFormat {
     }
   }
 
-  /** The fields and arrays of a message that is read. */
+  /** The fields and arrays of an incoming message. */
   private static final class Input extends DataInputStream {
     final Iterator<float[]> arrays;
 

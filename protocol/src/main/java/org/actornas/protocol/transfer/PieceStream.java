@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Carries a stream of unknown length over a connection. Each piece is a frame of kind 8, and its
- * fields are the bytes. A piece without bytes ends the stream.
+ * Carries a stream of unknown length over a connection. Each piece is a frame of kind 8 whose
+ * fields hold the data. An empty piece ends the stream.
  */
 final class PieceStream {
   private static final byte PIECE = 8;
@@ -20,7 +20,7 @@ final class PieceStream {
 
   private PieceStream() {}
 
-  /** Sends what is written to the stream. The end is sent when the stream is closed. */
+  /** Returns a stream that sends its data in pieces. Closing it sends the end marker. */
   static OutputStream to(FrameChannel frames) {
     OutputStream pieces =
         new OutputStream() {

@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A proxy of a store on another node. It sends the pulls and pushes of one worker to the store, one
- * at a time, and returns the answers. If the connection breaks, it opens a new one and repeats the
- * request. It drops a request after {@link TransferSettings#giveUp}, because the worker no longer
- * waits for the answer.
+ * A proxy for a store on another node. It sends the pulls and pushes of one worker to the store,
+ * one at a time, and returns the answers. If the connection breaks, the proxy reconnects and
+ * retries the request. It drops a request after {@link TransferSettings#giveUp}, because the worker
+ * no longer waits for the answer.
  *
- * <p>Each actor has a connection and a thread of its own. Both end with the actor.
+ * <p>Each proxy owns a connection and a thread, and releases both when it stops.
  */
 public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteStore.class);
@@ -67,7 +67,7 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
    * Creates the proxy for one worker. It connects when it receives the first request.
    *
    * @param address the address of the store's {@link WeightsServer}
-   * @param nanoTime a steady clock
+   * @param nanoTime a monotonic clock
    */
   public static Behavior<WeightsProtocol> create(
       WeightsAddress address, TransferSettings settings, LongSupplier nanoTime) {
@@ -95,9 +95,8 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
   }
 
   /**
-   * Drops a request that takes too long. The limit is split into parts. When a suspended process
-   * continues, its timer is due at once, but only one part is over. So the answer can still arrive
-   * during the next part.
+   * Drops a request that takes too long. The timeout runs as several consecutive timers. Suspending
+   * the process uses up only one of them, so the answer can still arrive after the process resumes.
    */
   private void giveUpAfter(int parts, Future<?> exchange) {
     system
@@ -126,7 +125,7 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
     return this;
   }
 
-  /** Sends a request until there is an answer. Each repetition uses a new connection. */
+  /** Retries a request until it is answered, each time on a new connection. */
   private Answer exchange(String kind, Frame request) throws InterruptedException {
     boolean first = true;
     while (true) {

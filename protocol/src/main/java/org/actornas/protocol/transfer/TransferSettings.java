@@ -7,8 +7,8 @@ import java.util.Optional;
  * Limits of transfers. Both ends use the same limits.
  *
  * @param memoryBytes the memory that a server may use for pushes that the store has not answered.
- *     Further pushes wait. Both ends reject a message that is larger than this limit, so it must be
- *     at least the size of all shared weights: 4 bytes for each value
+ *     Further pushes wait. Both ends reject a message that is larger than this limit, so the limit
+ *     must be at least the size of all shared weights: 4 bytes for each value
  * @param silence how long a peer may be silent in the middle of a message before the server closes
  *     the connection. The server may take up to twice as long to notice. A worker also uses this
  *     limit when it connects

@@ -60,15 +60,15 @@ public final class WeightsServer implements AutoCloseable {
 
   /**
    * Hosts that presented a wrong key. Each host is logged only once, because workers of a former
-   * leader repeat their attempts until they know the new leader.
+   * leader keep retrying until they know the new leader.
    */
   private final Set<InetAddress> strangers = ConcurrentHashMap.newKeySet();
 
   private final Cancellable stallWatch;
 
   /**
-   * The free memory for pushes, in KiB. The semaphore is fair, so that small pushes cannot block a
-   * large one for ever.
+   * The free memory for pushes, in KiB. The semaphore is fair, so that small pushes cannot starve a
+   * large one.
    */
   private final Semaphore memory;
 
@@ -102,7 +102,8 @@ public final class WeightsServer implements AutoCloseable {
    *
    * @param address where workers reach this server, and the key that they must present. With port
    *     0, the server chooses a free port
-   * @param copies for the folders that workers {@linkplain FolderCopier copy} to this node
+   * @param copies where to store the folders that workers {@linkplain FolderCopier copy} to this
+   *     node
    * @throws IOException if the address is in use or does not belong to this machine
    */
   public static WeightsServer listen(
@@ -168,10 +169,7 @@ public final class WeightsServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits before the next attempt, so that other connections can end. The node has too many
-   * connections or no free file descriptor.
-   */
+  /** Backs off when the node has too many connections or no free file descriptor. */
   private void pause() {
     try {
       Thread.sleep(settings.retryDelay().toMillis());

@@ -1,6 +1,6 @@
 /**
- * Carries large data between nodes, on connections of its own: pulls and pushes of shared weights,
- * and the folders of programs.
+ * Transfers bulk data between nodes over dedicated connections: shared weights and the working
+ * folders of programs.
  */
 @NullMarked
 package org.actornas.protocol.transfer;

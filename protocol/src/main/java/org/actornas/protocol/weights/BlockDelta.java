@@ -3,7 +3,7 @@ package org.actornas.protocol.weights;
 import java.util.Arrays;
 
 /**
- * The change of a block by training.
+ * The change that training made to a block.
  *
  * @param baseVersion the version that training started from
  * @param values the trained values minus the base values, row-major

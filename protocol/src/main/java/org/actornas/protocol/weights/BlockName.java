@@ -48,18 +48,18 @@ public record BlockName(@JsonValue String text) implements Comparable<BlockName>
   }
 
   /**
-   * The first node of an edge. The second node reads it.
+   * The source node of an edge.
    *
-   * @throws IllegalStateException if this is no edge
+   * @throws IllegalStateException if this is not an edge
    */
   public int from() {
     return node(1);
   }
 
   /**
-   * The second node of an edge.
+   * The target node of an edge.
    *
-   * @throws IllegalStateException if this is no edge
+   * @throws IllegalStateException if this is not an edge
    */
   public int to() {
     return node(2);

@@ -8,7 +8,7 @@ import org.actornas.protocol.work.Outcome;
  * The shared weights at one moment.
  *
  * @param version how many pushes the store had applied
- * @param lastPushes the outcome of the last push of each training cursor, by the number of the task
+ * @param lastPushes the outcome of the last push of each training cursor, keyed by task ID
  */
 public record WeightsSnapshot(
     long version, List<BlockValue> blocks, Map<Long, Outcome.Trained> lastPushes) {

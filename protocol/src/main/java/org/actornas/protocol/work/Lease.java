@@ -4,15 +4,14 @@ import java.time.Duration;
 
 /**
  * A task handed to one worker for a limited time. If the worker does not renew the lease in time,
- * the task is leased again, with a higher attempt.
+ * the task is leased again, with a higher attempt number.
  *
  * @param id names the task and the attempt
  * @param timeout how long the lease lasts after it was granted or last renewed
- * @param work the work of the task
  * @param policyVersion the number of updates that the policy had applied when it sampled the
  *     architectures
- * @param weightsVersion the number of pushes that the store must have applied at least. A store
- *     with fewer pushes is outdated, and the worker gives the lease back
+ * @param weightsVersion the minimum number of pushes that the store must have applied. A store with
+ *     fewer pushes is outdated, and the worker gives the lease back
  */
 public record Lease(
     LeaseId id, Duration timeout, Work work, long policyVersion, long weightsVersion) {

@@ -37,7 +37,7 @@ public sealed interface Outcome {
       List<Report> reports,
       List<Double> gradients)
       implements Outcome {
-    /** The result of a training from scratch that failed. */
+    /** The result of a failed training run. */
     public static final Evaluated FAILED = new Evaluated(List.of(Double.POSITIVE_INFINITY), 0, 0);
 
     public Evaluated {

@@ -25,12 +25,12 @@ public record Report(
     this(reward, numbers, failure, false, 0);
   }
 
-  /** Returns this report as the final one of a program that was stopped early. */
+  /** Returns a copy of this report, marked as stopped early. */
   public Report asLast() {
     return new Report(reward, numbers, failure, true, promotions);
   }
 
-  /** Returns this report as that of a program that has passed some rungs. */
+  /** Returns a copy of this report with the given number of passed rungs. */
   public Report promoted(int rungs) {
     return new Report(reward, numbers, failure, stopped, rungs);
   }
@@ -49,7 +49,6 @@ public record Report(
     return Double.isNaN(reward);
   }
 
-  /** A number and its name. */
   public record NamedNumber(String name, double value) {}
 
   /** The numbers by their names, in the order of the report. */

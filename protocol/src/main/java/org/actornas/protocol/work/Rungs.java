@@ -7,8 +7,8 @@ package org.actornas.protocol.work;
  */
 public final class Rungs {
   /**
-   * The step of a rung is this many times the step of the previous rung. At each rung, one in this
-   * many programs goes on.
+   * The ratio between the steps of consecutive rungs. At each rung, one in {@code FACTOR} programs
+   * continues.
    */
   public static final int FACTOR = 3;
 

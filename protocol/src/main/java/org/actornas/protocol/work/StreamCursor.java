@@ -3,8 +3,8 @@ package org.actornas.protocol.work;
 import java.util.Arrays;
 
 /**
- * A position of shared training in the training streams, and the hidden state there. Leases and
- * outcomes contain a cursor, so that any worker can continue where another one stopped.
+ * A position in the training streams, with the hidden state at that position. Leases and outcomes
+ * contain a cursor, so that any worker can continue where another one stopped.
  *
  * @param id the number of the cursor, from 0
  * @param position the step at which training continues in every stream

@@ -18,8 +18,8 @@ public sealed interface Work {
    * @param architectures one for each minibatch
    * @param cursor where in the training streams to begin
    * @param learningRate the learning rate of SGD
-   * @param firstStep how many minibatches the search has leased before. It determines the random
-   *     numbers of the dropout
+   * @param firstStep how many minibatches the search has leased before this task. It seeds the
+   *     dropout
    */
   record TrainShared(
       List<Architecture> architectures, StreamCursor cursor, float learningRate, long firstStep)
@@ -56,7 +56,7 @@ public sealed interface Work {
   }
 
   /**
-   * Find the best of some cells on the whole validation split. Each minibatch starts with the
+   * Find the best of the given cells on the whole validation split. Each minibatch starts with the
    * hidden state at the end of the previous one. Cells that cannot win are scored on only a part of
    * the split.
    */

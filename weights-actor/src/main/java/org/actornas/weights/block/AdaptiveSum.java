@@ -3,9 +3,9 @@ package org.actornas.weights.block;
 import org.actornas.protocol.weights.WeightsShape;
 
 /**
- * Merges two changes of a matrix that began at the same values, row by row. What both changes have
- * in common counts about once, and the rest is added. If x and m are the two changes of a row, the
- * merged change is
+ * Merges two concurrent changes to a matrix, row by row. The result is roughly their sum, without
+ * counting their common component twice. If x and m are the two changes of a row, the merged change
+ * is
  *
  * <pre>
  *   x + m                      if x . m <= 0
@@ -72,7 +72,7 @@ final class AdaptiveSum {
   }
 
   /**
-   * How much of the delta was applied, 1 for all of it. This is the length of the applied change's
+   * The fraction of the delta that was applied. This is the length of the applied change's
    * projection on the delta, divided by the length of the delta.
    */
   float share() {

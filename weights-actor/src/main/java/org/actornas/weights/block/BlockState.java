@@ -21,25 +21,25 @@ import org.actornas.protocol.weights.WeightsShape;
  */
 public record BlockState(
     WeightsShape.Matrix size, BlockValue value, List<String> touchedBy, List<BlockValue> recent) {
-  /** The largest length of {@code touchedBy}. */
+  /** The maximum length of {@code touchedBy}. */
   private static final int MEMORY = 256;
 
   /**
-   * The length of {@code recent} depends on the number of workers that change the block. The store
-   * counts them in this many of the latest versions.
+   * How many of the latest versions are examined to count the active workers. That count determines
+   * the length of {@code recent}.
    */
   private static final int RECENT_WORKERS = 64;
 
   private static final int MAX_RECENT = 16;
 
-  /** The largest size of {@code recent} in bytes. One version is allowed even if it is larger. */
+  /** The maximum size of {@code recent} in bytes. One version is allowed even if it is larger. */
   private static final int RECENT_BYTES = 16 << 20;
 
   /**
    * The result of applying a delta.
    *
    * @param block the next version of the block
-   * @param share how much of the delta was applied, 1 for all of it
+   * @param share the fraction of the delta that was applied
    */
   public record Taken(BlockState block, float share) {}
 
@@ -68,10 +68,10 @@ public record BlockState(
   }
 
   /**
-   * Applies a delta. A delta on the current version is added. A delta on a version in {@code
-   * recent} is {@linkplain AdaptiveSum merged} with the changes since then, so that what several
-   * workers have learned in common counts only once. A delta on an older version is {@linkplain
-   * StalenessScaling scaled}.
+   * Applies a delta. A delta based on the current version is added. One based on a version in
+   * {@code recent} is {@linkplain AdaptiveSum merged} with the changes since then, so that
+   * overlapping updates are not counted twice. Any older delta is {@linkplain StalenessScaling
+   * scaled}.
    */
   public Taken take(BlockDelta delta, String workerId, StalenessScaling scaling) {
     int staleness = (int) Math.min(value.version() - delta.baseVersion(), Integer.MAX_VALUE);
@@ -84,7 +84,7 @@ public record BlockState(
   }
 
   /**
-   * Applies a delta on the current version. The worker has already computed the sum.
+   * Applies a delta based on the current version. The worker has already computed the sum.
    *
    * @param sum the current values plus the delta
    */

@@ -25,7 +25,7 @@ final class PushLedger {
 
   /**
    * @param version the number of pushes that were applied
-   * @param lastPushes the outcome of the last push of each cursor, by the number of the task
+   * @param lastPushes the outcome of the last push of each cursor, keyed by task ID
    */
   PushLedger(long version, Map<Long, Outcome.Trained> lastPushes) {
     this.version = version;
@@ -61,7 +61,7 @@ final class PushLedger {
     return version;
   }
 
-  /** The outcome of the last push of each cursor, by the number of the task. */
+  /** The outcome of the last push of each cursor, keyed by task ID. */
   Map<Long, Outcome.Trained> lastPushes() {
     Map<Long, Outcome.Trained> pushes = new HashMap<>();
     lastOfCursor.values().forEach(push -> pushes.put(push.taskId(), push.outcome()));

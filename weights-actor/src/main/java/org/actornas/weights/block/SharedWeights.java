@@ -34,7 +34,7 @@ public final class SharedWeights {
    * Creates untrained weights.
    *
    * @param sizes the size of each block
-   * @param scaling scales deltas on versions that the store no longer has
+   * @param scaling scales deltas whose base version the store no longer has
    */
   public static SharedWeights initial(
       Map<BlockName, WeightsShape.Matrix> sizes, InitialWeights initial, StalenessScaling scaling) {
@@ -54,7 +54,7 @@ public final class SharedWeights {
    *
    * @param sizes the size of each block
    * @param snapshot the saved weights, with a value for each block
-   * @param scaling scales deltas on versions that the store no longer has
+   * @param scaling scales deltas whose base version the store no longer has
    */
   public static SharedWeights of(
       Map<BlockName, WeightsShape.Matrix> sizes,
@@ -91,7 +91,7 @@ public final class SharedWeights {
   }
 
   /**
-   * The blocks that a worker needs and does not have in their current version, in a fixed order.
+   * Returns the requested blocks whose copy on the worker is missing or outdated, in a fixed order.
    *
    * @param known the blocks that the worker needs, each with the version that it has
    */
@@ -129,7 +129,7 @@ public final class SharedWeights {
     }
     Map<BlockName, BlockValue> sums =
         push.sums().stream().collect(Collectors.toMap(BlockValue::name, sum -> sum));
-    // in parallel, because one thread would need longer for a gigabyte than some leases last
+    // in parallel, because applying a gigabyte on one thread can outlast a lease
     List<BlockState.Taken> taken =
         push.deltas().parallelStream()
             .map(delta -> take(push, delta, Optional.ofNullable(sums.get(delta.name()))))

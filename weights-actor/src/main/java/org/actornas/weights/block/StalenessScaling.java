@@ -3,8 +3,8 @@ package org.actornas.weights.block;
 /**
  * Scales a delta whose base version the store no longer has. The factor is {@code s = min((1 +
  * staleness)^-exponent, 1 / workers)}. Here, staleness is the number of versions since the base,
- * and workers is the number of workers that have made them. A delta on the current version is
- * applied completely.
+ * and workers is the number of workers that created those versions. A delta based on the current
+ * version is not scaled.
  *
  * @param exponent at least 0; 0.5 by default. With 0, only the number of workers counts
  */

@@ -16,8 +16,8 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * An architecture that is an input of the graph, so that one graph computes every cell of the
- * search space.
+ * An architecture that is fed to the graph as an input, so that one graph can compute any cell of
+ * the search space.
  */
 public final class ArchitectureInput implements Wiring {
   private final int nodes; // N
@@ -28,17 +28,16 @@ public final class ArchitectureInput implements Wiring {
   private final Operand<TFloat32> share; // 1 / n, a scalar
 
   /**
-   * For each node, the number of the slot with the gradient of its value, [N]. All leaves share
-   * slot N, which has the gradient of an averaged node. Every other node has a slot of its own, to
-   * which its children add their gradients.
+   * For each node, the index of the slot that holds its gradient, [N]. All leaves share slot N,
+   * which holds the gradient of an averaged node. Every other node has a slot of its own, to which
+   * its children add their gradients.
    */
   private final Operand<TInt32> gradientSlots;
 
   /**
-   * For each of nodes 1 to N-1, the slot from which it reads the gradient of its parent so far,
-   * [N-1]. The node adds its own gradient and writes the sum to the parent's slot. Usually it also
-   * reads from the parent's slot. But the child that adds first to an averaged node reads from slot
-   * N.
+   * For each of nodes 1 to N-1, the slot from which it reads its parent's accumulated gradient,
+   * [N-1]. The node adds its own gradient and writes the sum to the parent's slot. The two slots
+   * are the same, except that the first child to update an averaged node reads slot N.
    */
   private final Operand<TInt32> addedSlots;
 
@@ -89,10 +88,7 @@ public final class ArchitectureInput implements Wiring {
     return nodes;
   }
 
-  /**
-   * Each node is a group of its own, because it is not known which nodes have the same parent while
-   * the graph is built.
-   */
+  /** Returns one group per node, because the parents are unknown when the graph is built. */
   @Override
   public List<List<Integer>> groups() {
     return IntStream.range(0, nodes).mapToObj(List::of).toList();
@@ -196,8 +192,7 @@ public final class ArchitectureInput implements Wiring {
   }
 
   /**
-   * Applies the chosen activation. TensorFlow computes only the branch of the graph with this
-   * activation.
+   * Applies the chosen activation. TensorFlow runs only the selected branch.
    *
    * @param choice the activation's decision, a scalar
    */

@@ -13,8 +13,8 @@ import org.tensorflow.types.TInt32;
 
 /**
  * Backpropagation through time, from the last step to the first. A loop over the time steps
- * computes the gradients of the pre-activations z. After it, one product with T*B rows for each
- * group of nodes gives the gradients of the matrices. This is faster than T small products.
+ * computes the gradients of the pre-activations z. The matrix gradients then take one product of
+ * T*B rows per node group. This is faster than T small products.
  */
 final class BackwardPass {
   private final Recurrence cell;
@@ -25,7 +25,7 @@ final class BackwardPass {
 
   // initial values of the variables of the loop:
   private final Operand<TFloat32> dState; // gradient of h_t from step t+1, [B, H]
-  private final TensorList dz; // gradients of z for each group, [B, k C], at its first node
+  private final TensorList dz; // gradients of z for each group, [B, k C], indexed by its first node
   private final @Nullable TensorList dValues; // gradient of each node's value, [B, H]
 
   /**
@@ -136,7 +136,7 @@ final class BackwardPass {
         }
         Operand<TFloat32> side = Recurrence.beside(body, parts); // [B, k C]
         step.set(dz, first, side);
-        // dp = dz W^T; the list past has the gradient through the highway
+        // dp = dz W^T; "past" holds the gradient through the highway
         Operand<TFloat32> through =
             cell.products().times(body, side, step.get(transposed.get(group)));
         if (group > 0) {

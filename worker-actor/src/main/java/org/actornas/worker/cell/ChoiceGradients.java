@@ -9,16 +9,16 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * Computes the gradient of the loss for the weight of each choice, as in DARTS (Liu et al., 2019).
- * In DARTS, the value of node j is a weighted sum of all values that it could have:
+ * Computes the gradient of the loss with respect to the weight of each choice, as in DARTS (Liu et
+ * al., 2019). In DARTS, the value of node j is a weighted sum of all values that it could have:
  *
  * <pre>{@code
  * v_j = sum over parents i and activations a of w_ia f_a(v_i, W_ij)
  * }</pre>
  *
  * <p>Here the weights are those of one cell: 1 for the parent and the activation that node j has, 0
- * for all others. So the gradient is {@code dL/dw_ia = <dv_j, f_a(v_i, W_ij)>}. It ignores that a
- * node is no longer part of the cell's mean when another node reads it.
+ * for all others. So the gradient is {@code dL/dw_ia = <dv_j, f_a(v_i, W_ij)>}. This formula
+ * ignores that a node drops out of the cell's mean once it has a child.
  */
 final class ChoiceGradients {
   private final Recurrence cell;
@@ -94,7 +94,7 @@ final class ChoiceGradients {
         : activated;
   }
 
-  /** Sorts the elements of a {@link Recurrence#nodeList} by node: [N, T*B, H]. */
+  /** Groups the elements of a {@link Recurrence#nodeList} by node: [N, T*B, H]. */
   private Operand<TFloat32> byNode(TensorList list) {
     Ops tf = cell.scope().tf();
     Operand<TInt32> nodes = tf.constant(cell.wiring().nodes());
@@ -110,7 +110,7 @@ final class ChoiceGradients {
         tf.stack(List.of(nodes, any, hidden)));
   }
 
-  /** Returns {@code count} matrices, starting with number {@code begin}. */
+  /** Returns {@code count} matrices, starting at index {@code begin}. */
   private Operand<TFloat32> first(Operand<TFloat32> matrices, int begin, int count) {
     return tf.slice(
         matrices, tf.constant(new int[] {begin, 0, 0}), tf.constant(new int[] {count, -1, -1}));

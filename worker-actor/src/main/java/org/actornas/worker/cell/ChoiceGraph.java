@@ -48,7 +48,7 @@ public final class ChoiceGraph {
   /**
    * Scores a cell.
    *
-   * @param run has already been fed the cell
+   * @param run a session run with the cell already fed
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
   public Scored evaluate(Feeds run, RecurrentCell cell, Minibatch minibatch, float[] state) {

@@ -13,7 +13,7 @@ import org.tensorflow.types.TFloat32;
 /**
  * The dropout masks as tensors. A mask is null if its dropout rate is zero, and also in evaluation.
  *
- * @param words the masks of the words of all tokens, [T*B, 1]
+ * @param words the word dropout mask of each token, [T*B, 1]
  * @param input [B, E]
  * @param state [B, H]
  * @param output [B, H]

@@ -47,7 +47,7 @@ record DropoutMasks(
     return mask;
   }
 
-  /** Returns the masks of the words of all tokens, [T*B]. */
+  /** Returns the word dropout mask of each token, [T*B]. */
   float[] wordsAt(int[] tokens) {
     float[] masks = new float[tokens.length];
     for (int i = 0; i < tokens.length; i++) {

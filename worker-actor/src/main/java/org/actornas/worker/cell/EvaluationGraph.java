@@ -28,7 +28,7 @@ public final class EvaluationGraph {
    * Scores a minibatch. A long text can be scored in pieces. Each piece starts with the hidden
    * state at the end of the previous one.
    *
-   * @param run has already been fed the architecture, if that is an input of the graph
+   * @param run a session run with any architecture input already fed
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
   public MinibatchScore evaluate(Feeds run, Minibatch minibatch, float[] state) {

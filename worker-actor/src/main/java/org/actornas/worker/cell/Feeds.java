@@ -33,7 +33,7 @@ public final class Feeds implements AutoCloseable {
     return feed(placeholder, TInt32.vectorOf(values));
   }
 
-  /** Feeds row-major values; copies them. */
+  /** Feeds a copy of the values, in row-major order. */
   public Feeds array(Operand<TFloat32> placeholder, Shape shape, float[] values) {
     return feed(placeholder, TFloat32.tensorOf(shape, DataBuffers.of(values, true, false)));
   }
@@ -64,12 +64,12 @@ public final class Feeds implements AutoCloseable {
     opened.forEach(Tensor::close);
   }
 
-  /** A result's scalar. */
+  /** Returns a fetched scalar. */
   public static float scalar(Result result, int index) {
     return ((TFloat32) result.get(index)).getFloat();
   }
 
-  /** A copy of a result, row-major. */
+  /** Returns a row-major copy of a fetched tensor. */
   public static float[] array(Result result, int index) {
     Tensor tensor = result.get(index);
     float[] values = new float[Math.toIntExact(tensor.size())];

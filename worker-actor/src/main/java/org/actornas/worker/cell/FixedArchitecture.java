@@ -13,8 +13,7 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /**
- * An architecture for which a graph of its own is built. Nodes with the same parent share a matrix
- * product.
+ * An architecture that is built into its graph. Nodes with the same parent share a matrix product.
  */
 public final class FixedArchitecture implements Wiring {
   private final RecurrentCell cell;

@@ -16,7 +16,7 @@ final class ForwardPass {
 
   /**
    * The results of the forward pass, and the values that the backward pass needs. The last three
-   * are lists for all nodes of all time steps; see {@link Recurrence#nodeList}.
+   * components cover all nodes of all time steps; see {@link Recurrence#nodeList}.
    *
    * @param last h_T, [B, H]
    * @param states h_1 to h_T, [B, H] each

@@ -22,7 +22,7 @@ public record GraphScope(Graph graph, DeviceSpec device, Ops tf) {
     return new GraphScope(graph, spec, Ops.create(graph).withDevice(spec));
   }
 
-  /** Returns a scope that puts {@code name} before the names of its operations. */
+  /** Returns a scope that prefixes operation names with {@code name}. */
   public GraphScope named(String name) {
     return new GraphScope(graph, device, tf.withSubScope(name));
   }

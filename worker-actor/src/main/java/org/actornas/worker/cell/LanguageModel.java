@@ -73,8 +73,8 @@ public final class LanguageModel {
   }
 
   /**
-   * Applies the dropouts of words and of input to the rows of all tokens, or to their gradients:
-   * [T*B, E].
+   * Applies word dropout and input dropout to the token embeddings, or to their gradients: [T*B,
+   * E].
    */
   private Operand<TFloat32> inputDropout(Operand<TFloat32> rows) {
     Operand<TFloat32> kept = DropoutInput.apply(tf, rows, dropout.words());
@@ -85,7 +85,7 @@ public final class LanguageModel {
     return TextInput.rows(tf, tf.math.mul(byStep, dropout.input()), shape.embedding());
   }
 
-  /** Applies the dropout of weights to the cell's matrices, or to their gradients. */
+  /** Applies weight dropout to the cell's matrices, or to their gradients. */
   private List<Operand<TFloat32>> matrixDropout(List<Operand<TFloat32>> matrices) {
     List<Operand<TFloat32>> kept = new ArrayList<>(matrices);
     for (int node = 0; node < dropout.matrices().size(); node++) {
@@ -126,8 +126,8 @@ public final class LanguageModel {
    * The loss of a minibatch and its gradients.
    *
    * @param loss mean over the tokens, without the penalties, a scalar
-   * @param weights gradients of the weights. They include the penalties of activations, but not
-   *     weight decay
+   * @param weights gradients of the weights. They include the activation penalties, but not weight
+   *     decay
    */
   record Gradients(Operand<TFloat32> loss, CellWeights weights) {}
 

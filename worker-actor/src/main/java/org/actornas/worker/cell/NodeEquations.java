@@ -40,7 +40,7 @@ record NodeEquations(NodeForm form) {
     return form == NodeForm.HIGHWAY;
   }
 
-  /** The number of parts of H columns in z: u and c, or u alone. */
+  /** The number of H-column parts of z: u and c, or u alone. */
   int parts() {
     return form.columns(1);
   }

@@ -1,8 +1,8 @@
 package org.actornas.worker.cell;
 
 /**
- * The factors of the penalties in the training loss. Here o_t is h_t after the dropout of the
- * output, and means are over all elements.
+ * The coefficients of the penalties in the training loss. Here o_t is h_t after output dropout, and
+ * means are over all elements.
  *
  * @param l2 weight decay: {@code l2/2 sum of w^2} over all weights that a step of training uses
  * @param activation alpha of activation regularization: {@code alpha mean(o_t^2)}

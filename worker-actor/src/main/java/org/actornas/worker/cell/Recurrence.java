@@ -14,8 +14,8 @@ import org.tensorflow.types.TInt32;
  *
  * @param wiring the architecture of the cell
  * @param matrices for each group of k nodes, their matrices side by side, [H, k C]
- * @param text has the number of time steps T and the first state h_0
- * @param stateMask dropout of h_{t-1} where W_h reads it, [B, H]
+ * @param text provides the number of time steps T and the first state h_0
+ * @param stateMask dropout mask for h_{t-1} in the product with W_h, [B, H]
  */
 record Recurrence(
     GraphScope scope,
@@ -41,7 +41,7 @@ record Recurrence(
     return loop;
   }
 
-  /** Applies the dropout of h_{t-1}. */
+  /** Applies dropout to h_{t-1}. */
   Operand<TFloat32> dropped(TimeLoop.Step step, Operand<TFloat32> state) {
     return stateMask == null ? state : step.tf().math.mul(state, step.get(stateMask));
   }

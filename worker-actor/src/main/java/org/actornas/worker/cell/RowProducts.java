@@ -13,9 +13,7 @@ import org.tensorflow.types.TFloat32;
  *     TensorFlow is up to 30 % faster in this way
  */
 record RowProducts(boolean swapped) {
-  /**
-   * From this hidden size on, the faster product saves more time than its two transpositions cost.
-   */
+  /** The smallest hidden size at which the swapped product is worth its two transpositions. */
   private static final int LARGE = 500;
 
   static RowProducts of(int hidden) {

@@ -14,21 +14,21 @@ import org.tensorflow.types.family.TType;
 
 /**
  * Stochastic gradient descent with clipping: {@code w -= lr min(1, r / |g|) g}. The gradient g
- * includes the decay {@code l2 w}, and |g| is its norm over all weights that were added.
+ * includes the decay {@code l2 w}, and |g| is its norm over all registered weights.
  */
 public final class Sgd {
   private final Ops tf;
   private final float l2;
   private final List<Operand<TFloat32>> gradients = new ArrayList<>();
   private final List<Function<Operand<TFloat32>, Op>> updates =
-      new ArrayList<>(); // each creates the operation that changes a variable, for a learning rate
+      new ArrayList<>(); // each builds a variable's update operation from a learning rate
 
   Sgd(Ops tf, float l2) {
     this.tf = tf;
     this.l2 = l2;
   }
 
-  /** Adds all weights of a variable. */
+  /** Registers a whole variable for updates. */
   public void add(Variable variable, Operand<TFloat32> gradient) {
     Operand<TFloat32> g = decayed(gradient, variable.value());
     gradients.add(g);
@@ -36,9 +36,9 @@ public final class Sgd {
   }
 
   /**
-   * Adds some slices of a variable.
+   * Registers slices of a variable for updates.
    *
-   * @param ids the numbers of the slices, [n]
+   * @param ids the indices of the slices, [n]
    * @param values the current weights in the slices, [n, ...]
    * @param gradient the gradient of these weights, [n, ...]
    */
@@ -60,7 +60,7 @@ public final class Sgd {
   /**
    * @param norm |g| before clipping, a scalar
    * @param applied whether the weights change, a scalar
-   * @param updates change the weights
+   * @param updates the operations that update the weights
    */
   record Step(Operand<TFloat32> norm, Operand<TBool> applied, List<Op> updates) {}
 
@@ -76,7 +76,7 @@ public final class Sgd {
     // a norm of zero gives infinity, so the factor is 1
     Operand<TFloat32> clip =
         tf.math.minimum(tf.constant(1f), tf.math.div(tf.constant(maxNorm), norm));
-    // If the step is dropped, TensorFlow does not compute the rate, and so none of the updates.
+    // If the step is dropped, TensorFlow skips the rate and therefore all updates.
     SwitchCond<TFloat32> rate = tf.switchCond(tf.math.mul(learningRate, clip), finite);
     return new Step(
         norm, finite, updates.stream().map(update -> update.apply(rate.outputTrue())).toList());

@@ -14,7 +14,7 @@ import org.tensorflow.types.TInt32;
  * decoder, or the embedding if the two are tied.
  */
 public final class SoftmaxLoss {
-  /** The largest loss of a token for which the exponentials are far from an overflow, in nats. */
+  /** The largest per-token loss, in nats, that keeps the exponentials safe from overflow. */
   private static final float SAFE_LOSS = 60;
 
   private final Ops tf;
@@ -56,8 +56,8 @@ public final class SoftmaxLoss {
       Operand<TFloat32> exponentials, Operand<TFloat32> sums, Operand<TFloat32> losses) {}
 
   /**
-   * Predicts relative to the targets. Only if this is unsafe for a token, the slower log-softmax
-   * runs too.
+   * Predicts with {@link #relativeToTargets}. Falls back to the slower log-softmax if any token
+   * risks an overflow.
    */
   private Prediction predict() {
     Prediction fast = relativeToTargets();

@@ -30,9 +30,7 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
     return tf.constant(new int[] {-1, -1});
   }
 
-  /**
-   * Returns a list that has {@code element} at {@code index} and is otherwise equal to this one.
-   */
+  /** Returns a copy of this list with {@code element} at {@code index}. */
   TensorList with(Ops tf, Operand<TInt32> index, Operand<TFloat32> element) {
     return new TensorList(tf.tensorListSetItem(handle, index, element), elementShape);
   }

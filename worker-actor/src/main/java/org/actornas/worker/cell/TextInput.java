@@ -25,7 +25,7 @@ public record TextInput(
     Operand<TInt32> targets,
     Operand<TFloat32> carry) {
 
-  /** Creates placeholders for a model whose hidden states have {@code hidden} numbers. */
+  /** Creates placeholders for a model with the given hidden size. */
   static TextInput create(Ops tf, int hidden) {
     return new TextInput(
         hidden,
@@ -37,7 +37,7 @@ public record TextInput(
 
   /**
    * @param state the hidden state before the minibatch, [B, H] row-major
-   * @throws IllegalArgumentException if the minibatch is empty, or the state has another size
+   * @throws IllegalArgumentException if the minibatch is empty, or the state has the wrong size
    */
   void feed(Feeds feeds, Minibatch minibatch, float[] state) {
     if (minibatch.steps() < 1 || minibatch.batch() < 1) {

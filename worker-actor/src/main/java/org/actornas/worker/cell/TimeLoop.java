@@ -51,7 +51,7 @@ final class TimeLoop {
     }
   }
 
-  /** Builds the loop after all tensors were passed in. */
+  /** Builds the loop. Pass in all tensors first. */
   void run(String name, Consumer<Step> body) {
     results =
         scope
@@ -94,7 +94,7 @@ final class TimeLoop {
     return new TensorList(result(list.handle()), list.elementShape());
   }
 
-  /** The step for which the loop's body is built. */
+  /** One iteration of the loop, as seen by the code that builds the body. */
   final class Step {
     private final Ops tf;
     private final Output<?>[] values;

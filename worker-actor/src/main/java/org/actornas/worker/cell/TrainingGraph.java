@@ -61,7 +61,7 @@ public final class TrainingGraph {
   /**
    * Trains on a minibatch.
    *
-   * @param run has already been fed the architecture, if that is an input of the graph
+   * @param run a session run with any architecture input already fed
    * @param state the hidden state before the minibatch, [B, H] row-major
    * @param counter selects the dropout masks; must be different for each step of a run
    */

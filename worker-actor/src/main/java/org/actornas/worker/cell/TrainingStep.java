@@ -10,5 +10,5 @@ package org.actornas.worker.cell;
  * @param carry h_T, the hidden state for the next minibatch, [B, H] row-major; zeros if the weights
  *     have not changed
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by convention: it is the hot path
+@SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
 public record TrainingStep(float loss, float gradientNorm, boolean applied, float[] carry) {}

@@ -16,7 +16,7 @@ import org.tensorflow.types.family.TType;
  *
  * @param handle TensorFlow's variable
  * @param value reads the weights
- * @param input takes new weights
+ * @param input the placeholder for new weights
  * @param assignment stores the new weights
  */
 public record Variable(
@@ -32,7 +32,7 @@ public record Variable(
    * @param name a name that no other variable of the graph has
    */
   public static Variable create(Ops tf, String name, Shape shape) {
-    // without different shared names, all variables would be the same one
+    // variables with the same shared name would alias each other
     VarHandleOp handle = tf.varHandleOp(TFloat32.class, shape, VarHandleOp.sharedName(name));
     Placeholder<TFloat32> input = tf.placeholder(TFloat32.class, Placeholder.shape(shape));
     return new Variable(

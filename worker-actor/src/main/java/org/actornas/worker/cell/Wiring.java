@@ -12,9 +12,9 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
   int nodes();
 
   /**
-   * All nodes in groups. The nodes of a group read the same value, so they share a matrix product.
-   * The first group is node 0, which reads h_{t-1}. Each other group reads a node of an earlier
-   * group.
+   * Partitions the nodes into groups. The nodes of a group read the same value, so they share a
+   * matrix product. The first group is node 0, which reads h_{t-1}. Each other group reads a node
+   * of an earlier group.
    */
   List<List<Integer>> groups();
 
@@ -38,7 +38,7 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
 
     void add(int node, Operand<TFloat32> value);
 
-    /** The value that a group reads. The first group has none. */
+    /** Returns the value of a group's parent. Undefined for the first group. */
     Operand<TFloat32> parent(int group);
 
     /** {@code m = 1/n sum of v_j} over the n nodes of {@link RecurrentCell#averaged}. */

@@ -8,7 +8,7 @@
  *   <li>T time steps, B parallel streams, V words, N nodes of a cell
  *   <li>E numbers in the embedding of a word, H numbers in a hidden state
  *   <li>C columns in the matrix of a node: 2H for highway nodes, H for plain ones
- *   <li>dx the gradient of the loss for x
+ *   <li>dx the gradient of the loss with respect to x
  * </ul>
  */
 @NullMarked

@@ -32,7 +32,7 @@ public final class Corpus {
    * @param source the name of the file, for error messages
    * @param tokens token ids
    */
-  @SuppressWarnings("ArrayRecordComponent") // read-only by convention: it may be large
+  @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
   public record Part(String source, int[] tokens) {}
 
   /**
@@ -104,7 +104,10 @@ public final class Corpus {
     return Math.exp(-sum / tokens(split).length);
   }
 
-  /** The shares of words that are {@code <unk>}. {@code <eos>} does not count as a word. */
+  /**
+   * Returns the fraction of words in each split that are {@code <unk>}. {@code <eos>} does not
+   * count as a word.
+   */
   public UnknownWords unknownWords() {
     return new UnknownWords(
         unknownShare(Split.TRAIN), unknownShare(Split.VALID), unknownShare(Split.TEST));
@@ -136,8 +139,8 @@ public final class Corpus {
    * @param key the configuration key for the number of streams, for the error message
    * @param count the number of streams
    * @param steps the smallest allowed number of positions in each stream
-   * @throws CorpusException if the split has fewer than {@code count * (steps + 1)} tokens. Each
-   *     stream needs one token more than positions, because its last token is only a target
+   * @throws CorpusException if the split has fewer than {@code count * (steps + 1)} tokens. The
+   *     extra token in each stream serves only as a target
    */
   public void requireStreams(Split split, String key, int count, int steps) {
     int length = tokens(split).length;

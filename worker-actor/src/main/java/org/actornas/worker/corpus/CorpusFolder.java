@@ -26,9 +26,9 @@ public final class CorpusFolder {
    *
    * @param maxVocabulary the number of words to keep, {@code <unk>} and {@code <eos>} included. The
    *     most frequent words are kept. 0 for all words
-   * @throws CorpusException if the folder or a split is missing, a split has two candidate files,
-   *     or a file cannot be read, is empty, is not UTF-8, or has a word that is not in the
-   *     vocabulary, and the vocabulary has no {@code <unk>}
+   * @throws CorpusException if the folder or a split is missing, or two files match one split; if a
+   *     file is unreadable, empty or not UTF-8; or if a word is unknown and the vocabulary has no
+   *     {@code <unk>}
    */
   public static Corpus load(Path folder, int maxVocabulary) {
     requireFiles(folder);
@@ -41,10 +41,10 @@ public final class CorpusFolder {
   }
 
   /**
-   * Writes a corpus to {@code train.txt}, {@code valid.txt} and {@code test.txt}. {@link #load}
-   * with all words then reads an equal corpus.
+   * Writes a corpus to {@code train.txt}, {@code valid.txt} and {@code test.txt}. Without a
+   * vocabulary limit, {@link #load} reads the same corpus back.
    *
-   * @param folder is created if it does not exist
+   * @param folder the destination, created if necessary
    * @throws FileAlreadyExistsException if one of the files exists. Then nothing is written
    */
   public static void write(Path folder, Corpus corpus) throws IOException {
@@ -71,7 +71,7 @@ public final class CorpusFolder {
   /**
    * Checks that a folder has one readable file for each split. Does not read the files.
    *
-   * @throws CorpusException if not. The message names the folder or the file
+   * @throws CorpusException if the check fails. The message names the folder or the file
    */
   public static void requireFiles(Path folder) {
     if (!Files.isDirectory(folder)) {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 record CorpusText(String name, NumberedText train, NumberedText valid, NumberedText test) {
 
   /**
-   * Makes the vocabulary from the training split, and reads the other splits with it.
+   * Builds the vocabulary from the training split and tokenizes all splits.
    *
    * @param maxVocabulary the number of words to keep; 0 for all
    * @throws CorpusException if a text has a word that is not in the vocabulary, and the vocabulary

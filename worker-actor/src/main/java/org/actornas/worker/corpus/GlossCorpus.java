@@ -44,7 +44,6 @@ public final class GlossCorpus {
     return text().tokenize(vocabularySize);
   }
 
-  /** The text of the splits. */
   static CorpusText text() {
     return new CorpusText(NAME, text(Split.TRAIN), text(Split.VALID), text(Split.TEST));
   }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prepares the text of {@link GlossCorpus}. The build runs it, so that a search need not split the
- * text into words.
+ * Prepares the text of {@link GlossCorpus} at build time, so that a search need not split the text
+ * into words.
  */
 public final class GlossFiles {
   private static final String FOLDER = "/net/sf/extjwnl/data/wordnet/wn31/";
@@ -27,7 +27,7 @@ public final class GlossFiles {
 
   private GlossFiles() {}
 
-  /** Writes a {@link NumberedText} for each split to the folder that the only argument names. */
+  /** Writes a {@link NumberedText} for each split to the folder given as the only argument. */
   public static void main(String... arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     Map<Split, StringBuilder> texts = new EnumMap<>(Split.class);

@@ -9,7 +9,7 @@ package org.actornas.worker.corpus;
  * @param inputs token ids, [T*B]
  * @param targets the token that follows each input, [T*B]
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by convention: it is the hot path
+@SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
 public record Minibatch(int steps, int batch, int[] inputs, int[] targets) {
   public Minibatch {
     if (inputs.length != steps * batch || targets.length != steps * batch) {

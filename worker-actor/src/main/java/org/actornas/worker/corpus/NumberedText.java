@@ -45,7 +45,7 @@ record NumberedText(String name, List<String> words, int[] firstLines, int[] num
         numbers.build().toArray());
   }
 
-  /** Reads the bytes of {@link #encode}. */
+  /** Decodes the output of {@link #encode}. */
   static NumberedText decode(String name, byte[] bytes) {
     IntBuffer integers = ByteBuffer.wrap(bytes).asIntBuffer();
     int[] lines = new int[integers.get()];
@@ -55,7 +55,9 @@ record NumberedText(String name, List<String> words, int[] firstLines, int[] num
     return new NumberedText(name, List.of(words.split(" ")), lines, numbers);
   }
 
-  /** Returns the lengths of both arrays, the arrays, and the words with blanks between them. */
+  /**
+   * Serializes this text: the two array lengths, the two arrays, then the space-separated words.
+   */
   byte[] encode() {
     byte[] text = String.join(" ", words).getBytes(StandardCharsets.UTF_8);
     int start = (2 + firstLines.length + numbers.length) * Integer.BYTES;
@@ -64,7 +66,7 @@ record NumberedText(String name, List<String> words, int[] firstLines, int[] num
     return bytes.array();
   }
 
-  /** Counts how often each word occurs, by number. */
+  /** Returns the frequency of each word, indexed by word number. */
   int[] counts() {
     int[] counts = new int[words.size()];
     for (int number : numbers) {

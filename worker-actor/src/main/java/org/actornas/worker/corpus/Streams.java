@@ -4,8 +4,8 @@ import java.util.AbstractList;
 import java.util.List;
 
 /**
- * Tokens in B equal contiguous streams that are read in parallel. The caller tracks the position.
- * Position k of a stream has token k as input and token k + 1 as target.
+ * A text split into B contiguous streams of equal length, which are read in parallel. The caller
+ * tracks the position. Position k of a stream has token k as input and token k + 1 as target.
  */
 public final class Streams {
   private final int[] tokens;
@@ -47,7 +47,7 @@ public final class Streams {
     return tokens.length - batch * tokensPerStream;
   }
 
-  /** The number of targets in all streams, which a whole pass scores. */
+  /** The number of targets in a full pass over all streams. */
   public int targets() {
     return batch * length();
   }
@@ -56,7 +56,7 @@ public final class Streams {
    * Returns a minibatch that starts at {@code position}.
    *
    * @param position 0 to {@link #length} - 1
-   * @param steps number of positions; the minibatch has fewer if fewer are left
+   * @param steps the number of positions, truncated at the end of the streams
    */
   public Minibatch at(int position, int steps) {
     if (position < 0 || position >= length() || steps < 1) {
@@ -83,7 +83,7 @@ public final class Streams {
 
   /**
    * Returns the minibatches of one pass, which cover every target exactly once. The last one may be
-   * shorter. The list creates each minibatch only when it returns it.
+   * shorter. The list creates minibatches on demand.
    */
   public List<Minibatch> pass(int steps) {
     int count = minibatchCount(steps);

@@ -18,7 +18,7 @@ import java.util.function.ObjLongConsumer;
  */
 record Text(String name, Opening open) {
 
-  /** Opens the bytes of a text; the caller closes them. */
+  /** Opens a text as a byte stream, which the caller must close. */
   interface Opening {
     InputStream open() throws IOException;
   }
@@ -30,7 +30,7 @@ record Text(String name, Opening open) {
   /**
    * Reads the words in order, and {@code <eos>} at the end of every line, even of an empty one.
    *
-   * @param reader takes each word and its line, counted from 1
+   * @param reader receives each word and its 1-based line number
    * @throws CorpusException if the text cannot be read, is not UTF-8, or has no word
    */
   void read(ObjLongConsumer<String> reader) {
@@ -49,7 +49,7 @@ record Text(String name, Opening open) {
     }
   }
 
-  /** Says why the bytes are not UTF-8, as the end of an error message. */
+  /** Returns an error message suffix that explains why the text is not UTF-8. */
   private String encoding() {
     try (InputStream bytes = open.open()) {
       return Utf8.fault(bytes).orElse("has changed while it was read");
@@ -70,7 +70,7 @@ record Text(String name, Opening open) {
     }
     while (c >= 0 || lineBegun) {
       if (c == 0) {
-        throw new MalformedInputException(1); // UTF-16, or no text
+        throw new MalformedInputException(1); // UTF-16, or binary data
       }
       boolean lineEnds = c == '\n' || c < 0;
       boolean wordEnds = lineEnds || c == ' ' || (c >= '\t' && c <= '\r');
@@ -90,7 +90,7 @@ record Text(String name, Opening open) {
     return words;
   }
 
-  /** Reads single characters like a BufferedReader, but takes no lock for each of them. */
+  /** Reads single characters like a BufferedReader, but without locking. */
   private static final class Characters {
     private final Reader source;
     private final char[] buffer = new char[1 << 16];

@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class Utf8 {
   private static final int START = 8;
 
-  /** The first bytes of compressed files, as ISO 8859-1, and the name of the format. */
+  /** Maps the magic bytes of each compression format, decoded as ISO 8859-1, to its name. */
   private static final Map<String, String> COMPRESSED =
       Map.of(
           "\u001F\u008B", "gzip",
@@ -47,15 +47,15 @@ public final class Utf8 {
   }
 
   /**
-   * Says why bytes are not a text in UTF-8 and what to do about it, such as {@code is compressed by
-   * gzip. Unpack it}. Returns empty if the bytes are a text in UTF-8.
+   * Explains why the input is not UTF-8 text and what to do about it, such as {@code is compressed
+   * by gzip. Unpack it}. Returns empty for valid input.
    */
   static Optional<String> fault(InputStream bytes) throws IOException {
     BufferedInputStream input = new BufferedInputStream(bytes);
     input.mark(START);
     String start = new String(input.readNBytes(START), StandardCharsets.ISO_8859_1);
     input.reset();
-    // read as ISO 8859-1, every byte is a character
+    // ISO 8859-1 maps each byte to one character
     BufferedReader lines =
         new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
     int number = 1;
@@ -94,7 +94,7 @@ public final class Utf8 {
                             "is %s. To use it, %s".formatted(encoding, conversion(encoding))));
   }
 
-  /** The encoding of a text that has two or four bytes for each character. */
+  /** Detects UTF-16 and UTF-32 from the first bytes of a file. */
   private static Optional<String> wide(String start) {
     if (start.startsWith("\u00FF\u00FE\0\0") || start.startsWith("\0\0\u00FE\u00FF")) {
       return Optional.of("UTF-32");

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** The words of a corpus, immutable. The token id of a word is its place in the list, from 0. */
+/** The immutable word list of a corpus. A word's token id is its index in the list. */
 public final class Vocabulary {
   /** The token at the end of every line. */
   public static final String END_OF_SENTENCE = "<eos>";
@@ -13,9 +13,7 @@ public final class Vocabulary {
   /** The token for all words that the vocabulary lacks. */
   public static final String UNKNOWN = "<unk>";
 
-  /**
-   * The smallest size that a vocabulary can be limited to: {@code <eos>}, {@code <unk>}, a word.
-   */
+  /** The minimum vocabulary size limit: {@code <eos>}, {@code <unk>} and one word. */
   public static final int LEAST = 3;
 
   private final List<String> words;

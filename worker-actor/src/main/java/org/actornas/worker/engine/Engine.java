@@ -21,8 +21,7 @@ public interface Engine extends AutoCloseable {
    *
    * @param deltas the trained values minus the base values, for every block that the work uses;
    *     empty if all minibatches were dropped
-   * @param advanced the same blocks with their new values in the model, which are base plus delta,
-   *     and with the version of the base
+   * @param advanced the updated blocks (base plus delta), which still have their base versions
    */
   record Training(Outcome.Trained outcome, List<BlockDelta> deltas, List<BlockValue> advanced) {}
 
@@ -44,8 +43,8 @@ public interface Engine extends AutoCloseable {
 
   /**
    * Trains on one minibatch after another, each with a cell of its own. A minibatch starts with the
-   * hidden state in which the previous one ended. At the end of the text, training continues at its
-   * beginning, with a zero state.
+   * hidden state in which the previous one ended. At the end of the text, training wraps around
+   * with a zero state.
    *
    * @param base the blocks that the work uses, with their current values in the model
    */

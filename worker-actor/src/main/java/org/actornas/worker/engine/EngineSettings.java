@@ -14,7 +14,7 @@ import org.actornas.worker.scratch.ScratchSettings;
  *     scored
  * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice,
  *     which some strategies learn from
- * @param scratch the settings of training from scratch, which have no time budget
+ * @param scratch the settings of training from scratch, without a time budget
  */
 public record EngineSettings(
     ModelSettings model,

@@ -16,11 +16,11 @@ import java.util.stream.IntStream;
 final class Race {
   private static final double ERRORS = 4;
 
-  /** The number of minibatches after which a cell can first be dropped. */
+  /** The minimum number of minibatches before a cell can be dropped. */
   private static final int FEWEST = 4;
 
   private final int minibatches;
-  private final double[][] losses; // of each cell and minibatch
+  private final double[][] losses; // indexed by cell and minibatch
   private final int[] scored; // number of minibatches on which each cell was scored
 
   Race(int cells, int minibatches) {
@@ -40,7 +40,7 @@ final class Race {
         .toList();
   }
 
-  /** The number of the minibatch on which a cell is scored next, from 0. */
+  /** The index of a cell's next minibatch. */
   int next(int cell) {
     return scored[cell];
   }

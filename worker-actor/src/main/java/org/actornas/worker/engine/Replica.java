@@ -9,13 +9,12 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 
 /**
- * The blocks in a worker's model, with their versions. If it is uncertain whether the store has the
- * same values, the replica forgets the block. The worker then pulls the block again when a task
- * needs it.
+ * The blocks in a worker's model, with their versions. The replica discards any block that may
+ * differ from the store's copy. The worker then pulls the block again when a task needs it.
  */
 public final class Replica {
   /**
-   * Stands for the version of a block that is not in the replica. The store always sends such a
+   * The placeholder version of a block that is not in the replica. The store always sends such a
    * block.
    */
   private static final long NONE = -1;
@@ -58,12 +57,11 @@ public final class Replica {
   }
 
   /**
-   * Updates the replica after a push. The model and the store have the same values of a block if
-   * the store added the whole delta to the version that the worker had trained. The replica forgets
-   * all other pushed blocks.
+   * Updates the replica after a push. A block stays valid if the store applied the whole delta to
+   * the version that the worker started from. The replica discards all other pushed blocks.
    *
    * @param versions the store's versions of the blocks after the push; empty if the store ignored
-   *     it
+   *     the push
    * @param scales the share of each delta that the store has applied, 1 for the whole delta
    * @param advanced the pushed blocks with their values in the model and their versions before
    *     training
@@ -81,7 +79,6 @@ public final class Replica {
     }
   }
 
-  /** Forgets all blocks. */
   public void forget() {
     held.clear();
   }

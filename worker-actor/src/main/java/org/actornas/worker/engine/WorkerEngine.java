@@ -29,12 +29,13 @@ import org.actornas.worker.scratch.ScratchTrainer;
 import org.actornas.worker.scratch.TrainingListener;
 
 /**
- * Trains and evaluates cells with TensorFlow, on one shared model. It owns native memory, so close
- * it.
+ * Trains and evaluates cells with TensorFlow, on one shared model. Close the engine to free its
+ * native memory.
  */
 public final class WorkerEngine implements Engine {
   /**
-   * The worker requests its next task after this share of the last epoch of training from scratch.
+   * When training from scratch, the worker requests its next task at this fraction of the last
+   * epoch.
    */
   private static final double NEARLY_DONE = 0.95;
 
@@ -53,8 +54,8 @@ public final class WorkerEngine implements Engine {
    * Builds the model.
    *
    * @param corpus must be long enough for a minibatch
-   * @param random created with the run's seed
-   * @param progress counts the processed tokens, which shows that a long lease makes progress
+   * @param random a generator with the run's seed
+   * @param progress counts the processed tokens, to show that a long task is advancing
    */
   public WorkerEngine(
       EngineSettings settings,

@@ -34,7 +34,7 @@ public final class LeasedTask {
 
   Stage stage = Stage.WAITING;
 
-  /** The least number of pushes that the store must have applied when it answers the pull. */
+  /** The minimum number of pushes that the store must have applied when it answers the pull. */
   long minStoreVersion;
 
   /** The engine's values of the blocks after training. */
@@ -60,8 +60,8 @@ public final class LeasedTask {
   }
 
   /**
-   * Whether the task after this one may pull its blocks now. If this task trains, it changes blocks
-   * that the next one needs. So the next task waits until the store has merged the changes.
+   * Whether the next task may pull its blocks now. After a training task, the pull must wait until
+   * the store has merged the changed blocks.
    */
   boolean letsNextPull() {
     return stage == Stage.COMPUTING && !(lease.work() instanceof Work.TrainShared);

@@ -6,12 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The pulls and pushes of a worker that the store of the shared weights has not answered yet. */
+/** Tracks a worker's pending pulls and pushes to the weights store. */
 final class StoreRequests {
   /**
-   * The time for an answer is divided into this many parts. When a suspended process continues,
-   * only the current part ends at once. So the worker has time to handle an answer that has already
-   * arrived.
+   * The timeout is split into this many consecutive timers. If the process is suspended, only the
+   * current timer expires. After resuming, the worker still has time to handle a queued answer.
    */
   private static final int PARTS = 4;
 

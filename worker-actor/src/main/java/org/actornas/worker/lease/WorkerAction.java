@@ -11,7 +11,7 @@ import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.worker.engine.Engine;
 
-/** An instruction of {@link WorkerCore} to the actor around it. */
+/** An instruction from {@link WorkerCore} to its actor. */
 public sealed interface WorkerAction {
 
   /**
@@ -24,7 +24,7 @@ public sealed interface WorkerAction {
   /** Withdraw the request for work. */
   record Withdraw(Optional<LeaseId> currentLease) implements WorkerAction {}
 
-  /** Tell the controller that the worker makes progress with a lease. */
+  /** Tell the controller that the worker is making progress on a lease. */
   record Renew(LeaseId lease) implements WorkerAction {}
 
   /** Send the result of a lease to the controller. */
@@ -40,8 +40,8 @@ public sealed interface WorkerAction {
   /**
    * Give a lease back to the controller.
    *
-   * @param lost whether the reason has nothing to do with the task, so that the controller does not
-   *     count this as a failed attempt
+   * @param lost true if the task is not at fault, in which case the controller counts no failed
+   *     attempt
    */
   record GiveBack(LeaseId lease, String reason, boolean lost) implements WorkerAction {}
 
@@ -52,8 +52,8 @@ public sealed interface WorkerAction {
   record Push(long request, long taskId, Engine.Training training) implements WorkerAction {}
 
   /**
-   * Let the engine do a task after all earlier tasks. {@link WorkerCore#onTrained}, {@link
-   * WorkerCore#onEvaluated} or {@link WorkerCore#onEngineFailed} receives the result.
+   * Queue a task on the engine. {@link WorkerCore#onTrained}, {@link WorkerCore#onEvaluated} or
+   * {@link WorkerCore#onEngineFailed} receives the result.
    *
    * @param pulled the blocks that the store has sent; the engine first puts them into its model
    * @param base all blocks that the task uses, including those in {@code pulled}
@@ -62,7 +62,7 @@ public sealed interface WorkerAction {
 
   /**
    * Interrupt the engine, because its result is not needed any more. Only a program and training
-   * from scratch can be interrupted. The engine finishes all other work.
+   * from scratch can be interrupted. All other work runs to completion.
    */
   record Interrupt() implements WorkerAction {}
 
@@ -72,7 +72,7 @@ public sealed interface WorkerAction {
   /**
    * End the worker.
    *
-   * @param rejection why the controller rejects workers like this one; empty if it does not
+   * @param rejection the controller's reason for rejecting the worker, if any
    */
   record End(Optional<String> rejection) implements WorkerAction {}
 }

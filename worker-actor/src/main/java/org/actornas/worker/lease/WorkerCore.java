@@ -38,13 +38,13 @@ import org.slf4j.Logger;
  * compute, pushes the trained weights and reports the result.
  *
  * <p>The worker requests its next lease shortly before the engine is done, so that the device does
- * not wait. It has two leases at most.
+ * not wait. A worker holds at most two leases.
  *
- * <p>Every message may be lost. The worker repeats a request for work that is not answered. It
- * gives a task back if the store rejects it or does not answer in time. If the worker does not
- * renew a lease, the controller takes it away.
+ * <p>Any message may be lost. The worker repeats unanswered work requests. The worker gives a task
+ * back if the store rejects a request or does not answer in time. If the worker does not renew a
+ * lease, the controller revokes it.
  *
- * <p>After each call of another method, the caller carries out the {@link #actions}.
+ * <p>After calling any other method, the caller must carry out the {@link #actions}.
  */
 public final class WorkerCore {
   private static final int MAX_TASKS = 2;
@@ -82,9 +82,9 @@ public final class WorkerCore {
   private long progressAtRenewal;
 
   /**
-   * Requests work.
+   * Creates the core and queues its first work request.
    *
-   * @param blocksOf returns the blocks of the shared weights that the work of a lease needs
+   * @param blocksOf returns the shared weight blocks that a lease needs
    * @param progress a number that grows while the engine computes
    */
   public WorkerCore(
@@ -102,7 +102,7 @@ public final class WorkerCore {
     request();
   }
 
-  /** Returns the actions that were decided since the last call of this method. */
+  /** Returns and clears the pending actions. */
   public List<WorkerAction> actions() {
     List<WorkerAction> decided = List.copyOf(actions);
     actions.clear();
@@ -116,7 +116,7 @@ public final class WorkerCore {
 
   // ---- the controller
 
-  /** Handles a message of the controller. */
+  /** Handles a message from the controller. */
   public void onMessage(WorkerProtocol message) {
     if (message instanceof LeaseGranted granted) {
       onGranted(granted.lease());
@@ -125,7 +125,7 @@ public final class WorkerCore {
           task -> task.stage == Stage.WAITING && task.lease.id().equals(revoked.lease()));
       if (currentLease().equals(Optional.of(revoked.lease()))) {
         // If the engine finishes the task anyway, the worker reports the result. The controller
-        // accepts it if it is the first result of the task.
+        // accepts only the first result of each task.
         actions.add(new WorkerAction.Interrupt());
       }
     } else if (message instanceof StopEvaluation stop) {
@@ -160,7 +160,7 @@ public final class WorkerCore {
     goOn();
   }
 
-  /** Ends the worker as soon as it has no lease and no lease is on its way to it. */
+  /** Stops the worker once it holds no lease and none is in flight. */
   public void drain() {
     if (!isDraining) {
       isDraining = true;
@@ -228,7 +228,7 @@ public final class WorkerCore {
 
   // ---- tasks
 
-  /** Begins the tasks that can begin now, and requests the next lease when it is time. */
+  /** Starts all ready tasks, and requests the next lease if the only task is nearly done. */
   private void goOn() {
     LeasedTask before = null;
     for (LeasedTask task : tasks) {
@@ -282,10 +282,10 @@ public final class WorkerCore {
     goOn();
   }
 
-  /** Gives back the task that failed, and the worker's other task too. */
+  /** Gives back the failed task and any other leased task. */
   private void fail(LeasedTask task, String reason, @Nullable Throwable cause, boolean lost) {
     LogEvent.WORKER_FAILED.log(log.get(), cause, workerId, task.lease.taskId(), reason);
-    // after a failure, it is not certain which weights the model and the store have
+    // after a failure, the model's weights may differ from the store's
     replica.forget();
     store.closeAll();
     giveBack(task.lease, reason, lost);
@@ -315,7 +315,7 @@ public final class WorkerCore {
     fail(task, reason, null, true);
   }
 
-  /** Handles an answer of the store. Ignores an answer for which the worker no longer waits. */
+  /** Handles an answer from the store. Ignores late answers. */
   public void onAnswer(Answer answer) {
     store.close(answer.request()).ifPresent(task -> onAnswer(task, answer));
   }
@@ -357,9 +357,9 @@ public final class WorkerCore {
 
   /**
    * Handles an intermediate result: the program of a task has reached a {@linkplain
-   * org.actornas.protocol.work.Rungs rung}. The worker reports it after a short delay, and only if
-   * the program still runs. This is because a program that buffers its output prints all results
-   * when it ends. Then only the last result counts.
+   * org.actornas.protocol.work.Rungs rung}. The worker reports the result after a short delay, and
+   * only if the program is still running. A program that buffers its output prints all results on
+   * exit, and in that case only the last one counts.
    */
   public void onRung(LeasedTask task, int rung, Report report) {
     remind(

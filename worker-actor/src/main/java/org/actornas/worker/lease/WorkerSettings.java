@@ -7,8 +7,8 @@ import java.time.Duration;
  *
  * @param answerTimeout time that the controller or the store has to answer; equals the lease
  *     timeout
- * @param retryDelay time between a failure and the next request for work; doubles with each further
- *     failure in a row
+ * @param retryDelay time between a failure and the next request for work; doubles with each
+ *     consecutive failure
  * @param maxRetryDelay upper limit of the doubled delay
  */
 public record WorkerSettings(Duration answerTimeout, Duration retryDelay, Duration maxRetryDelay) {

@@ -7,8 +7,8 @@ import org.actornas.worker.cell.Regularization;
  * The sizes of the shared model and of its training minibatches.
  *
  * @param batch B, the number of parallel streams in a training minibatch
- * @param steps T, the maximum number of time steps in a training minibatch. Gradients reach no
- *     further back
+ * @param steps T, the maximum number of time steps in a training minibatch. Backpropagation is
+ *     truncated at this length
  */
 public record ModelSettings(
     WeightsShape shape, int batch, int steps, Regularization regularization) {}

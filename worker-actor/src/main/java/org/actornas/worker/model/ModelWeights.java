@@ -133,8 +133,8 @@ final class ModelWeights {
   }
 
   /**
-   * Begins a run that reads or writes a block. For an edge, the run is fed the number of the edge,
-   * because all edges are in one variable.
+   * Prepares a session run that reads or writes a block. For an edge, feeds the edge id, because
+   * all edges are in one variable.
    */
   private Feeds run(Session session, BlockName block) {
     Feeds run = new Feeds(session);

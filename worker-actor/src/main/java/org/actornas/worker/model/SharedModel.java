@@ -22,7 +22,7 @@ import org.tensorflow.Session;
  * The language model with shared weights omega (the paper's section 2). One graph trains and
  * evaluates any architecture of the search space.
  *
- * <p>The model owns native memory, so close it. All weights are zero until you {@link #write} them.
+ * <p>Close the model to free its native memory. All weights are zero until you {@link #write} them.
  * Only one thread may train and write at a time. The same weights, calls and number of threads give
  * the same results, bit for bit.
  */
@@ -136,7 +136,7 @@ public final class SharedModel implements AutoCloseable {
     }
   }
 
-  /** Begins a run and feeds it the cell. */
+  /** Prepares a session run with the cell as input. */
   private Feeds fed(RecurrentCell cell) {
     if (cell.nodes() != settings.shape().nodes()) {
       throw new IllegalArgumentException(
@@ -158,7 +158,7 @@ public final class SharedModel implements AutoCloseable {
   /**
    * Replaces the values of a block, row-major.
    *
-   * @throws IllegalArgumentException if these weights have no such block, or it has another size
+   * @throws IllegalArgumentException if the block does not exist or the array has the wrong size
    */
   public void write(BlockName block, float[] values) {
     weights.write(session, block, values);

@@ -25,10 +25,10 @@ final class CommandLine {
   }
 
   /**
-   * Replaces the program, and each argument that names an existing file, by an absolute path. Only
-   * {@code architecture.json} stays, because each evaluation has a file of this name. If {@code
+   * Replaces the program, and each argument that names an existing file, by an absolute path.
+   * {@code architecture.json} stays relative, because each evaluation has its own copy. If {@code
    * setsid} is installed, the program runs in a session of its own. Then Ctrl+C in a terminal ends
-   * only the search. If it ended the program too, this would look like a failed evaluation.
+   * only the search. An interrupted program would otherwise look like a failed evaluation.
    *
    * @throws ProgramMissingException if the program does not exist or is not executable
    */

@@ -6,7 +6,7 @@ import org.actornas.protocol.work.Report;
 /** Evaluates architectures, one at a time. Each worker has an instance of its own. */
 public interface EvaluationMethod extends AutoCloseable {
 
-  /** Receives intermediate results. Any thread can call it. */
+  /** Receives intermediate results. May be called from any thread. */
   @FunctionalInterface
   interface StepListener {
     /**
@@ -17,10 +17,9 @@ public interface EvaluationMethod extends AutoCloseable {
   }
 
   /**
-   * Evaluates an architecture. Blocks.
+   * Evaluates an architecture and waits for the result.
    *
-   * @param name the name of the evaluation. No other evaluation of the search has this name at the
-   *     same time
+   * @param name the name of the evaluation, unique among the search's running evaluations
    * @param architectureJson the content of {@code architecture.json}
    * @param steps receives the intermediate results
    * @throws CancellationException if {@link #close} was called or the thread was interrupted

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A program that can continue on another node. When it prints the result of a step, its folder is
- * copied to the node that leads the search. A worker that repeats the evaluation first gets this
- * copy.
+ * A program that can continue on another node. When the program prints the result of a step, its
+ * folder is copied to the node that leads the search. A worker that repeats the evaluation starts
+ * from this copy.
  */
 public final class PortableProgram implements EvaluationMethod {
   private static final Logger LOG = LoggerFactory.getLogger(PortableProgram.class);
@@ -34,9 +34,9 @@ public final class PortableProgram implements EvaluationMethod {
       Executors.newSingleThreadExecutor(DaemonThreads.named("folder-copier"));
 
   /**
-   * @param interval the least time between two copies, and between the start and the first copy
-   * @param progress called while a copy arrives
-   * @param nanoTime a steady clock
+   * @param interval the minimum time between two copies, and between the start and the first copy
+   * @param progress called while a copy is downloading
+   * @param nanoTime a monotonic clock
    */
   public PortableProgram(
       Program program,
@@ -94,7 +94,7 @@ public final class PortableProgram implements EvaluationMethod {
     thread.shutdownNow();
   }
 
-  /** Starts a copy after a step, unless the last one began a short time ago or still runs. */
+  /** Copies the folder after a step, unless the previous copy is recent or still in progress. */
   private final class CopyingListener implements StepListener {
     private final String name;
     private final StepListener listener;

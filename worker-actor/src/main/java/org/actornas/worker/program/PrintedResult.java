@@ -14,8 +14,8 @@ import org.actornas.worker.program.EvaluationMethod.StepListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the result in the output of a program. It is the last line that is a JSON object with a
- * {@code reward} or a {@code loss}.
+ * Finds the result in the output of a program: the last line that is a JSON object with a {@code
+ * reward} or a {@code loss}.
  */
 final class PrintedResult {
   private static final String REWARD = "reward";

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The processes that a program has started, directly or not. If the parent of such a process has
- * ended, the system no longer lists the process as a descendant of the program. This class then
+ * The processes that a program has started, directly or indirectly. If the parent of such a process
+ * has ended, the system no longer lists the process as a descendant of the program. This class then
  * finds it in {@code /proc}, by its session or by a variable in its environment.
  */
 final class ProcessFamily {
@@ -25,7 +25,7 @@ final class ProcessFamily {
 
   /**
    * The environment variable that marks the processes of a program. Its value has two numbers: the
-   * id of the worker's process, and the number of the program, counted by the worker.
+   * worker's process id and the program's sequence number.
    */
   private static final String MARK = "NAS_MARK";
 
@@ -42,8 +42,7 @@ final class ProcessFamily {
   /**
    * Creates the family of a program that is about to start.
    *
-   * @param environment the environment of the program. This method adds the variable by which the
-   *     program's processes are found
+   * @param environment the environment of the program. This method adds the marker variable to it
    */
   static ProcessFamily create(Map<String, String> environment) {
     String value = ProcessHandle.current().pid() + " " + STARTED.incrementAndGet();
@@ -65,8 +64,8 @@ final class ProcessFamily {
   }
 
   /**
-   * Whether a process is in the same container as this one. Another container has process ids of
-   * its own.
+   * Whether a process is in the same container as this one. Process ids are valid only within a
+   * container.
    */
   private static boolean seesOurProcesses(ProcessHandle process) {
     try {
@@ -83,7 +82,7 @@ final class ProcessFamily {
   /** Kills the program and all processes that it has started. Waits until they have ended. */
   void kill(Process program) {
     List<ProcessHandle> descendants = program.descendants().toList();
-    // Process.destroyForcibly would also close the streams, and with them the last lines of output.
+    // Process.destroyForcibly would also close the streams and lose the last lines of output.
     program.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
     killAll(process -> belongs(process, program.pid()));

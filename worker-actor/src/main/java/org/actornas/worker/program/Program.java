@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Evaluates architectures, one at a time, with a program of the user.
+ * Evaluates architectures, one at a time, with a user-supplied program.
  *
  * <p>The program finds the architecture in the file {@code architecture.json} of its working
  * folder, and in the environment variable {@code NAS_ARCHITECTURE}. {@code NAS_ARCHITECTURE_FILE}
@@ -41,7 +41,7 @@ public final class Program implements EvaluationMethod {
   private static final Duration LAST_OUTPUT = Duration.ofSeconds(5);
   private static final int LONGEST_QUOTE = 300;
 
-  /** Colours of a terminal and other control characters. */
+  /** Matches terminal colour codes and control characters. */
   private static final Pattern CONTROL = Pattern.compile("\u001B\\[[\\d;]*[A-Za-z]|\\p{Cntrl}");
 
   private final ProgramSettings settings;
@@ -55,7 +55,7 @@ public final class Program implements EvaluationMethod {
   /**
    * Finds the program. The command may name files relative to the current folder.
    *
-   * @param folder in which each evaluation gets a folder of its own
+   * @param folder the parent of the evaluations' working folders
    * @param environment variables for the program, in addition to those of this process
    * @param progress called every second while the program runs, on the thread that called {@link
    *     #run}
@@ -83,7 +83,7 @@ public final class Program implements EvaluationMethod {
   }
 
   /**
-   * Runs the program until an attempt succeeds or all have failed.
+   * Runs the program until an attempt succeeds or no attempts remain.
    *
    * @throws UncheckedIOException if the folder or its files cannot be written
    */
@@ -138,7 +138,7 @@ public final class Program implements EvaluationMethod {
       forget();
     }
     for (Thread reader : readers) {
-      // The time is limited because a process that cannot be killed can hold the streams open.
+      // Use a timeout, because an unkillable process can hold the streams open.
       reader.join(LAST_OUTPUT.toMillis());
     }
     requireOpen();
@@ -204,7 +204,7 @@ public final class Program implements EvaluationMethod {
     return code == 0 ? printed.result() : Report.failed(ProgramExit.explain(code));
   }
 
-  /** Says where stderr is, and how it ends. */
+  /** Returns an error message suffix with the path and last line of the stderr file. */
   private static String quote(Path errorFile, String lastLine) {
     String text = CONTROL.matcher(lastLine).replaceAll("").strip();
     if (text.isEmpty()) {

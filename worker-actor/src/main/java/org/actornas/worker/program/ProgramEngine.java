@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Evaluates architectures with a program or a Java method of the user. There are no shared weights,
+ * Evaluates architectures with a user-supplied program or Java method. There are no shared weights,
  * so this engine cannot train.
  */
 public final class ProgramEngine implements Engine {
@@ -53,13 +53,15 @@ public final class ProgramEngine implements Engine {
     return Outcome.Evaluated.byProgram(reports);
   }
 
-  /** Tells the engine's listener the first result at or after each {@linkplain Rungs rung}. */
+  /**
+   * Forwards the first result at or after each {@linkplain Rungs rung} to the engine's listener.
+   */
   private static final class RungListener implements EvaluationMethod.StepListener {
     private final long first;
     private final Listener listener;
     private int last = -1;
 
-    /** The number of rungs after which the program has reported another step. */
+    /** The number of rungs that the program has continued past. */
     private volatile int passed;
 
     RungListener(long first, Listener listener) {

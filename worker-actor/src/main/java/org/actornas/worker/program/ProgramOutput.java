@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Reads stdout or stderr of a program to its end. Writes the beginning of the output to a file.
- * Passes each line to a consumer, but cuts it after 64 KiB, so that memory stays bounded.
+ * Passes each line to a consumer, truncated to 64 KiB to limit memory use.
  */
 final class ProgramOutput implements Runnable {
   private static final int LONGEST_LINE = 64 * 1024;
@@ -28,9 +28,8 @@ final class ProgramOutput implements Runnable {
   private boolean cut;
 
   /**
-   * @param file receives the output. If it already has the output of earlier attempts, the new
-   *     output follows
-   * @param maxBytes the maximum number of bytes of this output in the file
+   * @param file the file to append the output to
+   * @param maxBytes the maximum number of bytes to append
    * @param lines receives each line that is not empty
    */
   ProgramOutput(InputStream stream, Path file, long maxBytes, Consumer<String> lines)
@@ -72,7 +71,7 @@ final class ProgramOutput implements Runnable {
         file.write(note.getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      cut = true; // If the disk is full, the file is cut, but the reward is still read.
+      cut = true; // If the disk is full, the file is truncated, but the reward is still read.
     }
   }
 

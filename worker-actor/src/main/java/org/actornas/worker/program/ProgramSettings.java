@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * How a program evaluates an architecture.
  *
- * @param command the program and its arguments; no shell reads them. Empty if there is no program
+ * @param command the program and its arguments, run without a shell. Empty if there is no program
  * @param timeout the time limit of each attempt
- * @param attempts how often the program may run for one architecture until it prints a reward
- * @param maxOutput the maximum number of bytes in stdout.txt, and in stderr.txt
+ * @param attempts the maximum number of attempts per architecture
+ * @param maxOutput the maximum number of bytes in each of stdout.txt and stderr.txt
  */
 public record ProgramSettings(
     List<String> command, Duration timeout, int attempts, long maxOutput) {

@@ -1,4 +1,4 @@
-/** Evaluates an architecture with a program of the user. */
+/** Evaluates an architecture with a user-supplied program. */
 @NullMarked
 package org.actornas.worker.program;
 

@@ -32,7 +32,7 @@ public record ScratchSettings(
    * @param embedding E. If E = H, the softmax uses the matrix of the embedding
    * @param hidden H
    * @param batch B, the number of parallel streams in a minibatch
-   * @param steps T, the number of time steps that gradients reach back
+   * @param steps T, the number of time steps to backpropagate through
    */
   public record Sizes(int embedding, int hidden, int batch, int steps) {}
 
@@ -40,7 +40,7 @@ public record ScratchSettings(
    * The settings of stochastic gradient descent, which averages the weights towards the end
    * (NT-ASGD: Merity et al., "Regularizing and Optimizing LSTM Language Models").
    *
-   * @param learningRate of the first epoch
+   * @param learningRate the initial learning rate
    * @param decay factor by which the learning rate decays; 1 for no decay
    * @param decayAfterEpoch the learning rate decays at the end of this epoch and of each later one;
    *     0 for never
@@ -58,20 +58,20 @@ public record ScratchSettings(
       int averageAfter) {}
 
   /**
-   * The limits of a training run. It ends when it reaches the first of them.
+   * The limits of a training run. Training ends as soon as any limit is reached.
    *
    * @param maxEpochs the maximum number of epochs
    * @param patience the maximum number of epochs in a row that do not improve the validation
    *     perplexity. The count starts again when averaging starts. 0 for no limit
-   * @param timeBudget the maximum time. When it is over, the current epoch ends early, with a
-   *     validation
+   * @param timeBudget the maximum time. When time runs out, the trainer cuts the epoch short and
+   *     validates
    */
   public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {}
 
   /**
    * Checks that a corpus is long enough for these settings.
    *
-   * @throws CorpusException if not. The message names the file and the key
+   * @throws CorpusException if a split is too short. The message names the file and the key
    */
   public void requireText(Corpus corpus) {
     corpus.requireStreams(Split.TRAIN, "from-scratch.batch-size", sizes.batch(), 1);
@@ -79,7 +79,7 @@ public record ScratchSettings(
     corpus.requireStreams(Split.TEST, "from-scratch.score-streams", testStreams, 1);
   }
 
-  /** Returns these settings with other limits. */
+  /** Returns a copy with the given limits. */
   public ScratchSettings within(Limits other) {
     return new ScratchSettings(
         sizes, weightsRange, regularization, descent, other, testStreams, seed);

@@ -19,7 +19,7 @@ public record SplitScore(double totalLoss, long tokensScored, int tokensLeftOut)
   /** The number of positions that are scored at once. It affects only the speed. */
   private static final int STEPS = 35;
 
-  /** exp(mean loss); infinite if the loss is not a number. */
+  /** Returns exp(mean loss), or infinity if the loss is NaN. */
   public double perplexity() {
     return Double.isNaN(totalLoss) ? Double.POSITIVE_INFINITY : Math.exp(totalLoss / tokensScored);
   }

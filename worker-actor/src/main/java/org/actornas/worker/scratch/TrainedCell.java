@@ -24,7 +24,7 @@ public record TrainedCell(
     EndReason ended) {
 
   /**
-   * The scores of the weights, and the facts about the text that help to judge them.
+   * The scores of the weights, with corpus statistics for context.
    *
    * @param valid the score on the validation split
    * @param test the score on the test split
@@ -40,7 +40,7 @@ public record TrainedCell(
       double unigramPerplexity,
       UnknownWords unknownWords) {}
 
-  /** What the perplexity of the validation split says about the model. */
+  /** Rates the model by its validation perplexity. */
   public Quality quality() {
     return Quality.of(
         scores.valid().perplexity(), scores.unigramPerplexity(), shape.sizes().vocabulary());

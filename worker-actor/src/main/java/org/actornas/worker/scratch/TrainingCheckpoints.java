@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The checkpoints of a training run. The part {@code state} of a checkpoint is JSON. The parts
- * {@code weights}, {@code averages} and {@code best} each contain one set of weights: its arrays,
- * one after another.
+ * {@code weights}, {@code averages} and {@code best} each contain one set of weights as
+ * concatenated arrays.
  */
 public final class TrainingCheckpoints {
   private static final int FORMAT = 4;

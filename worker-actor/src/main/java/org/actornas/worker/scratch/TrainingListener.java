@@ -11,7 +11,8 @@ public interface TrainingListener {
    * The perplexities of an epoch.
    *
    * @param train the perplexity in training, over the whole epoch and with dropout
-   * @param valid the validation perplexity of the weights, or of their averages if {@link Epoch#averaging} is true
+   * @param valid the validation perplexity of the weights, or of their averages if {@link
+   *     Epoch#averaging} is true
    * @param best the lowest validation perplexity so far
    */
   record Perplexities(double train, double valid, double best) {}
@@ -19,7 +20,7 @@ public interface TrainingListener {
   /**
    * The result of an epoch.
    *
-   * @param epoch from 1
+   * @param epoch the 1-based epoch number
    * @param learningRate the learning rate of this epoch
    * @param tokensPerSecond the speed of training, without the validation
    * @param averaging whether the averages were validated
@@ -36,8 +37,8 @@ public interface TrainingListener {
   /**
    * Called after each step.
    *
-   * @param epoch from 1
-   * @param share share of the epoch that is done, 0 to 1
+   * @param epoch the 1-based epoch number
+   * @param share the completed fraction of the epoch, 0 to 1
    */
   default void step(int epoch, double share) {}
 

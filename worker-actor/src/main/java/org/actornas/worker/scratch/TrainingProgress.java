@@ -26,8 +26,7 @@ public record TrainingProgress(
    * The steps of the whole run.
    *
    * @param taken the number of steps since the start of the run; it selects the dropout masks
-   * @param dropped the number of steps since the start of the run whose loss or gradient was not
-   *     finite
+   * @param dropped the number of steps whose loss or gradient was not finite
    * @param averaged the number of steps whose weights are in the running average; 0 before
    *     averaging starts
    */
@@ -58,7 +57,7 @@ public record TrainingProgress(
     return steps.averaged() > 0;
   }
 
-  /** exp of the mean loss of this epoch so far, with dropout; NaN before its first step. */
+  /** The training perplexity of this epoch so far, with dropout; NaN before the first step. */
   public double trainPerplexity() {
     return Math.exp(pass.lossSum() / pass.tokens());
   }
@@ -95,7 +94,7 @@ public record TrainingProgress(
   /**
    * The progress after an epoch, with the learning rate of the next epoch.
    *
-   * @param perplexity the perplexity on the validation split. NaN is never the lowest one
+   * @param perplexity the perplexity on the validation split. NaN never counts as an improvement
    */
   TrainingProgress endEpoch(double perplexity, ScratchSettings.Descent descent) {
     boolean gain = improves(perplexity);

@@ -9,7 +9,7 @@ import java.util.stream.DoubleStream;
  *
  * @param title the title, including the unit
  * @param categories names of the positions 0, 1, ...; empty for an axis of numbers
- * @param logarithmic whether the axis is logarithmic if its values span a factor of 10
+ * @param logarithmic whether to use a logarithmic scale when the values span a factor of 10
  * @param covered numbers that the axis always includes, so that readers can compare figures with
  *     different values
  */
@@ -31,7 +31,7 @@ public record Axis(
     return new Axis(title, categories, false, List.of());
   }
 
-  /** Returns this axis, but so that it reaches at least from {@code from} to {@code to}. */
+  /** Returns a copy of this axis that extends at least from {@code from} to {@code to}. */
   public Axis covering(double from, double to) {
     return new Axis(title, categories, logarithmic, List.of(from, to));
   }

@@ -16,7 +16,7 @@ import org.knowm.xchart.style.HeatMapStyler;
 import org.knowm.xchart.style.Styler.LegendLayout;
 
 /**
- * A matrix as colours, from blue (negative) over white (zero) to red (positive).
+ * A heat map of a matrix, from blue (negative) through white (zero) to red (positive).
  *
  * @param columns the title of the columns
  * @param rows the title of the rows
@@ -48,8 +48,8 @@ public record HeatMapFigure(
   }
 
   /**
-   * The values in the page. They are rounded to four decimals, which keeps the page small. Colours
-   * do not show smaller differences.
+   * The values to embed in the page. They are rounded to four decimals, which keeps the page small.
+   * Colours do not show smaller differences.
    */
   @JsonProperty
   double[][] matrix() {

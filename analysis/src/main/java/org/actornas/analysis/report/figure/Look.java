@@ -41,7 +41,7 @@ public record Look(String colour, boolean dashed, double width, double opacity, 
     return new Look(colour, true, width, opacity, marker);
   }
 
-  /** Returns a thin and transparent line, for figures with a line for each cell. */
+  /** Returns a thin, translucent line style, for figures with a line for each cell. */
   public Look oneOfMany() {
     return new Look(colour, dashed, 1, 0.3, marker);
   }

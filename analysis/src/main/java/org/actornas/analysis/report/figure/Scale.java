@@ -5,7 +5,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.stream.DoubleStream;
 
 /**
- * The ends and ticks of an axis, which the picture and the page's chart have in common.
+ * The range and ticks of an axis, shared by the picture and the interactive chart.
  *
  * @param step the distance between two ticks. On a logarithmic scale, the ticks are the powers of
  *     10
@@ -55,8 +55,8 @@ record Scale(double min, double max, double step, @JsonProperty boolean logarith
   }
 
   /**
-   * The number of powers of 10 between two labels of a logarithmic axis. It can be above 1, because
-   * a search that diverged can have perplexities of 300 digits.
+   * The number of powers of 10 between two labels of a logarithmic axis. It can exceed 1, because a
+   * search that diverged can have perplexities of 300 digits.
    */
   int decadesPerLabel() {
     return logarithmic ? (int) Math.ceil(Math.log10(max / min) / MOST_LABELS) : 1;

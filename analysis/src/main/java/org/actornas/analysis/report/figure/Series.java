@@ -34,7 +34,7 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
   /**
    * A point.
    *
-   * @param y finite
+   * @param y a finite value
    * @param low lower end of the band; y if there is no band
    * @param high upper end of the band; y if there is no band
    * @param note a text that is shown with the point; may be empty
@@ -50,8 +50,8 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
     }
 
     /**
-     * The numbers of this point in the page. They are floats, which are precise enough for a chart
-     * and keep the page small.
+     * The coordinates to embed in the page. Floats are precise enough for a chart and keep the page
+     * small.
      */
     @JsonValue
     List<Object> inPage() {

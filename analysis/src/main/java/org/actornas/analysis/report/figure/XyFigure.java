@@ -23,7 +23,7 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
 /**
  * A figure with two axes. It shows lines with bands, histograms or points.
  *
- * @param series at least one, each with a label of its own
+ * @param series one or more series with distinct labels
  */
 public record XyFigure(
     String name, String title, String alternative, Axis x, Axis y, List<Series> series)
@@ -54,7 +54,7 @@ public record XyFigure(
     return series.stream().flatMap(one -> one.points().stream());
   }
 
-  /** {@inheritDoc} The columns low, high and note are there only if a point has them. */
+  /** {@inheritDoc} The columns low, high and note appear only if a point has them. */
   @Override
   public String csv() {
     boolean bands = series.stream().anyMatch(Series::hasBand);
@@ -128,8 +128,8 @@ public record XyFigure(
   }
 
   /**
-   * Formats a tick's label: four significant digits without trailing zeros, and an exponent from a
-   * million on. Returns an empty text if the tick has no label.
+   * Formats a tick's label: four significant digits without trailing zeros, and scientific notation
+   * for a million or more. Returns an empty string if the tick has no label.
    */
   private static String tick(Scale scale, double value) {
     if (scale.decadesPerLabel() > 1

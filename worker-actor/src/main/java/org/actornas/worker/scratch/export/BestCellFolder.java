@@ -45,10 +45,10 @@ public final class BestCellFolder {
       UnknownWords unknownWords) {}
 
   /**
-   * Writes the files, and replaces files that exist. If {@code result.json} exists, all files are
+   * Writes the files, replacing existing ones. If {@code result.json} exists, all files are
    * complete.
    *
-   * @param folder is created if it does not exist
+   * @param folder the destination, created if necessary
    */
   public static void write(Path folder, TrainedCell trained, Vocabulary vocabulary)
       throws IOException {

@@ -52,7 +52,7 @@ final class ServingModel {
   private ServingModel() {}
 
   /**
-   * @param folder is created if it does not exist
+   * @param folder the destination, created if necessary
    */
   static void write(Path folder, TrainedCell trained) throws IOException {
     MetaGraphDef.Builder metaGraph = MetaGraphDef.newBuilder();

@@ -27,7 +27,7 @@ import org.tensorflow.types.TFloat32;
  * The language model of one fixed cell: its weights, their running average, and a graph that trains
  * and scores them.
  *
- * <p>The model owns native memory, so close it. Write both sets of weights before you use them.
+ * <p>Close the model to free its native memory. Write both sets of weights before you use them.
  * Only one thread may use the model at a time. The same weights, calls and number of threads give
  * the same results, bit for bit.
  */
@@ -147,8 +147,8 @@ public final class CellModel implements AutoCloseable {
   /**
    * Replaces the values of the weights.
    *
-   * @throws IllegalArgumentException if the names or shapes of the values are not those of this
-   *     cell's weights
+   * @throws IllegalArgumentException if the names or shapes of the values do not match this cell's
+   *     weights
    */
   public void write(Weights which, WeightSet values) {
     variables(which).write(session, values);

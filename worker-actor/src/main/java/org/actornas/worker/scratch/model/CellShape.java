@@ -34,7 +34,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
   /** b, [C]. */
   static final String INPUT_BIAS = "b_input";
 
-  /** The name of the matrix, [H, C], that a node applies to the value that it reads. */
+  /** The name of the matrix, [H, C], that a node applies to its input. */
   static String matrix(int node) {
     return node == 0 ? "w_recurrent" : "edge_" + node;
   }
@@ -55,7 +55,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
     return weights;
   }
 
-  /** Collects the tensors of all weights from a function that returns a tensor for a name. */
+  /** Looks up the tensor of each weight by name. */
   public CellWeights tensors(Function<String, Operand<TFloat32>> byName) {
     return new CellWeights(
         byName.apply(EMBEDDING),

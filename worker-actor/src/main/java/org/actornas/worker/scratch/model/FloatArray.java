@@ -9,7 +9,7 @@ import org.tensorflow.ndarray.Shape;
  * @param shape its dimensions
  * @param values row-major; do not change the array
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by convention: it may be large
+@SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
 public record FloatArray(int[] shape, float[] values) {
   public FloatArray {
     if (size(shape) != values.length) {

@@ -20,7 +20,7 @@ final class NamedVariables implements CellVariables {
   private final Map<String, Variable> variables = new LinkedHashMap<>();
 
   /**
-   * @param prefix the beginning of all variable names, so that a graph can have several sets of
+   * @param prefix a prefix for all variable names, so that a graph can have several sets of
    *     variables
    */
   NamedVariables(Ops tf, CellShape shape, Wiring wiring, String prefix) {

@@ -30,9 +30,9 @@ public record WeightSet(Map<String, FloatArray> arrays) {
   }
 
   /**
-   * Checks that the names and shapes of the weights are those of a cell.
+   * Checks that the names and shapes of the weights match those of a cell.
    *
-   * @throws IllegalArgumentException if not. The message names the wrong array
+   * @throws IllegalArgumentException on a mismatch. The message names the wrong array
    */
   void requireShape(CellShape shape) {
     Map<String, int[]> expected = shape.weights();
