@@ -74,7 +74,8 @@
          ./mvnw verify -Dtest.groups=slow -Dtest.excluded-groups= -->
     <test.groups/>
     <test.excluded-groups>slow,gpu</test.excluded-groups>
-    <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError</test.jvm-arguments>
+    <!-- tests are too short for the optimizing compiler, which would take one of two cores -->
+    <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError -XX:TieredStopAtLevel=1</test.jvm-arguments>
     <!-- the smallest share of lines that the tests of a module must cover -->
     <coverage.floor>0.88</coverage.floor>
     <maven.test.skip>false</maven.test.skip>
