@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The runs of one strategy and form of reconstruction.
+ * The runs that use the same strategy and the same reconstruction loss.
  *
  * @param label {@link SearchEvidence#label} of each run
  * @param runs the runs, sorted by seed

@@ -115,8 +115,8 @@ public final class SearchBook {
   }
 
   /**
-   * Saves the state of a search and waits until it is on disk. If the search's folder is gone,
-   * saving fails for an open search and does nothing for an ended one.
+   * Saves the state of a search and waits until it is on disk. Does nothing if the search has ended
+   * and its folder is gone. Fails if the folder is gone but the search has not ended.
    *
    * @throws FencedOffException if another host has opened the book
    */

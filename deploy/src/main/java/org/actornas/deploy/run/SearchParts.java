@@ -67,7 +67,7 @@ public final class SearchParts {
   }
 
   /**
-   * The evaluator and the strategy of a Java program.
+   * The evaluator and the strategy that the user supplies through the Java API.
    *
    * @param explorer the program's own strategy; empty unless the configuration has {@link
    *     StrategyName#JAVA}

@@ -44,8 +44,8 @@ import org.actornas.protocol.work.StreamCursor;
  * outcome := loss:float64 minibatches:int32 dropped:int32 cursor:int32 position:int32
  * </pre>
  *
- * If the message has an outcome, the first array of the frame is the hidden state of the outcome's
- * cursor ({@code carry}). In a Push and a Pulled, an array with the values of each block follows.
+ * A message with an outcome begins with the array {@code carry}, the hidden state after the
+ * training. In a Push and a Pulled, an array with the values of each block follows.
  */
 final class MessageFormat {
   private static final byte PULL = 1;

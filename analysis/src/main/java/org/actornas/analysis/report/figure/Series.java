@@ -63,9 +63,8 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
   }
 
   /**
-   * Creates a line with a band. For each x, the line goes through the mean of all points with this
-   * x, and the band reaches from the lowest to the highest of them. Points that are not finite are
-   * left out.
+   * Creates a line with a band. At each x, the line shows the mean y value. The band extends from
+   * the lowest to the highest y value. Points that are not finite are left out.
    */
   public static Series mean(String label, Look look, Stream<Point> points) {
     Map<Double, DoubleSummaryStatistics> byX =
