@@ -2,6 +2,7 @@ package org.actornas.checkpoint;
 
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -169,8 +170,17 @@ public final class Fence extends FileChanges {
   }
 
   private void requireAfter(@Nullable Exception failure) throws FencedOffException {
-    if (Files.notExists(own())) { // the rename may also have failed for another reason
+    if (isGone(own())) { // the rename may also have failed for another reason
       throw fencedOff(failure);
+    }
+  }
+
+  /** Opens the folder, because an NFS client answers {@link Files#notExists} from its cache. */
+  private static boolean isGone(Path folder) {
+    try (DirectoryStream<Path> unused = Files.newDirectoryStream(folder)) {
+      return false;
+    } catch (IOException e) {
+      return Files.notExists(folder);
     }
   }
 
