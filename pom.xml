@@ -74,8 +74,10 @@
          ./mvnw verify -Dtest.groups=slow -Dtest.excluded-groups= -->
     <test.groups/>
     <test.excluded-groups>slow,gpu</test.excluded-groups>
-    <!-- tests are too short for the optimizing compiler, which would take one of two cores -->
-    <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError -XX:TieredStopAtLevel=1</test.jvm-arguments>
+    <!-- as in bin/nas: the optimizing compiler takes one of two cores, so it gets only the hottest code -->
+    <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError -XX:Tier4InvocationThreshold=200000
+      -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000
+      -XX:Tier4BackEdgeThreshold=1600000</test.jvm-arguments>
     <!-- the smallest share of lines that the tests of a module must cover -->
     <coverage.floor>0.88</coverage.floor>
     <maven.test.skip>false</maven.test.skip>

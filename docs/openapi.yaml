@@ -279,7 +279,7 @@ paths:
       summary: How the results of architectures with each choice differ from the mean
       description: >-
         Cells are compared with the mean perplexity of their epoch. If a program evaluates the architectures, they are
-        compared with the mean reward of all architectures in which the decision is made.
+        compared with the mean reward of all architectures in which the decision is active.
       parameters: [{$ref: "#/components/parameters/run"}]
       responses:
         "200":
@@ -376,7 +376,7 @@ components:
       type: array
       items: {type: integer}
       description: >-
-        the number of the choice for each decision, from 0; a decision that is not made has 0. The decisions of a cell
+        the number of the choice for each decision, from 0; an inactive decision has 0. The decisions of a cell
         are act_0, prev_1, act_1, ...
     Report:
       type: [object, "null"]
@@ -539,7 +539,7 @@ components:
               choices: {type: array, items: {type: [string, number, boolean]}}
               conditions:
                 type: array
-                description: the decision is made only if all hold
+                description: the decision is active only if all hold
                 items:
                   type: object
                   additionalProperties: false

@@ -12,8 +12,8 @@ import picocli.CommandLine;
 import picocli.codegen.docgen.manpage.ManPageGenerator;
 
 /**
- * Writes the man pages and the completion for bash into the folder {@code share} of a distribution,
- * where {@code man} and bash look for them.
+ * Writes the man pages and the bash completion script to their standard locations in the
+ * distribution's {@code share} folder.
  */
 final class ShellFiles {
   private ShellFiles() {}

@@ -64,7 +64,7 @@ public class Tune {
     return sum;
   }
 
-  /** Changes one decision of the best architecture so far. Every fifth proposal is random. */
+  /** Changes one decision of the best architecture so far. On average, one proposal in five is random. */
   static Choices climb(List<Result> results, Strategy.Space space, RandomGenerator random) {
     return results.isEmpty() || random.nextInt(5) == 0
         ? space.draw(random)

@@ -22,7 +22,7 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures the cost of the actors. It runs the same search with actors and as a plain loop. */
+/** Measures the overhead of the actors. It runs the same search with actors and as a plain loop. */
 final class ActorsProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ActorsProcess.class);
   private static final int EPOCHS = 2;
@@ -46,10 +46,13 @@ final class ActorsProcess {
     return Rounds.compare(rounds, loop, search);
   }
 
-  /** Runs a search as the product does. Returns its time in seconds, without the preparation. */
+  /**
+   * Runs a search with the production code. Returns the elapsed seconds, excluding the preparation
+   * phase.
+   */
   static double search(SearchConfig config) throws Exception {
     Summary summary;
-    // logging is part of the cost
+    // logging stays on, because it is part of the overhead being measured
     try (TemporaryFolder folder = TemporaryFolder.create();
         RunLogging logging =
             RunLogging.open(

@@ -11,7 +11,7 @@ import org.tensorflow.TensorFlow;
 final class BenchmarkMachine {
   private BenchmarkMachine() {}
 
-  /** The conditions of a measurement, by name. */
+  /** Describes the hardware, software versions and system load. */
   static Map<String, String> conditions(String commit) throws IOException {
     Map<String, String> conditions = new LinkedHashMap<>();
     conditions.put("processor", value("cpuinfo", "model name"));

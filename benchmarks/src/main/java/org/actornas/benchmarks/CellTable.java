@@ -22,9 +22,9 @@ import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 
 /**
- * Trains cells of four nodes from scratch, each on the same small number of minibatches. It writes
- * a line of CSV for each cell: seed, decisions, perplexity on the validation split. If the file
- * exists, the cells in it are not trained again.
+ * Trains four-node cells from scratch, each on the same small number of minibatches. This class
+ * writes a line of CSV for each cell: its decisions and its perplexity on the validation split.
+ * Cells already listed in the output file are skipped.
  */
 final class CellTable {
   private static final int NODES = 4;
@@ -36,8 +36,9 @@ final class CellTable {
   /**
    * Trains cells.
    *
-   * @param arguments the file, the seed, the number of cells, the 0-based index of this process,
-   *     and the number of processes that share the cells
+   * @param arguments the output file, the seed, the number of cells, the 0-based index of this
+   *     process, and the number of processes. The processes divide the cells among themselves. Each
+   *     seed needs its own file
    */
   public static void main(String[] arguments) throws IOException {
     Path file = Path.of(arguments[0]);
@@ -59,7 +60,7 @@ final class CellTable {
     Collections.shuffle(cells, new Random(1));
     try (Engine engine = search.engine(Device.CPU, new AtomicLong())) {
       for (int i = part; i < Integer.parseInt(arguments[2]); i += parts) {
-        String key = seed + "," + cells.get(i);
+        String key = cells.get(i).toString();
         if (!done.contains(key)) {
           String line =
               String.format(Locale.ROOT, "%s,%.3f%n", key, train(search, engine, cells.get(i)));

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,8 +71,8 @@ final class CheckpointProcess {
   }
 
   /**
-   * Compares a search with checkpoints to one without. The checkpoints are thirty times as frequent
-   * as by default, which makes their cost visible.
+   * Times the same search with and without checkpoints. Checkpoints are saved at 30 times the
+   * default rate to make their cost measurable.
    */
   private static List<Result> searches(int rounds) throws Exception {
     SearchConfig never = search("1 hour");
@@ -96,11 +97,16 @@ final class CheckpointProcess {
     int bytes = Math.toIntExact(parts.shape().orElseThrow().bytes());
     String size = "%d MiB of weights".formatted(bytes >> 20);
     ByteBuffer content = ByteBuffer.allocateDirect(bytes);
+    Path plain = run.resolve("plain");
+    // fill the folder first, so that both sides delete old files in every round
+    for (int i = 0; i < 2; i++) {
+      var unused = replace(plain, content) + save();
+    }
     List<Result> results =
         new ArrayList<>(
             Rounds.compare(
                 rounds,
-                new Timed("a plain file", () -> write(run.resolve("plain"), content)),
+                new Timed("replacing a plain file", () -> replace(plain, content)),
                 new Timed("checkpoint of " + size, this::save)));
     results.addAll(
         Rounds.compare(
@@ -112,24 +118,24 @@ final class CheckpointProcess {
     return results;
   }
 
-  private static double write(Path file, ByteBuffer content) throws Exception {
-    double seconds =
-        Rounds.seconds(
-            () -> {
-              try (FileChannel channel =
-                  FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                content.clear();
-                while (content.hasRemaining()) {
-                  channel.write(content);
-                }
-                channel.force(true);
-              }
-            });
-    Files.delete(file);
-    return seconds;
+  /** Times the replacement of a file. Saving a checkpoint also deletes an older one. */
+  private static double replace(Path file, ByteBuffer content) throws Exception {
+    return Rounds.seconds(
+        () -> {
+          Path next = file.resolveSibling("next");
+          try (FileChannel channel =
+              FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            content.clear();
+            while (content.hasRemaining()) {
+              channel.write(content);
+            }
+            channel.force(true);
+          }
+          Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+        });
   }
 
-  /** Changes all weights and times how long the recorder's storage takes to save them. */
+  /** Changes all weights and measures how long it takes to save a checkpoint. */
   private double save() throws Exception {
     pushAll();
     WeightsSnapshot weights = ask(TakeSnapshot::new);

@@ -11,17 +11,17 @@ import java.util.stream.Stream;
  * A snapshot of the machine's cumulative CPU time. The difference between two snapshots shows how
  * much other processes disturbed a measurement.
  *
- * @param total the ticks of all processors since the machine started. Each processor has 100 ticks
- *     a second
- * @param idle the ticks without work; time taken by a hypervisor is not idle
+ * @param total the time since the machine started, in ticks, summed over all processors. A tick is
+ *     1/100 of a second
+ * @param idle the idle ticks, excluding time stolen by a hypervisor
  * @param own the processor time of this process and of its running descendants
  */
 record CpuUse(long total, long idle, Duration own) {
   private static final double TICKS_PER_SECOND = 100;
 
   static CpuUse now() throws IOException {
-    // the line is: cpu user nice system idle iowait irq softirq steal guest guest_nice. The time of
-    // guest is also part of user
+    // Format: cpu user nice system idle iowait irq softirq steal guest guest_nice.
+    // The guest fields are skipped, because user and nice already include them.
     String[] words = Files.readAllLines(Path.of("/proc/stat")).get(0).split("\\s+");
     long[] ticks = Stream.of(words).skip(1).limit(8).mapToLong(Long::parseLong).toArray();
     Duration own =

@@ -24,8 +24,8 @@ enum IdleLoad {
     }
   },
   /**
-   * Shared training by sleeping engines with the weights of the preset {@code paper}. Each push has
-   * about 500 MB.
+   * Shared training by sleeping engines, at the model size of the {@code paper} preset. Each push
+   * is about 500 MB.
    */
   SLEEPING_LARGE("H = 1000, asleep for about a second a task") {
     @Override
@@ -34,7 +34,7 @@ enum IdleLoad {
     }
   },
   /**
-   * Real shared training with the sizes of the preset {@code paper}, three tasks for each worker.
+   * Real shared training with the sizes of the preset {@code paper}. Each worker runs three tasks.
    */
   LARGE("H = 1000, shared training") {
     @Override
@@ -57,7 +57,10 @@ enum IdleLoad {
       return demo(this).with("policy.max-lag", OVERLAPPED_LAG);
     }
   },
-  /** The model of the preset {@code ptb-small}, with the text of the demo. */
+  /**
+   * An overlapped search whose leases take seconds. It trains the model of the preset {@code
+   * ptb-small} on the demo corpus.
+   */
   SECONDS("200 units, leases of seconds, overlapped") {
     @Override
     ProductSettings settings(int workers) {
@@ -78,8 +81,9 @@ enum IdleLoad {
   private static final int TASKS_PER_WORKER = 20;
 
   /**
-   * The value of {@code policy.max-lag} in overlapped searches. It slightly exceeds the number of
-   * controller steps that become due during two concurrent demo leases.
+   * The value of {@code policy.max-lag} in overlapped searches. Controller steps accumulate while
+   * the workers train. In the demo search with two workers, slightly fewer steps than this
+   * accumulate during one lease.
    */
   private static final int OVERLAPPED_LAG = 20;
 
@@ -120,12 +124,11 @@ enum IdleLoad {
    * Opens a worker's engine.
    *
    * @param progress a counter that the engine increments
-   * @param calls receives the time of each task that the measurement includes
+   * @param calls the queue that collects the start and end times of the measured tasks
    */
   Engine engine(SearchParts parts, AtomicLong progress, Queue<IdleShare.Busy> calls) {
     return this == SLEEPING || this == SLEEPING_LARGE
-        // counts only training, because a sleeping engine evaluates instantly, once training is
-        // over
+        // time only training tasks, because a sleeping engine evaluates instantly
         ? new TimedEngine(new SleepingEngine(progress), calls::add, call -> {})
         : new TimedEngine(
             parts.engine(Device.CPU, progress),

@@ -15,13 +15,13 @@ import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TType;
 
 /**
- * Multiplies two large square matrices of float32 with TensorFlow. This gives the highest speed
- * that a model can reach on this machine. Owns native memory, so callers must close it.
+ * Multiplies two large square matrices of float32 with TensorFlow. The measured FLOP rate is an
+ * upper bound for any model on this machine. Owns native memory, so callers must close it.
  */
 final class MatrixProduct implements AutoCloseable {
   private static final int ROWS = 2_048;
 
-  /** Floating-point operations of one product. */
+  /** The number of floating-point operations in one multiplication. */
   static final double FLOPS = 2.0 * ROWS * ROWS * ROWS;
 
   private final Graph graph = new Graph();

@@ -91,7 +91,8 @@ enum Part {
     /**
      * Measures a variant and writes its {@link Result}s to a file.
      *
-     * @param arguments part, variant, rounds, TensorFlow's threads, file
+     * @param arguments the part, the variant, the number of rounds, the number of TensorFlow
+     *     threads, and the output file
      */
     public static void main(String[] arguments) throws Exception {
       List<Result> results =

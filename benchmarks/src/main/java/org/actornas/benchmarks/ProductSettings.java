@@ -14,7 +14,7 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.InitialWeights;
 import org.actornas.worker.corpus.GlossCorpus;
 
-/** Builds settings as the product does, from a preset and some keys. */
+/** Builds a search configuration from a preset and overrides, as the nas command does. */
 final class ProductSettings {
   private final ConfigSources sources = new ConfigSources();
 
@@ -26,7 +26,10 @@ final class ProductSettings {
     return new ProductSettings(name);
   }
 
-  /** The paper's sizes, H = 1000 and V = 10,000, with the bundled corpus. */
+  /**
+   * Returns settings for a model of the paper's size: 1000 hidden units and 10,000 words. They use
+   * the bundled corpus.
+   */
   static ProductSettings large() {
     return preset("paper")
         .with("corpus.path", "glosses")

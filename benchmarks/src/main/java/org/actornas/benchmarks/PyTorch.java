@@ -6,11 +6,16 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The program {@code peer/step.py}, which computes one step per command with PyTorch. */
+/**
+ * Runs the PyTorch script {@code peer/step.py}. The script computes one step of the model for each
+ * command that it receives.
+ */
 final class PyTorch implements AutoCloseable {
   private final Process process;
   private final BufferedReader answers;
@@ -32,15 +37,15 @@ final class PyTorch implements AutoCloseable {
    */
   static PyTorch start(Integer... arguments) throws IOException {
     List<String> command =
-        new ArrayList<>(List.of("python3", requireNonNull(System.getProperty("benchmarks.peer"))));
+        new ArrayList<>(List.of(python(), requireNonNull(System.getProperty("benchmarks.peer"))));
     for (Integer argument : arguments) {
       command.add(argument.toString());
     }
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-    // LD_LIBRARY_PATH selects a build of OpenBLAS. The threads of Debian's other build compete with
-    // those of PyTorch. The other settings are for malloc. By default, it returns the memory of
-    // each large tensor to the system at once, which takes most of the time.
+    // LD_LIBRARY_PATH selects the OpenMP build of OpenBLAS, whose threads do not compete with
+    // PyTorch's. The MALLOC variables stop malloc from returning each freed tensor to the
+    // operating system, which would dominate the run time.
     builder
         .environment()
         .putAll(
@@ -50,6 +55,15 @@ final class PyTorch implements AutoCloseable {
                 "MALLOC_TRIM_THRESHOLD_", "100000000000",
                 "MALLOC_TOP_PAD_", "500000000"));
     return new PyTorch(builder.start());
+  }
+
+  /**
+   * Prefers Debian's Python if it has PyTorch, because another Python may come first on the PATH.
+   */
+  private static String python() {
+    return Files.isDirectory(Path.of("/usr/lib/python3/dist-packages/torch"))
+        ? "/usr/bin/python3"
+        : "python3";
   }
 
   String version() {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.protocol.log.LogEvent;
 
@@ -50,19 +51,31 @@ final class RecoveryProcess {
       var unused = killAt(LogEvent.CHECKPOINT_WRITTEN, begin);
       return Rounds.compare(
           rounds,
-          new Timed("reading its files", () -> Rounds.seconds(() -> read(run))),
+          new Timed("reading its files", () -> Rounds.seconds(() -> read(run, content -> {}))),
+          new Timed("reading the files into a new process, " + name, () -> readInNewProcess(run)),
           new Timed(
               "recovery of a search, " + name,
               () -> killAt(LogEvent.LEASE_GRANTED, List.of("run", "--resume=" + run))));
     }
   }
 
-  private static void read(Path run) throws IOException {
+  private static void read(Path run, Consumer<byte[]> contents) throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(run.resolve("checkpoints"))) {
       for (Path file : files) {
-        var unused = Files.readAllBytes(file);
+        contents.accept(Files.readAllBytes(file));
       }
     }
+  }
+
+  /** Times reading into unused memory, as a recovery must. The start of the JVM does not count. */
+  private static double readInNewProcess(Path run) throws IOException, InterruptedException {
+    return Double.parseDouble(ForkedJvm.run(RecoveryProcess.class, List.of(run.toString())).get(0));
+  }
+
+  /** Reads the checkpoints of the given run into memory, and prints the elapsed seconds. */
+  public static void main(String[] arguments) throws Exception {
+    List<byte[]> contents = new ArrayList<>();
+    System.out.println(Rounds.seconds(() -> read(Path.of(arguments[0]), contents::add)));
   }
 
   /** Starts nas and kills it when it logs the given event. Returns the elapsed seconds. */
@@ -70,7 +83,8 @@ final class RecoveryProcess {
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
     List<String> command = new ArrayList<>(arguments);
-    command.add(0, System.getProperty("benchmarks.nas")); // the start script, as users run it
+    // launch nas through its start script, as users do
+    command.add(0, System.getProperty("benchmarks.nas"));
     Process nas = new ProcessBuilder(command).redirectErrorStream(true).start();
     List<String> lines = new ArrayList<>();
     try (BufferedReader output = nas.inputReader(StandardCharsets.UTF_8)) {

@@ -66,7 +66,7 @@ record Result(String table, String subject, Map<String, Spread> values) {
                 number(value.upperQuartile()));
   }
 
-  /** Four significant digits, or all digits of a large number. */
+  /** Formats a number with four significant digits. A large number keeps all its integer digits. */
   private static String number(double value) {
     if (!Double.isFinite(value)) {
       return Double.toString(value);

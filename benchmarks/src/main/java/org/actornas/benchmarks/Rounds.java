@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Times several tasks in turn, round by round. A temporary slowdown affects all tasks of a round,
- * so ratios within a round stay valid.
+ * Times several tasks, running each one once per round. A temporary slowdown affects all tasks of a
+ * round, so ratios within a round stay valid.
  *
- * @param seconds the time of each task in each round, [tasks, rounds]
+ * @param seconds the time of each task in each round, indexed by task and then by round
  * @param othersCpuPercent the percentage of CPU capacity that other processes used in the meantime
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Rounds(double[][] seconds, double othersCpuPercent) {
   private static final double SAMPLE_SECONDS = 0.25;
 
-  /** A step of a measurement. */
   interface Action {
     void run() throws Exception;
   }
@@ -24,7 +23,7 @@ record Rounds(double[][] seconds, double othersCpuPercent) {
   /**
    * A task to time.
    *
-   * @param seconds runs the task and returns its time
+   * @param seconds a function that runs the task and returns the elapsed seconds
    */
   record Timed(String name, Callable<Double> seconds) {
 
@@ -64,7 +63,7 @@ record Rounds(double[][] seconds, double othersCpuPercent) {
     return new Rounds(seconds, 100 * CpuUse.now().othersSince(before));
   }
 
-  /** Compares tasks with a reference, which runs first in each round. */
+  /** Times each task against a reference task, which runs first in each round. */
   static List<Result> compare(int rounds, Timed reference, Timed... tasks) throws Exception {
     List<Timed> all = new ArrayList<>(List.of(reference));
     all.addAll(Arrays.asList(tasks));

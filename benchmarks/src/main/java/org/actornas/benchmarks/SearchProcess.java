@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures the time and the memory of a whole search with the nas command. Each second, the process
  * writes a line to memory.csv. The line contains the time in seconds, and then four sizes in MiB:
- * the resident memory, its peak, the used heap, and its peak. The heap includes garbage.
+ * current and peak resident memory, and current and peak heap usage. Heap usage includes
+ * uncollected garbage.
  */
 final class SearchProcess {
   private static final double MIB = 1 << 20;

@@ -27,9 +27,9 @@ import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 
 /**
- * A search as a plain loop, without actors, leases, events or a store. It is the reference for the
- * results of searches with actors, and for the cost of the actors. Each update of the policy uses
- * only samples of the current policy, as in section 3 of the paper (Adam and Lorraine, 2019).
+ * A search as a plain loop, without actors, leases, events or a store. It is the baseline for the
+ * actor-based search, both for correctness and for speed. Each update of the policy uses only
+ * samples of the current policy, as in section 3 of the paper (Adam and Lorraine, 2019).
  */
 final class SequentialSearch {
   private final SearchParts parts;
@@ -55,7 +55,7 @@ final class SequentialSearch {
   /**
    * The results at the end of the loop.
    *
-   * @param history each evaluated architecture, in order; the last ones are the candidates
+   * @param history all evaluated architectures, in order; the last ones are the candidates
    */
   record Result(List<Evaluated> history, Map<BlockName, float[]> weights, PolicySnapshot policy) {}
 

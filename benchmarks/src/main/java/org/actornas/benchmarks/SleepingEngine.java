@@ -12,8 +12,8 @@ import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 
 /**
- * Sleeps for about a second instead of training, and evaluates instantly. Its deltas have the size
- * of real ones.
+ * Sleeps for about a second instead of training, and evaluates instantly. The weight deltas are all
+ * zeros but have a realistic size.
  */
 final class SleepingEngine implements Engine {
   private static final long SHORTEST_MILLIS = 800;

@@ -21,8 +21,8 @@ import org.actornas.worker.model.ModelSettings;
 import org.actornas.worker.model.SharedModel;
 
 /**
- * Measures training and evaluation steps of the shared model. The reference is a product of two
- * large matrices. Each step uses a new architecture, which is drawn uniformly, as at the start of a
+ * Measures training and evaluation steps of the shared model. The baseline is a large matrix
+ * multiplication. Each step uses a new architecture, which is drawn uniformly, as at the start of a
  * search.
  */
 final class StepProcess implements AutoCloseable {
@@ -31,7 +31,7 @@ final class StepProcess implements AutoCloseable {
   /**
    * The dimensions of a model and its minibatches.
    *
-   * @param preset provides the other settings: dropout, decay, norms
+   * @param preset the preset that provides the other settings, such as dropout
    */
   private record Size(int hidden, int batch, int steps, int vocabulary, String preset) {
     private static final List<Size> ALL =
@@ -53,17 +53,18 @@ final class StepProcess implements AutoCloseable {
     }
 
     /**
-     * Floating-point operations of the matrix products in a forward pass over a highway cell of 12
-     * nodes: {@code B T (52 H^2 + 2 H V)}. For each word, the cell multiplies 13 rows of H values
-     * by matrices [H, 2H]: for the input, the state, and 11 edges.
+     * Counts the floating-point operations in the matrix products of a forward pass. For a highway
+     * cell of 12 nodes, the count is {@code B T (52 H^2 + 2 H V)}. B is the batch size, T the
+     * number of time steps, H the hidden size and V the vocabulary size. Each token needs 13
+     * products with an [H, 2H] matrix: one for the input, one for the state and 11 for the edges.
      */
     double evaluationFlops() {
       return (double) batch * steps * (52.0 * hidden * hidden + 2.0 * hidden * vocabulary);
     }
 
     /**
-     * Floating-point operations of a training step. The backward pass takes twice as many matrix
-     * products as the forward pass.
+     * Counts the floating-point operations in a training step. The backward pass takes twice as
+     * many matrix products as the forward pass.
      */
     double trainingFlops() {
       return 3 * evaluationFlops();
@@ -83,7 +84,10 @@ final class StepProcess implements AutoCloseable {
           .resolve();
     }
 
-    /** Random words, because the text does not affect the time. */
+    /**
+     * Returns a minibatch of random words. Real text is not needed, because the words do not affect
+     * the running time.
+     */
     Minibatch randomText() {
       Random draws = new Random(1);
       int[] inputs = draws.ints((long) batch * steps, 0, vocabulary).toArray();
@@ -124,7 +128,7 @@ final class StepProcess implements AutoCloseable {
     shape.blocks().forEach((block, matrix) -> model.write(block, initial.of(block, matrix)));
   }
 
-  /** Measures one size and compares it with the product of two large matrices. */
+  /** Benchmarks one model size against a large matrix multiplication. */
   static List<Result> measure(int hidden, int threads, int rounds) throws Exception {
     long begun = System.nanoTime();
     try (StepProcess steps = new StepProcess(Size.of(hidden), threads)) {
@@ -152,7 +156,7 @@ final class StepProcess implements AutoCloseable {
     }
   }
 
-  /** Measures one size and compares it with PyTorch, which computes the same cells. */
+  /** Benchmarks one model size against a PyTorch implementation of the same model. */
   static List<Result> compare(int hidden, int threads, int rounds) throws Exception {
     Size size = Size.of(hidden);
     try (StepProcess steps = new StepProcess(size, threads);

@@ -18,8 +18,8 @@ final class TimedEngine implements Engine {
 
   /**
    * @param engine the engine to time; closing the wrapper closes it
-   * @param trained receives the time of each training task
-   * @param evaluated receives the time of each other task
+   * @param trained a callback that receives the time of each training task
+   * @param evaluated a callback that receives the time of each evaluation or scoring task
    */
   TimedEngine(Engine engine, Consumer<IdleShare.Busy> trained, Consumer<IdleShare.Busy> evaluated) {
     this.engine = engine;

@@ -29,8 +29,8 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.WeightsAddress;
 
 /**
- * The peer process of the transfer benchmark. It runs a store that answers immediately and the
- * receiving end of a {@link BareSocket}.
+ * The peer process of the transfer benchmark. It hosts the receiving end of a {@link BareSocket}
+ * and a stub store that answers immediately.
  */
 final class TransferPeer {
   /** The name of the certificate that both processes use. */

@@ -29,7 +29,9 @@ import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 
-/** Measures transfers of weights between two processes. The reference is two bare sockets. */
+/**
+ * Measures transfers of weights between two processes. The baseline is a plain socket connection.
+ */
 final class TransferProcess {
   private static final int WARM_UPS = 5;
   private static final Outcome.Trained OUTCOME =

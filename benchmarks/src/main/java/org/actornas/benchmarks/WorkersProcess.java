@@ -28,12 +28,12 @@ import org.actornas.weights.block.StalenessScaling;
 import org.actornas.worker.engine.Engine;
 
 /**
- * Measures the perplexity after shared training by several equally fast workers. Together they
- * train on as many minibatches as a search with the preset {@code demo}.
+ * Measures the perplexity that results when several equally fast workers train the shared weights.
+ * In total, the workers train on as many minibatches as a search with the preset {@code demo}.
  *
- * <p>One engine computes the leases of all workers in turn, so the result does not depend on
- * chance. The effect is the same as if the workers trained at the same time. Each lease starts from
- * the weights that resulted from its worker's previous push. Deltas are merged as in the store.
+ * <p>One engine computes the leases of all workers in turn, so the result is deterministic. The
+ * effect is the same as if the workers trained at the same time. Each lease starts from the weights
+ * that resulted from its worker's previous push. Deltas are merged as in the store.
  */
 final class WorkersProcess {
   private static final int CELLS = 40;
@@ -42,7 +42,7 @@ final class WorkersProcess {
   /**
    * A block of the weights.
    *
-   * @param recent the values after the last pushes, newest first, one per worker
+   * @param recent the block's value after each worker's latest push, newest first
    */
   private record Block(BlockState state, Deque<BlockValue> recent) {}
 
@@ -123,7 +123,7 @@ final class WorkersProcess {
     return strategy.propose(first, count).stream().map(SampledArchitecture::architecture).toList();
   }
 
-  /** Trains one lease of the worker whose turn it is. */
+  /** Runs one training lease for the next worker in round-robin order. */
   private void train(List<Architecture> cells, float learningRate, long step) {
     int worker = turn;
     turn = (turn + 1) % cursors.length;
@@ -150,7 +150,7 @@ final class WorkersProcess {
     }
   }
 
-  /** The mean perplexity of new cells on the validation split. */
+  /** The mean perplexity of freshly sampled cells on the validation split. */
   private double meanPerplexity() {
     engine.install(blocks.values().stream().map(block -> block.state.value()).toList());
     List<Architecture> cells = sample(Integer.MAX_VALUE, CELLS);

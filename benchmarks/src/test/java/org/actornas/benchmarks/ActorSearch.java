@@ -130,7 +130,7 @@ final class ActorSearch implements AutoCloseable {
     assertThat(runsFor(Duration.ofMinutes(5))).as("still running").isFalse();
   }
 
-  /** The results, after the end. */
+  /** Returns the results of the finished search. */
   SequentialSearch.Result result() throws Exception {
     PolicySnapshot policy = strategy.call(SearchStrategy::snapshot).toCompletableFuture().get();
     return new SequentialSearch.Result(history(), weights(), policy);

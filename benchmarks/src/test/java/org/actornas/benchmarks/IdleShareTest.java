@@ -14,7 +14,7 @@ class IdleShareTest {
     // two workers: one computes until 40 and from 50 on, the other from 10 to 60
     IdleShare idle = IdleShare.of(2, List.of(new Busy(50, 90), new Busy(0, 40), new Busy(10, 60)));
 
-    // of 100, 40 + 40
+    // each worker is busy for 40 of the first 50 ns
     assertThat(idle.share()).isCloseTo(0.2, within(1e-12));
     assertThat(idle.tasks()).isEqualTo(3);
     assertThat(idle.meanTaskSeconds()).isCloseTo(130e-9 / 3, within(1e-18));

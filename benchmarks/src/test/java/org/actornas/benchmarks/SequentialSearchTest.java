@@ -40,7 +40,8 @@ class SequentialSearchTest {
 
     try (ActorSearch search = new ActorSearch(parts)) {
       ActorRef<WorkerProtocol> worker = search.startWorker("worker-1");
-      // long enough to build a model and start a task, and different each time
+      // Each worker lives long enough to build a model and start a task. The delay varies, so that
+      // workers are killed at different points.
       while (kills < 6 && search.runsFor(Duration.ofMillis(600 + 71L * kills))) {
         search.kill(worker);
         kills++;
@@ -80,7 +81,7 @@ class SequentialSearchTest {
       SequentialSearch.Result reached = search.result();
 
       assertThat(reached.history().subList(0, steps)).isEqualTo(loop.history().subList(0, steps));
-      // all workers score candidates at the same time
+      // the order may differ, because the workers score the candidates concurrently
       assertThat(reached.history()).containsExactlyInAnyOrderElementsOf(loop.history());
       loop.weights()
           .forEach((block, values) -> assertThat(reached.weights().get(block)).isEqualTo(values));
@@ -90,7 +91,7 @@ class SequentialSearchTest {
 
   @Test
   void three_workers_evaluate_as_many_architectures_as_one() throws Exception {
-    // the order of pushes is random, so steps must be short to keep the perplexities predictable
+    // pushes arrive in random order; a low learning rate keeps the perplexities predictable
     SearchParts parts =
         parts("policy.max-lag=3", "search.learning-rate.initial=0.1", "workers.train-at-once=0");
 

@@ -78,7 +78,7 @@ public final class CheckpointFolder {
    * A checkpoint that was read.
    *
    * @param newest the newest manifest in the folder, which may be damaged
-   * @param damaged why each newer checkpoint could not be read, newest first
+   * @param damaged the errors of the newer checkpoints that could not be read, newest first
    */
   public record Restored<T>(T value, Path newest, List<DamagedFileException> damaged) {}
 
@@ -94,8 +94,8 @@ public final class CheckpointFolder {
   /**
    * Saves a checkpoint. After a failure the previous checkpoint is still the newest.
    *
-   * @param parts the content of each part, by the name of the part. Two threads read each part
-   *     concurrently
+   * @param parts the content of each part, by the name of the part. Each part is read by two
+   *     threads at once: one hashes it and the other writes it
    * @return the parts as they were saved
    */
   public SavedParts save(Map<String, Content> parts, FileChanges changes) throws IOException {
@@ -117,13 +117,13 @@ public final class CheckpointFolder {
       whole = Stream.concat(Stream.of(saved), whole.stream()).limit(KEPT).toList();
       return saved;
     } finally {
-      // also after a failure, so that the parts of a failed checkpoint do not fill the disk
+      // clean up even after a failure, so that incomplete checkpoints do not fill the disk
       deleteOthers(changes);
     }
   }
 
   private String save(Content part, FileChanges changes) throws IOException {
-    // on another thread, because hashing takes about as long as writing
+    // hash on another thread, because hashing takes about as long as writing
     CompletableFuture<String> hash =
         CompletableFuture.supplyAsync(
             () -> Sha256.of(part), task -> new Thread(task, "checkpoint-hash").start());
@@ -137,7 +137,7 @@ public final class CheckpointFolder {
    */
   private void deleteOthers(FileChanges changes) {
     if (whole.isEmpty()) {
-      return; // the folder may hold checkpoints that were not read
+      return; // delete nothing, because the folder may hold valid checkpoints that were not read
     }
     Set<Path> needed = new HashSet<>();
     whole.forEach(saved -> needed.addAll(saved.files()));
@@ -226,7 +226,7 @@ public final class CheckpointFolder {
     try {
       manifest = JSON.readValue(new String(text, StandardCharsets.UTF_8), Manifest.class);
     } catch (JsonProcessingException e) {
-      // the SHA-256 is correct, so the file is not damaged but from another version
+      // the SHA-256 is correct, so the file is intact and must come from another version
       throw new UnfitFilesException(
           "%s was written by another version of the program: %s"
               .formatted(file, e.getOriginalMessage()),

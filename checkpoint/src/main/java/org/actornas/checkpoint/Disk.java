@@ -108,7 +108,7 @@ public class Disk {
    * Checks that a folder contains only regular files and folders. Following a link could change or
    * delete any of the user's files, and reading a pipe could block forever.
    *
-   * @param except a folder that may contain anything
+   * @param except a folder to exclude from the check
    * @throws UnfitFilesException if the folder or anything in it is a link or a special file
    */
   public static void requireOnlyFiles(Path folder, Path except) throws IOException {
@@ -136,7 +136,7 @@ public class Disk {
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
             if (e instanceof NoSuchFileException) {
-              return FileVisitResult.CONTINUE; // a former leader may still delete files
+              return FileVisitResult.CONTINUE; // a former leader may still be deleting files
             }
             throw e;
           }

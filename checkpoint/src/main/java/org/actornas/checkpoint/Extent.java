@@ -15,9 +15,9 @@ public record Extent(long length, long crc32c) {
   private static final int CHUNK = 1 << 16;
 
   /**
-   * Checks that a file begins with this extent.
+   * Checks that the first {@code length} bytes of a file match the checksum.
    *
-   * @throws DamagedFileException if the file is missing, is shorter, or holds other bytes
+   * @throws DamagedFileException if the file is missing, is too short, or has a different checksum
    */
   public void require(Path file) throws IOException {
     CheckedOutputStream found =

@@ -13,13 +13,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ensures that only one leader can change the files of a run: the last one to {@linkplain #take
- * take} them. A former leader cannot change them, even if its process was suspended in the middle
- * of a change and continues later.
+ * Gives write access to a run's files only to the leader that most recently called {@link #take}. A
+ * former leader cannot change the files, even if its process was suspended in the middle of a
+ * change and continues later.
  *
  * <p>A check before each change would not be enough, because a process can be suspended between the
- * check and the change. So each leader has a folder, named by its leadership term, and every change
- * is one rename out of that folder or into it:
+ * check and the change. Instead, each leader has a folder named after its leadership term. Every
+ * change is a single rename into or out of that folder:
  *
  * <pre>
  *  new file:      leader/3/17             -> checkpoints/checkpoint-000004-....json
@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * leader of term 4 has taken the files, it has exclusive access until the next leader takes over.
  *
  * <p>One gap remains: a former leader can still write to a file that it has open, because writing
- * needs no rename. The new leader therefore replaces each growing file with a {@linkplain #create
- * new one}, which contains the bytes up to the last checkpoint. The former leader then writes to
- * the old file, which no longer has a name.
+ * needs no rename. The new leader therefore replaces each append-only file with a {@linkplain
+ * #create new one}, which contains the bytes up to the last checkpoint. The former leader then
+ * writes to the old file, which has been unlinked.
  *
  * <p>Fencing needs a file system whose renames are atomic and visible to all nodes, such as a local
  * one or NFS.
@@ -59,7 +59,7 @@ public final class Fence extends FileChanges {
   }
 
   /**
-   * Takes the files of a run from all former leaders.
+   * Takes ownership of a run's files and fences off all former leaders.
    *
    * @param run the run's folder, which must exist
    * @throws FencedOffException if another process takes the files at the same time
@@ -95,7 +95,10 @@ public final class Fence extends FileChanges {
     return Disk.list(leaders).stream().filter(folder -> termOf(folder) > 0).toList();
   }
 
-  /** The term in a folder's name; 0 if it is not the folder of a leader. */
+  /**
+   * Parses the leadership term from a folder's name. Returns 0 if the folder does not belong to a
+   * leader.
+   */
   private static long termOf(Path folder) {
     String name = folder.getFileName().toString();
     return name.matches("\\d{1,18}") ? Long.parseLong(name) : 0;
@@ -156,7 +159,10 @@ public final class Fence extends FileChanges {
       disk.move(file, gone);
       disk.delete(gone);
     } catch (NoSuchFileException e) {
-      requireAfter(e); // if still the leader, the file did not exist
+      requireAfter(e); // a missing file is harmless unless this leader was fenced off
+    } catch (IOException e) {
+      requireAfter(e);
+      throw e;
     }
   }
 
@@ -170,17 +176,22 @@ public final class Fence extends FileChanges {
   }
 
   private void requireAfter(@Nullable Exception failure) throws FencedOffException {
-    if (isGone(own())) { // the rename may also have failed for another reason
+    if (isGone(own())) { // only a missing folder proves that another leader has taken over
       throw fencedOff(failure);
     }
   }
 
-  /** Opens the folder, because an NFS client answers {@link Files#notExists} from its cache. */
+  /**
+   * Checks whether a folder is gone by trying to open it. {@link Files#notExists} is unreliable,
+   * because an NFS client may return a cached result.
+   */
   private static boolean isGone(Path folder) {
     try (DirectoryStream<Path> unused = Files.newDirectoryStream(folder)) {
       return false;
+    } catch (NoSuchFileException e) {
+      return true;
     } catch (IOException e) {
-      return Files.notExists(folder);
+      return Files.notExists(folder); // for example, after a stale file handle
     }
   }
 

@@ -65,8 +65,8 @@ public class FileChanges {
    * power only after {@link #forceNames}.
    *
    * @param folder an existing folder
-   * @param name returns the name of the file. It is called after {@code beginning} is written, so
-   *     that the name can depend on the content
+   * @param name a function that returns the name of the file. It is called after the initial
+   *     content is written, so that the name can depend on the content
    * @return the file, which the caller closes
    */
   public GrowingFile create(Path folder, Supplier<String> name, Content beginning)

@@ -16,9 +16,9 @@ public final class GrowingFile extends OutputStream {
   private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
 
   /**
-   * The bytes flushed since the last successful force; empty before the first force. After a failed
-   * force, the operating system may drop these bytes. The next force would then succeed without
-   * them, so they are written again.
+   * The bytes flushed since the last successful call to {@link #force}; empty before the first
+   * call. If a call fails, the operating system may drop these bytes. They must be rewritten before
+   * a retry, or the retry could succeed without persisting them.
    */
   private final ByteArrayOutputStream unforced = new ByteArrayOutputStream();
 
@@ -72,7 +72,7 @@ public final class GrowingFile extends OutputStream {
     hasBeginning = true;
   }
 
-  /** The extent of the file after the last flush. */
+  /** The length and checksum of the file after the last flush. */
   public Extent extent() {
     return new Extent(length, checksum.getValue());
   }

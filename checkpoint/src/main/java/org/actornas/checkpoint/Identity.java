@@ -42,8 +42,8 @@ public record Identity(String corpus, Map<String, String> settings) {
   }
 
   /**
-   * Names the keys whose values differ: {@code nas.search.epochs has changed from 3 to 4}. Returns
-   * an empty string if no value differs.
+   * Describes the settings that differ, for example {@code nas.search.epochs has changed from 3 to
+   * 4}. Returns an empty string if no value differs.
    */
   public static String changes(Map<String, String> before, Map<String, String> now) {
     TreeSet<String> keys = new TreeSet<>(before.keySet());

@@ -96,7 +96,7 @@ public final class SavedParts {
   }
 
   /**
-   * Reads several parts with arrays of floats at the same time.
+   * Reads several float-array parts in parallel.
    *
    * @param lengths the lengths of the arrays, by the name of their part
    * @return the arrays of all parts, in the order of the map

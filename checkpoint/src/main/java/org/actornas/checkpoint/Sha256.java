@@ -20,7 +20,7 @@ final class Sha256 {
     }
   }
 
-  /** Returns the hash of a digest as text and resets the digest. */
+  /** Completes the hash computation and returns the result as text. The digest is reset. */
   static String text(MessageDigest digest) {
     return HexFormat.of().formatHex(digest.digest());
   }

@@ -10,7 +10,7 @@ public class UnfitFilesException extends IOException {
   private static final long serialVersionUID = 1;
 
   /**
-   * @param problem names the file or setting at fault and says what would be right
+   * @param problem a message that names the offending file or setting and says what was expected
    */
   public UnfitFilesException(String problem) {
     super(problem);

@@ -25,7 +25,7 @@ class CheckpointFolderTest {
     return new CheckpointFolder(dir, 7);
   }
 
-  /** A checkpoint whose text says which one it is. */
+  /** Returns the parts of a checkpoint that is identified by {@code number}. */
   private static Map<String, Content> parts(int number) {
     return Map.of(
         "text",

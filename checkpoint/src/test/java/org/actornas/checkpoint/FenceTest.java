@@ -78,7 +78,8 @@ class FenceTest {
                 () -> "weights.json",
                 out -> {
                   out.write(bytes("late"));
-                  take().write(file, bytes("new")); // while the old leader is suspended
+                  // a new leader takes over while the old leader is in the middle of its write
+                  take().write(file, bytes("new"));
                 }));
 
     assertThat(file).hasContent("new");

@@ -18,7 +18,7 @@ class GrowingFileTest {
     return changes.create(dir, () -> "history", out -> out.write("begin,".getBytes(UTF_8)));
   }
 
-  /** Writes half of the bytes while it is full, and then drops what it has not forced. */
+  /** A disk that, when full, writes only half of the bytes and then drops all unsynced data. */
   private static final class FullDisk extends Disk {
     private boolean isFull;
 

@@ -53,7 +53,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   /**
    * The actors that the controller works with.
    *
-   * @param strategy closed by the controller
+   * @param strategy the search strategy, which the controller closes when it stops
    */
   public record Partners(
       NativeCalls<SearchStrategy> strategy,
@@ -62,7 +62,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       ActorRef<RunRecorder.Command> recorder,
       ActorRef<News> listener) {}
 
-  /** News for the listener. */
+  /** An event that the controller reports to its listener. */
   public sealed interface News {}
 
   /** Architectures were evaluated. */
@@ -82,7 +82,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   /** Nothing more will be saved: the final checkpoint is on disk, or the search has failed. */
   public record Saved() implements News {}
 
-  /** The search is paused, and the controller has saved a checkpoint or failed to save one. */
+  /**
+   * The search is paused, and the attempt to save a checkpoint has finished, successfully or not.
+   */
   public record Paused(Standing standing) implements News {}
 
   /** Messages to this actor. */
@@ -122,7 +124,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     super(context);
     context.setLoggerName(Controller.class);
     this.partners = partners;
-    // each tick reads the clock, so a longer gap means that the process was suspended
+    // Every tick reads the clock. If two readings are half a lease timeout apart,
+    // the process must have been suspended.
     this.clock = new RunningClock(nanoTime, settings.leases().leaseTimeout().dividedBy(2));
     this.core = new ControllerCore<>(settings, term, saved, new SearchLog(context::getLog), now());
     timers.startTimerWithFixedDelay(new Tick(), settings.tick());
@@ -133,7 +136,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    * The controller's actor. It tells the listener how the search ended, and answers messages until
    * it is stopped.
    *
-   * @param term leadership term
+   * @param term the leadership term
    * @param saved the state to resume from; empty for a new search
    * @param nanoTime a monotonic clock
    */
@@ -278,7 +281,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (action instanceof ControllerAction.Learn<ActorRef<WorkerProtocol>> learn) {
       askPolicy(strategy -> new LearnedFrom(strategy.learn(learn.results(), learn.remembered())));
     } else if (action instanceof ControllerAction.Prepare<ActorRef<WorkerProtocol>> prepare) {
-      // if this fails, the update that follows fails too
+      // An error can be ignored here, because the next update would fail in the same way.
       var unused =
           partners
               .strategy()
@@ -330,8 +333,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   }
 
   /**
-   * Requests all snapshots before the controller sends any other message. So the snapshot of the
-   * weights contains no push for a lease that is granted later.
+   * Starts saving a checkpoint. All snapshots are requested before the controller sends any other
+   * message, so the saved weights contain no updates from later leases.
    */
   private void save(ControllerAction.Save<ActorRef<WorkerProtocol>> save) {
     partners

@@ -28,8 +28,8 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 /**
  * Writes the files of a run: its record (history, epochs and TensorBoard's files) and its
  * checkpoints. The actor blocks on the disk, so it needs a dispatcher for blocking calls. No other
- * actor waits for it during a search. If the disk fails, new lines of the record stay in memory
- * until a checkpoint succeeds.
+ * actor waits for it during a search. If the disk fails, new output is buffered in memory until a
+ * checkpoint succeeds.
  */
 public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
 
@@ -50,8 +50,8 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
    * Saves a checkpoint that covers everything recorded before this message. Answered by {@link
    * SaveEnded}.
    *
-   * @param policy snapshot of the policy at the time of this message. {@code buffer} and {@code
-   *     weights} are snapshots of the same moment
+   * @param policy a snapshot of the policy at the time of this message. The snapshots {@code
+   *     buffer} and {@code weights} are taken at the same time
    * @param isLast whether the search is over
    */
   public record Save(
@@ -82,7 +82,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
   /**
    * The recorder's actor.
    *
-   * @param storage closed by the actor
+   * @param storage the run's files, which the actor closes when it stops
    * @param nanoTime a monotonic clock
    */
   public static Behavior<Command> create(RunStorage storage, LongSupplier nanoTime) {

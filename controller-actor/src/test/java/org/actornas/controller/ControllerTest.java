@@ -37,10 +37,7 @@ import org.actornas.tensorflow.NativeCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the messages of the actor. The test of {@link
- * org.actornas.controller.search.ControllerCore} covers its decisions.
- */
+/** Tests the actor's message handling. {@code ControllerCoreTest} tests its logic. */
 class ControllerTest {
   private final ActorTestKit kit = ActorTestKit.create();
   private final TestProbe<WorkerProtocol> worker = kit.createTestProbe();
@@ -63,7 +60,7 @@ class ControllerTest {
       tasks++;
     }
 
-    // two epochs of one lease of training and one step, and two candidates
+    // two epochs, each with one training lease and one step, plus two candidates
     assertThat(tasks).isEqualTo(2 * 2 + 2);
     assertThat(evaluated.receiveMessage().lines()).hasSize(2);
     Standing epoch = listener.expectMessageClass(Controller.EpochFinished.class).standing();
@@ -92,7 +89,7 @@ class ControllerTest {
         .isEqualTo(1);
   }
 
-  /** Separates the evaluated architectures from all other news. */
+  /** Returns a listener that forwards {@code Evaluated} messages to a separate probe. */
   private Behavior<Controller.News> sorting() {
     return Behaviors.receiveMessage(
         news -> {

@@ -13,12 +13,15 @@ import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.Architecture;
 
-/** Samples {@link Cells} by counter and records its updates. One update may fail. */
+/**
+ * A strategy that proposes the numbered {@link Cells} in order and records its updates. A test can
+ * make one update fail.
+ */
 public final class FakeStrategy implements SearchStrategy {
-  /** What it was told. */
-  public record Told(Results results, List<Architecture> remembered) {}
+  /** The arguments of one update. */
+  public record Update(Results results, List<Architecture> remembered) {}
 
-  public final List<Told> learned = new ArrayList<>();
+  public final List<Update> learned = new ArrayList<>();
   public final List<List<Architecture>> prepared = new ArrayList<>();
   private final int failingUpdate;
 
@@ -26,7 +29,7 @@ public final class FakeStrategy implements SearchStrategy {
   private long restored;
 
   /**
-   * @param failingUpdate the update that fails, from 0; -1 for none
+   * @param failingUpdate zero-based index of the update that fails, or -1 for none
    */
   public FakeStrategy(int failingUpdate) {
     this.failingUpdate = failingUpdate;
@@ -47,7 +50,7 @@ public final class FakeStrategy implements SearchStrategy {
     if (learned.size() == failingUpdate) {
       throw new IllegalStateException("out of memory");
     }
-    learned.add(new Told(results, remembered));
+    learned.add(new Update(results, remembered));
     return new Learned(
         new PolicyUpdate(PolicyUpdate.Outcome.APPLIED, 1, OptionalDouble.empty(), 2, 1), 1);
   }

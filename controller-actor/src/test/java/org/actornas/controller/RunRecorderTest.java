@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySnapshot;
@@ -47,6 +49,10 @@ class RunRecorderTest {
   }
 
   private RunStorage storage() throws IOException {
+    return storage(Disk.local());
+  }
+
+  private RunStorage storage(Disk disk) throws IOException {
     return RunStorage.open(
         folder,
         new Identity("a", Map.of()),
@@ -54,7 +60,7 @@ class RunRecorderTest {
         Map.of(),
         "host",
         InstantSource.system(),
-        Disk.local(),
+        disk,
         cell -> Optional.empty());
   }
 
@@ -109,5 +115,80 @@ class RunRecorderTest {
     recorder.tell(save(CompletableFuture.completedFuture(new PolicySnapshot(0, Map.of()))));
 
     answers.expectTerminated(recorder);
+  }
+
+  @Test
+  void an_error_in_any_disk_operation_is_reported_and_the_next_checkpoint_loses_nothing()
+      throws IOException {
+    FlakyDisk disk = new FlakyDisk();
+    ActorRef<RunRecorder.Command> recorder =
+        kit.spawn(RunRecorder.create(storage(disk), System::nanoTime));
+    RunRecorder.Save save =
+        save(CompletableFuture.completedFuture(new PolicySnapshot(0, Map.of())));
+    int lines = 0;
+    Optional<String> failure;
+    do {
+      disk.operationsLeft.set(lines++);
+      recorder.tell(new RunRecorder.RecordHistory(List.of(LINE)));
+      recorder.tell(save);
+      failure = answers.receiveMessage().failure();
+      failure.ifPresent(reason -> assertThat(reason).contains("Input/output error"));
+
+      disk.operationsLeft.set(Integer.MAX_VALUE);
+      recorder.tell(save);
+      answers.expectMessage(new RunRecorder.SaveEnded(Optional.empty()));
+    } while (failure.isPresent());
+    kit.stop(recorder);
+
+    storage().close(); // verifies the checkpoint, and truncates the history to it
+    assertThat(lines).isGreaterThan(10);
+    assertThat(Files.readAllLines(folder.resolve("history.jsonl"))).hasSize(lines);
+  }
+
+  /** A disk that fails with EIO after a given number of operations. */
+  private static final class FlakyDisk extends Disk {
+    final AtomicInteger operationsLeft = new AtomicInteger(Integer.MAX_VALUE);
+
+    private void count() throws IOException {
+      if (operationsLeft.getAndDecrement() <= 0) {
+        throw new IOException("Input/output error");
+      }
+    }
+
+    @Override
+    public OpenFile create(Path file) throws IOException {
+      count();
+      OpenFile open = super.create(file);
+      return new OpenFile() {
+        @Override
+        public void write(ByteBuffer bytes, long position) throws IOException {
+          count();
+          open.write(bytes, position);
+        }
+
+        @Override
+        public void force() throws IOException {
+          count();
+          open.force();
+        }
+
+        @Override
+        public void close() throws IOException {
+          open.close();
+        }
+      };
+    }
+
+    @Override
+    public void move(Path from, Path to) throws IOException {
+      count();
+      super.move(from, to);
+    }
+
+    @Override
+    public void forceNames(Path folder) throws IOException {
+      count();
+      super.forceNames(folder);
+    }
   }
 }

@@ -6,7 +6,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RunningClockTest {
-  private long time = Long.MAX_VALUE - 5; // a monotonic clock may overflow
+  // starts near the maximum, because a monotonic clock may overflow
+  private long time = Long.MAX_VALUE - 5;
   private final RunningClock clock = new RunningClock(() -> time, Duration.ofNanos(10));
 
   @Test

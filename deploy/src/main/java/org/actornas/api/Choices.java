@@ -20,22 +20,22 @@ public record Choices(Map<String, Object> values) {
     return values.containsKey(decision);
   }
 
-  /** The choice for a decision whose choices are whole numbers. */
+  /** Returns the chosen value of an integer-valued decision. */
   public int integer(String decision) {
     return choice(decision, Number.class).intValue();
   }
 
-  /** The choice for a decision whose choices are numbers. */
+  /** Returns the chosen value of a numeric decision. */
   public double number(String decision) {
     return choice(decision, Number.class).doubleValue();
   }
 
-  /** The choice for a decision, as text. */
+  /** Returns the chosen value of a decision as text. */
   public String text(String decision) {
     return choice(decision, Object.class).toString();
   }
 
-  /** The choice for a decision whose choices are true and false. */
+  /** Returns the chosen value of a boolean decision. */
   public boolean flag(String decision) {
     return choice(decision, Boolean.class);
   }

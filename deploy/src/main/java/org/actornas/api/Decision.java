@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A decision of an architecture, such as the number of its layers.
+ * One design decision in an architecture, such as the number of layers.
  *
  * @param name a unique name made of letters, digits, hyphens and underscores
  * @param choices the values to choose from: strings, numbers or booleans
- * @param conditions maps the names of earlier decisions to lists of choices. This decision is made
- *     only if each named decision has one of its listed choices
+ * @param conditions maps the names of earlier decisions to lists of choices. This decision applies
+ *     only if each of those decisions took one of its listed choices
  */
 public record Decision(String name, List<Object> choices, Map<String, List<Object>> conditions) {
   public Decision {
@@ -26,14 +26,14 @@ public record Decision(String name, List<Object> choices, Map<String, List<Objec
     }
   }
 
-  /** A decision that is always made. */
+  /** Creates an unconditional decision. */
   public static Decision of(String name, Object... choices) {
     return new Decision(name, List.of(choices), Map.of());
   }
 
   /**
-   * Returns this decision with one more condition: the decision {@code earlier} must have one of
-   * these values.
+   * Returns a copy with an extra condition: the decision named {@code earlier} must take one of the
+   * given values.
    */
   public Decision when(String earlier, Object... values) {
     Map<String, List<Object>> more = new LinkedHashMap<>(conditions);

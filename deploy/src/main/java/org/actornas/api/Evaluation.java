@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * The result of evaluating an architecture.
  *
- * @param reward higher is better
+ * @param reward the architecture's score; higher is better
  * @param numbers other numbers to record, by name
  */
 public record Evaluation(double reward, Map<String, Double> numbers) {
@@ -25,7 +25,7 @@ public record Evaluation(double reward, Map<String, Double> numbers) {
     return new Evaluation(-loss, Map.of("loss", loss));
   }
 
-  /** Returns this result with one more number to record. */
+  /** Returns a copy of this result with an additional named number. */
   public Evaluation with(String name, double value) {
     Map<String, Double> more = new LinkedHashMap<>(numbers);
     more.put(name, value);

@@ -15,7 +15,7 @@ public interface Evaluator {
     /**
      * Reports an intermediate result, so that a bad architecture can be stopped early.
      *
-     * @param step for example the number of the training epoch
+     * @param step the evaluation's progress, such as the epoch number
      * @throws CancellationException if the evaluation should end. The evaluator need not catch this
      *     exception
      */

@@ -28,7 +28,7 @@ final class EvaluatorCalls implements EvaluationMethod {
 
   /**
    * @param settings the timeout and the number of attempts
-   * @param progress called each second during an evaluation
+   * @param progress a callback that runs once a second during an evaluation
    */
   EvaluatorCalls(Evaluator evaluator, ProgramSettings settings, Runnable progress) {
     this.evaluator = evaluator;

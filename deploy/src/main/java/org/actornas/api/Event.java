@@ -16,9 +16,9 @@ public sealed interface Event {
   /**
    * An epoch has ended.
    *
-   * @param epoch number of the epoch, from 1
-   * @param meanReward mean reward of this epoch
-   * @param bestReward highest reward of the search so far
+   * @param epoch the number of the epoch, from 1
+   * @param meanReward the mean reward of this epoch
+   * @param bestReward the highest reward of the search so far
    */
   record EpochEnded(int epoch, double meanReward, double bestReward) implements Event {}
 

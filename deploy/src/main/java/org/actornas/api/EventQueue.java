@@ -27,7 +27,7 @@ final class EventQueue implements ProgressListener {
 
   @Override
   public void progress(Progress now) {
-    // only the end of an epoch is an event
+    // progress within an epoch produces no events
   }
 
   @Override

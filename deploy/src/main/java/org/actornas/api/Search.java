@@ -87,7 +87,7 @@ public final class Search implements AutoCloseable {
       listener.accept(event.get());
       event = events.take();
     }
-    events.end(); // so that another call of this method need not wait
+    events.end(); // restores the end marker, so that later calls do not block
     try {
       SearchResult end = result.get();
       listener.accept(new Event.Ended(end));
@@ -108,8 +108,8 @@ public final class Search implements AutoCloseable {
   }
 
   /**
-   * Stops the search if it still runs, and waits until its files are written and its threads have
-   * ended.
+   * Stops the search if it is still running. Waits until the files are written and the threads have
+   * exited.
    */
   @Override
   public void close() {

@@ -29,7 +29,7 @@ import org.actornas.worker.program.ProgramSettings;
  * default.
  */
 public final class SearchBuilder {
-  /** This process belongs to the user's program, so Akka must not end it. */
+  /** Keeps Akka from exiting the JVM, which belongs to the user's program. */
   private static final Config AKKA =
       ConfigFactory.parseString("akka.jvm-exit-on-fatal-error = off");
 
@@ -67,7 +67,7 @@ public final class SearchBuilder {
     return set("run.strategy", name);
   }
 
-  /** Lets a strategy of your own choose the architectures. */
+  /** Sets a custom strategy for choosing architectures. */
   public SearchBuilder strategy(Strategy strategy) {
     own = Optional.of(strategy);
     return set("run.strategy", "java");
@@ -95,7 +95,7 @@ public final class SearchBuilder {
   }
 
   /**
-   * Starts the search. Returns as soon as the search runs.
+   * Starts the search without waiting for it to finish.
    *
    * @throws SearchException if a setting is wrong, or the search in the folder cannot be continued
    */
@@ -157,7 +157,10 @@ public final class SearchBuilder {
     }
   }
 
-  /** Saves the configuration of a resumed search, which can have more epochs than before. */
+  /**
+   * Saves the configuration of a resumed search, because the user may have raised the number of
+   * epochs.
+   */
   private static void writeConfig(RunDirectory run, ResolvedConfig config, Search search)
       throws IOException {
     try {

@@ -8,9 +8,9 @@ import java.util.random.RandomGenerator;
 public interface Strategy {
 
   /**
-   * The result of an architecture.
+   * An evaluated architecture and its reward.
    *
-   * @param reward negative infinity if the evaluation failed
+   * @param reward the reward, or negative infinity if the evaluation failed
    */
   record Result(Choices choices, double reward) {}
 
@@ -25,7 +25,8 @@ public interface Strategy {
 
   /**
    * Proposes the next architecture to evaluate. With several workers, some earlier proposals have
-   * no result yet. A resumed search includes the results from before it stopped.
+   * no result yet. After a resume, {@code results} also contains the results from before the
+   * interruption.
    *
    * @param results the last 1,000 results, the newest last
    * @param random the source of random numbers. A search is reproducible only if the strategy uses

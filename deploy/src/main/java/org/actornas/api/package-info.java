@@ -4,7 +4,7 @@
  * <p>{@link org.actornas.api.SearchBuilder} describes and starts a search. The program implements
  * an {@link org.actornas.api.Evaluator}, which evaluates the architectures.
  *
- * <p>This package follows semantic versioning. All other packages can change with each version.
+ * <p>This package follows semantic versioning. All other packages may change in any release.
  */
 @NullMarked
 package org.actornas.api;

@@ -18,7 +18,7 @@ import org.actornas.deploy.command.SmallSearch.Ended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the example in {@code examples/java}, whose code is in {@code docs/java.md} too. */
+/** Runs the example in {@code examples/java}, which {@code docs/java.md} quotes. */
 class ExampleTest {
   private static final Path SOURCE =
       Path.of("..", "examples", "java", "src", "main", "java", "example", "Tune.java");
@@ -43,7 +43,7 @@ class ExampleTest {
     }
   }
 
-  /** The language of the process writes numbers with a comma. Files must not. */
+  /** The process's locale uses a decimal comma, but files must still use a decimal point. */
   @Test
   void the_example_finds_a_good_polynomial_and_its_process_ends() throws Exception {
     String classes = System.getProperty("java.class.path");

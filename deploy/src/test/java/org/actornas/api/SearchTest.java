@@ -20,14 +20,14 @@ import org.actornas.deploy.command.SmallSearch.Ended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Searches that a Java program runs in its own process. */
+/** Tests searches that run inside the calling Java program. */
 class SearchTest {
   private static final Decision LAYERS = Decision.of("layers", 0, 1, 2);
   private static final Decision UNITS = Decision.of("units", 8, 16).when("layers", 1, 2);
 
   @TempDir private Path runs;
 
-  /** Searches with 2 epochs of 5 evaluations. */
+  /** Returns a builder for a search with 2 epochs of 5 evaluations. */
   private SearchBuilder builder(String run, Evaluator evaluator) {
     return new SearchBuilder(evaluator, LAYERS, UNITS)
         .epochs(2, 5)
@@ -169,7 +169,7 @@ class SearchTest {
           .hasMessageContaining("another command is using");
     }
 
-    // a thread still exists for a moment after it has done its last task
+    // waits, because a thread lives on for a moment after its last task
     await().untilAsserted(() -> assertThat(threads()).isSubsetOf(before));
   }
 

@@ -39,7 +39,7 @@ class ArchitectureRulesTest {
   private static final DescribedPredicate<JavaClass> PUBLISHED =
       resideInAPackage(API).or(resideOutsideOfPackages("org.actornas..", AKKA, "com.typesafe.."));
 
-  /** Packages with actors and their messages. All others are core. */
+  /** Packages with actors and their messages. All other packages form the pure core. */
   private static final String[] AKKA_PACKAGES = {
     "org.actornas.protocol",
     "org.actornas.protocol.serialization..",
@@ -162,7 +162,7 @@ class ArchitectureRulesTest {
           .orShould()
           .callMethod(Clock.class, "systemDefaultZone");
 
-  /** Other packages change without notice, so the public API must not show their classes. */
+  /** Internal packages change without notice, so the public API must not expose their classes. */
   @ArchTest
   static final ArchRule the_public_api_has_only_types_of_its_own =
       methods()
@@ -201,8 +201,8 @@ class ArchitectureRulesTest {
   }
 
   /**
-   * Classes whose records list the keys of a file, a message or an answer. The format decides their
-   * number.
+   * Classes whose records mirror a file, message or response format. The format dictates how many
+   * components these records have.
    */
   private static final Set<String> FORMATS =
       Set.of(

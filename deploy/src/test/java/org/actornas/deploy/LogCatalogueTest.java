@@ -18,13 +18,16 @@ import java.util.stream.Collectors;
 import org.actornas.protocol.log.LogEvent;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/logs.md, {@link LogEvent} and the code that logs against each other. */
+/** Checks that docs/logs.md, {@link LogEvent} and the logging calls agree. */
 @AnalyzeClasses(packages = "org.actornas", importOptions = ImportOption.DoNotIncludeTests.class)
 class LogCatalogueTest {
-  /** Surefire runs in the module's folder. */
+  /** The path is relative to the module's folder, where Surefire runs the tests. */
   private static final Path DOCUMENT = Path.of("..", "docs", "logs.md");
 
-  /** A row of the table without its last cell, the meaning, which the enum does not have. */
+  /**
+   * Returns the event's table row. The last column is omitted, because the enum does not store an
+   * event's meaning.
+   */
   private static String row(LogEvent event) {
     return "| `%s` | %s | %s |"
         .formatted(

@@ -5,7 +5,9 @@ import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.BufferSnapshot;
 
-/** Requests from the controller to the memory buffer. Both are always on the same node. */
+/**
+ * Requests from the controller to the memory buffer. The two actors always run on the same node.
+ */
 public sealed interface BufferProtocol {
 
   /**
@@ -23,9 +25,9 @@ public sealed interface BufferProtocol {
    * Samples entries without replacement. Answered by {@link Sampled}. If the buffer has fewer than
    * {@code count} entries, the answer contains all of them in random order.
    *
-   * @param counter determines the random choice. The same counter and the same buffer content give
-   *     the same sample
-   * @param count number of entries to sample, at least 0
+   * @param counter a number that seeds the sampling. The same counter and the same buffer content
+   *     give the same sample
+   * @param count the number of entries to sample, at least 0
    */
   record Sample(long counter, int count, ActorRef<Sampled> replyTo) implements BufferProtocol {}
 
@@ -35,7 +37,7 @@ public sealed interface BufferProtocol {
   /**
    * Answer to {@link Store}.
    *
-   * @param size number of entries that the buffer has now
+   * @param size the number of entries that the buffer has now
    */
   record Stored(int size) {}
 

@@ -15,39 +15,39 @@ public sealed interface ControllerProtocol extends WireMessage {
 
   /**
    * A worker requests a lease. It may repeat the request. The controller answers with {@link
-   * WorkerProtocol.LeaseGranted} when there is work, with {@link WorkerProtocol.WorkerRejected} if
-   * the worker's corpus differs from the search's, and with {@link WorkerProtocol.SearchEnded}
-   * after the end of the search. Idle workers are served first.
+   * WorkerProtocol.LeaseGranted} when there is work. If the worker has the wrong corpus, the answer
+   * is {@link WorkerProtocol.WorkerRejected}. If the search has ended, the answer is {@link
+   * WorkerProtocol.SearchEnded}. Idle workers are served first.
    *
-   * @param currentLease the lease that the worker has nearly finished; empty if it is idle. The
-   *     controller ends all other leases of the worker, because the worker either never received
-   *     them or abandoned them
+   * @param currentLease the lease that the worker has nearly finished; empty if the worker is idle.
+   *     The controller ends all other leases of the worker, because the worker either never
+   *     received them or abandoned them
    */
   record RequestWork(
       WorkerDescription worker, Optional<LeaseId> currentLease, ActorRef<WorkerProtocol> replyTo)
       implements ControllerProtocol {}
 
   /**
-   * A worker withdraws its request. Answered by {@link WorkerProtocol.Dismissed}, unless a lease is
-   * on its way to the worker. In that case the worker must complete the lease.
+   * A worker withdraws its request for work. Answered by {@link WorkerProtocol.Dismissed}, unless a
+   * lease is on its way to the worker. In that case the worker must complete the lease.
    *
-   * @param currentLease the lease that the worker still works on; empty if it is idle
+   * @param currentLease the lease that the worker is still working on; empty if the worker is idle
    */
   record WithdrawRequest(
       String workerId, Optional<LeaseId> currentLease, ActorRef<WorkerProtocol> replyTo)
       implements ControllerProtocol {}
 
   /**
-   * A worker renews its lease. The controller answers only if the worker has lost the lease, with
-   * {@link WorkerProtocol.LeaseRevoked}.
+   * A worker renews its lease. Answered by {@link WorkerProtocol.LeaseRevoked} if the worker has
+   * lost the lease; otherwise not answered.
    */
   record RenewLease(LeaseId lease, String workerId, ActorRef<WorkerProtocol> replyTo)
       implements ControllerProtocol {}
 
   /**
    * The program that evaluates an architecture has reached a {@linkplain
-   * org.actornas.protocol.work.Rungs rung}. The controller answers only if the program must stop,
-   * with {@link WorkerProtocol.StopEvaluation}.
+   * org.actornas.protocol.work.Rungs rung}. Answered by {@link WorkerProtocol.StopEvaluation} if
+   * the program must stop; otherwise not answered.
    */
   record ReachedRung(
       LeaseId lease, String workerId, int rung, Report report, ActorRef<WorkerProtocol> replyTo)
@@ -71,7 +71,7 @@ public sealed interface ControllerProtocol extends WireMessage {
   /** A user asks for the state of the search. Answered by {@link Status}. */
   record GetStatus(ActorRef<Status> replyTo) implements ControllerProtocol {}
 
-  /** A user ends the search with the result so far. Not answered. */
+  /** A user ends the search early and keeps the best result so far. Not answered. */
   record StopSearch(String reason) implements ControllerProtocol {}
 
   /** A user pauses the search: workers finish their leases and get no new ones. Not answered. */
@@ -84,12 +84,13 @@ public sealed interface ControllerProtocol extends WireMessage {
    * Answer to {@link GetStatus}.
    *
    * @param standing the progress of the search
-   * @param workers the workers that have requested work and have not ended
-   * @param lastFailure the current checkpoint error, if any; otherwise the latest reason for a lost
-   *     lease or a rejected worker; empty if there is neither
-   * @param failureSeconds the time since the last failure; 0 if checkpoints still fail
-   * @param checkpointSeconds the time since the last checkpoint, or since the controller started if
-   *     there is none; NaN if no controller runs
+   * @param workers the workers that have requested work and are still running
+   * @param lastFailure the most recent reason why a lease was lost or a worker was rejected; empty
+   *     if nothing has failed. While checkpoints are failing, the checkpoint error is reported
+   *     instead
+   * @param failureSeconds the time since the last failure; 0 while checkpoints are failing
+   * @param checkpointSeconds the time since the last checkpoint. If there is no checkpoint yet, the
+   *     time counts from the controller's start. The value is NaN if no controller is running
    * @param checkpointFails whether the last attempt to save a checkpoint failed
    */
   record Status(

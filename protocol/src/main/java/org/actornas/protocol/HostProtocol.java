@@ -8,13 +8,13 @@ import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 
-/** Messages to the host of a cluster's searches, from nodes and users. */
+/** Messages from nodes and users to the host, which schedules the cluster's searches. */
 public sealed interface HostProtocol extends WireMessage {
 
   /**
-   * A node offers its devices, every few seconds. Answered by {@link NodeProtocol.Assigned} if the
-   * node should switch to a different search, and by {@link NodeProtocol.Unassigned} if it should
-   * stop working. Otherwise there is no answer.
+   * A node sends this message every few seconds to offer its devices. Answered by {@link
+   * NodeProtocol.Assigned} if the node should switch to a different search, and by {@link
+   * NodeProtocol.Unassigned} if it should stop working. Otherwise there is no answer.
    *
    * @param session the {@linkplain NodeProtocol.Assigned session} of the search that the node works
    *     on; empty if there is none
@@ -38,20 +38,19 @@ public sealed interface HostProtocol extends WireMessage {
    *
    * @param run the name of the search. If it is empty, the host makes a name from the time and the
    *     strategy
-   * @param config HOCON, as in a run's config.conf
-   * @param priority searches with a higher priority run first
-   * @param weight at least 1. A search with weight 2 gets twice as many devices as one with weight
-   *     1
+   * @param config the search's configuration in HOCON format
+   * @param priority the scheduling priority. Searches with a higher priority run first
+   * @param weight the search's relative share of the devices, at least 1. A search with weight 2
+   *     gets twice as many devices as one with weight 1
    */
   record Submit(String run, String config, int priority, int weight, ActorRef<Answered> replyTo)
       implements HostProtocol {}
 
-  /** A user's command for an open search. Answered by {@link Answered}. */
+  /** A user's command for a search that has not ended. Answered by {@link Answered}. */
   sealed interface SearchCommand extends HostProtocol {
-    /** The name of the search. An empty name selects the only open search. */
+    /** The name of the search. May be empty if there is exactly one search that has not ended. */
     String run();
 
-    /** The user, who receives the answer. */
     ActorRef<Answered> replyTo();
   }
 
@@ -61,7 +60,10 @@ public sealed interface HostProtocol extends WireMessage {
   /** Continues a paused search. */
   record Continue(String run, ActorRef<Answered> replyTo) implements SearchCommand {}
 
-  /** Ends a search with its result so far. The answer comes before the search has ended. */
+  /**
+   * Ends a search early and keeps its best result so far. The host answers without waiting for the
+   * search to end.
+   */
   record Stop(String run, String reason, ActorRef<Answered> replyTo) implements SearchCommand {}
 
   /** Changes the priority of a search. */
@@ -72,7 +74,7 @@ public sealed interface HostProtocol extends WireMessage {
   record Weigh(String run, int weight, ActorRef<Answered> replyTo) implements SearchCommand {}
 
   /**
-   * A user drains a node: it finishes its leases and leaves the cluster. Answered by {@link
+   * A user drains a node: the node finishes its leases and leaves the cluster. Answered by {@link
    * Answered} before the node has left.
    *
    * @param node the name or the address of the node
@@ -86,15 +88,15 @@ public sealed interface HostProtocol extends WireMessage {
    * Answer to a user's command.
    *
    * @param done whether the host accepted the command
-   * @param message what the host does, or why it rejects the command
+   * @param message a description of the action taken, or the reason for the rejection
    */
   record Answered(boolean done, String message) implements WireMessage {}
 
   /**
    * The state of the cluster.
    *
-   * @param searches the open searches in scheduling order, then the recently ended ones, newest
-   *     first
+   * @param searches the current and recent searches. Those that have not ended come first, in
+   *     scheduling order. The ended ones follow, newest first
    * @param nodes the nodes of the cluster, in the order in which they joined
    */
   record Overview(List<SearchStatus> searches, List<NodeStatus> nodes) implements WireMessage {

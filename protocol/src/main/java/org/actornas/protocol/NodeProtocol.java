@@ -3,16 +3,15 @@ package org.actornas.protocol;
 import akka.actor.typed.ActorRef;
 import org.actornas.protocol.weights.WeightsAddress;
 
-/** Messages from the host of searches to a node that offers devices. */
+/** Messages from the host to a node that offers devices. */
 public sealed interface NodeProtocol extends WireMessage {
 
   /**
    * Tells the node which search to work on.
    *
-   * @param session identifies one start of the search. It changes whenever the search is started
-   *     again
+   * @param session an identifier that changes each time the search is started or restarted
    * @param run the name of the search
-   * @param config HOCON, as in a run's config.conf
+   * @param config the search's configuration in HOCON format
    * @param controller the controller of the search, which leases tasks to the workers
    * @param weights the address of the shared weights
    */

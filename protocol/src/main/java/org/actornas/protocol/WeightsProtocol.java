@@ -17,8 +17,8 @@ public sealed interface WeightsProtocol {
    * if one of the blocks does not exist.
    *
    * @param request a number echoed in the answer, so that the worker recognizes late answers
-   * @param known the needed blocks, each with the version that the worker has; -1 if the worker
-   *     does not have the block
+   * @param known the needed blocks, each with the version that the worker has. The version is -1 if
+   *     the worker does not have the block
    */
   record Pull(long request, Map<BlockName, Long> known, ActorRef<Answer> replyTo)
       implements WeightsProtocol {
@@ -34,10 +34,12 @@ public sealed interface WeightsProtocol {
    * @param request a number echoed in the answer
    * @param taskId the task that the deltas come from. A second push of a task changes nothing
    * @param deltas the trained values minus the base values, for every block that the task used
-   * @param sums the trained values of the same blocks, with the base version. A store in the same
-   *     process uses them instead of adding the deltas. They are not sent to other nodes
+   * @param sums the trained values (base plus delta) of the same blocks, each tagged with its base
+   *     version. A store in the worker's process can use these values instead of adding the deltas
+   *     itself. Sums are never sent to other nodes
    * @param outcome the outcome of the task. If a worker repeats the task, the store returns the
-   *     first outcome, so the reported outcome always matches the deltas that the store has applied
+   *     first outcome. The reported outcome therefore always matches the deltas that the store has
+   *     applied
    */
   record Push(
       long request,
@@ -53,7 +55,7 @@ public sealed interface WeightsProtocol {
       sums = List.copyOf(sums);
     }
 
-    /** A push without sums. */
+    /** Creates a push that carries only the deltas, without precomputed {@code sums}. */
     public Push(
         long request,
         long taskId,
@@ -95,7 +97,7 @@ public sealed interface WeightsProtocol {
    * @param duplicate whether the task was pushed before. If so, the store has ignored these deltas
    * @param versions the version of each pushed block after the push; empty for a duplicate
    * @param shares the fraction of each delta that was applied; empty for a duplicate
-   * @param outcome the outcome in the first push of the task
+   * @param outcome the outcome that the task's first push reported
    * @param storeVersion the number of pushes that the store has applied
    */
   record Pushed(

@@ -16,13 +16,13 @@ public sealed interface WorkerProtocol extends WireMessage {
   record LeaseRevoked(Lease.LeaseId lease) implements WorkerProtocol {}
 
   /**
-   * Answer to {@link ControllerProtocol.ReachedRung}: the worker must stop the lease's program. The
-   * worker then reports the result at the rung, or the final result if the program has already
-   * ended.
+   * Answer to {@link ControllerProtocol.ReachedRung}: the worker must stop the program that it runs
+   * for this lease. The worker then reports the result that the program had at the rung. If the
+   * program has already ended, the worker reports the final result instead.
    */
   record StopEvaluation(Lease.LeaseId lease) implements WorkerProtocol {}
 
-  /** The controller rejects the worker, because its corpus differs from the search's. */
+  /** The controller rejects the worker, because the worker and the search use different corpora. */
   record WorkerRejected(String reason) implements WorkerProtocol {}
 
   /** Answer to {@link ControllerProtocol.WithdrawRequest}: no lease is on its way. */

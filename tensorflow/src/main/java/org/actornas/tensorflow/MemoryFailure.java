@@ -15,7 +15,7 @@ enum MemoryFailure {
   private static final int DEEPEST = 50;
 
   /**
-   * Examines the failure of a call and its causes.
+   * Classifies an exception by examining its cause chain.
    *
    * @param device the device on which the call computes
    */
@@ -38,7 +38,7 @@ enum MemoryFailure {
       return OF_PROCESS;
     }
     if (failure instanceof TFResourceExhaustedException) {
-      // a graph on a GPU also has operations on the CPU
+      // Check which device ran out of memory, because a GPU graph also has CPU operations.
       return device.isGpu() && !message.contains(Device.CPU.tensorFlowName())
           ? OF_DEVICE
           : OF_PROCESS;

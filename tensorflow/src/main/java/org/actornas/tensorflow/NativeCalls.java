@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs calls on one native resource, one after another, on an executor whose threads may block. The
- * first call opens the resource. The resource is closed after the last call, so that no call uses
- * freed memory.
+ * Runs calls on one native resource, one after another, on an executor for blocking work. The first
+ * call opens the resource. The resource is closed after the last call, so that no call uses freed
+ * memory.
  *
  * @param <R> the type of the resource. A call must not keep a reference to the resource
  */
@@ -48,11 +48,11 @@ public final class NativeCalls<R extends AutoCloseable> {
   }
 
   /**
-   * Runs the calls on a separate daemon thread, which ends when the resource is closed. So a call
-   * that hangs does not delay calls on other resources, and it does not keep the process alive.
+   * Runs the calls on a separate daemon thread, which ends when the resource is closed. A hanging
+   * call therefore neither delays calls on other resources nor keeps the process alive.
    *
    * @param name the name of the thread
-   * @param onFailure converts the exception of a call
+   * @param onFailure maps an exception thrown by a call to the one that the caller receives
    */
   static <R extends AutoCloseable> NativeCalls<R> onOwnThread(
       String name, UnaryOperator<Throwable> onFailure, Supplier<? extends R> open) {
@@ -69,8 +69,9 @@ public final class NativeCalls<R extends AutoCloseable> {
   /**
    * Runs a call after all earlier calls, even if those failed.
    *
-   * @return the result, which completes on a thread of the executor. It fails with the exception of
-   *     the call, or with an {@link IllegalStateException} if {@link #close} was called before
+   * @return a stage that completes with the call's result, on a thread of the executor. The stage
+   *     fails if the call throws an exception. It fails with an {@link IllegalStateException} if
+   *     {@link #close} was already called
    */
   public synchronized <T> CompletionStage<T> call(Function<? super R, ? extends T> call) {
     if (closing != null) {
@@ -81,7 +82,10 @@ public final class NativeCalls<R extends AutoCloseable> {
     return result;
   }
 
-  /** Interrupts the running call. A waiting call ends, but a TensorFlow computation continues. */
+  /**
+   * Interrupts the running call. This wakes a blocked thread but cannot stop a TensorFlow
+   * computation.
+   */
   public synchronized void interrupt() {
     if (running != null) {
       running.interrupt();
@@ -89,8 +93,8 @@ public final class NativeCalls<R extends AutoCloseable> {
   }
 
   /**
-   * Interrupts the running call. If the resource was opened, closes it once all queued calls have
-   * ended.
+   * Interrupts the running call. Then closes the resource, if it is open, after all queued calls
+   * have ended.
    *
    * @return a stage that completes when the resource is closed, and fails if it cannot be closed.
    *     Every call of this method returns the same object
@@ -111,7 +115,7 @@ public final class NativeCalls<R extends AutoCloseable> {
   private synchronized void setRunning(@Nullable Thread thread) {
     running = thread;
     if (thread == null) {
-      Thread.interrupted(); // the interrupt was for the call that has ended
+      Thread.interrupted(); // clear the flag so that the next call is not interrupted
     } else if (closing != null) {
       thread.interrupt(); // close() was called while this call waited for its turn
     }

@@ -25,8 +25,8 @@ public final class NativeResources {
   public record Unclosed(String name, String reason) {}
 
   /**
-   * @param end ends the process when it has no memory left. Otherwise a worker would give its task
-   *     back, request the next one, and fail again
+   * @param end the handler that ends the process when memory runs out. If the process kept running,
+   *     its workers would fail one task after another
    */
   public NativeResources(ProcessEnd end) {
     this.end = end;
@@ -72,7 +72,7 @@ public final class NativeResources {
       CompletableFuture.allOf(closings.values().toArray(CompletableFuture[]::new))
           .get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      // the loop below finds the resources and the reasons
+      // the loop below reports each resource that failed to close
     }
     List<Unclosed> left = new ArrayList<>();
     closings.forEach(

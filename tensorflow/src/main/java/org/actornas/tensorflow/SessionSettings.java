@@ -14,8 +14,8 @@ import org.tensorflow.proto.RewriterConfig;
  * @param intraOpThreads how many threads one operation may use. TensorFlow fixes this number for
  *     the whole process when the first session opens
  * @param interOpThreads how many operations may run at once in a session. If it is 1 and the device
- *     is the CPU, operations run on the thread that calls the session. Otherwise the session has
- *     its own threads, because sessions that share TensorFlow's default pool block each other
+ *     is the CPU, operations run on the thread that calls the session. Otherwise the session gets
+ *     its own thread pool. With TensorFlow's shared default pool, sessions would block each other
  */
 public record SessionSettings(Device device, int intraOpThreads, int interOpThreads) {
   /**
@@ -33,15 +33,15 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
   }
 
   /**
-   * Whether operations run on the calling thread. This does not work for a GPU, because its graph
-   * also has operations on the CPU, which must run at the same time.
+   * Whether operations run on the calling thread. Always false on a GPU, where CPU and GPU
+   * operations must run concurrently.
    */
   private boolean usesCaller() {
     return interOpThreads == 1 && !device.isGpu();
   }
 
   /**
-   * Settings with which all operations run on the CPU, on the calling thread. This is fastest for
+   * Returns CPU-only settings that run all operations on the calling thread. This is fastest for
    * small models.
    */
   public static SessionSettings singleThreaded() {
@@ -49,9 +49,9 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
   }
 
   /**
-   * Opens a session on a graph. The caller must close the session. GPU memory grows as needed.
-   * TensorFlow's graph optimizer, Grappler, is off. It takes seconds at the first run and does not
-   * make the graphs of this program faster.
+   * Opens a session on a graph. The caller must close the session. The session allocates GPU memory
+   * on demand. TensorFlow's graph optimizer, Grappler, is off. Grappler delays the first run by
+   * seconds and does not speed up these graphs.
    */
   public Session open(Graph graph) {
     ConfigProto.Builder config =
@@ -65,7 +65,7 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
                 GraphOptions.newBuilder()
                     .setRewriteOptions(RewriterConfig.newBuilder().setDisableMetaOptimizer(true)));
     if (!device.isGpu()) {
-      // otherwise operations without a device would run on a GPU of this machine
+      // Hide the GPUs, or TensorFlow would use them for operations that specify no device.
       config.putDeviceCount("GPU", 0);
     }
     return new Session(graph, config.build());

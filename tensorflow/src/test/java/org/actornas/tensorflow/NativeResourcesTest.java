@@ -71,7 +71,8 @@ class NativeResourcesTest {
     NativeCalls<AutoCloseable> policy = resources.open("policy", Device.CPU, () -> () -> {});
 
     assertThat(NativeResourcesTest.<Integer>join(policy.call(resource -> 3))).isEqualTo(3);
-    join(policy.close()); // however slow its thread is to wake up
+    // closes the policy first, because that may take longer than the 50 ms limit below
+    join(policy.close());
     assertThat(resources.close(Duration.ofMillis(50)))
         .containsExactly(new Unclosed("hanging", "a call still runs after 50 ms"));
     never.countDown();
@@ -141,7 +142,7 @@ class NativeResourcesTest {
         latch.await();
         return true;
       } catch (InterruptedException e) {
-        // goes on
+        // keep waiting
       }
     }
   }

@@ -13,7 +13,10 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 class SessionSettingsTest {
-  /** 64 products of 2 * 512^3 operations: tens of milliseconds on any machine of today. */
+  /**
+   * The matrix size. It is large enough that 64 matrix products take tens of milliseconds on
+   * current CPUs.
+   */
   private static final int SIZE = 512;
 
   private static final int PRODUCTS = 64;
@@ -37,7 +40,7 @@ class SessionSettingsTest {
         long spent = threads.getCurrentThreadCpuTime() - before;
 
         assertThat(result.size()).isEqualTo(1);
-        // a thread that only waits for others spends less than one
+        // a thread that only waits for other threads uses less than 1 ms of CPU time
         assertThat(spent).as("nanoseconds of this thread").isGreaterThan(5_000_000);
       }
     }

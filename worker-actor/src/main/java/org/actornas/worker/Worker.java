@@ -32,8 +32,8 @@ import org.actornas.worker.lease.WorkerCore;
 import org.actornas.worker.lease.WorkerSettings;
 
 /**
- * Trains and evaluates on one device. The actor reports events to {@link WorkerCore} and carries
- * out the resulting actions.
+ * An actor that trains and evaluates architectures on one device. The actor reports events to
+ * {@link WorkerCore} and carries out the resulting actions.
  */
 public final class Worker extends AbstractBehavior<Worker.Command> {
 
@@ -48,9 +48,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   /**
    * The actors and the engine that a worker uses.
    *
-   * @param engine does the computations; the worker closes it
+   * @param engine the engine's call queue, which the worker closes when it stops
    * @param blocksOf returns the shared weight blocks that a lease needs
-   * @param owner receives a message if the controller rejects the worker
+   * @param owner the actor to notify if the controller rejects the worker
    * @param nanoTime a monotonic clock
    */
   public record Partners(
@@ -63,12 +63,11 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       LongSupplier nanoTime) {}
 
   /**
-   * Tells the owner that the controller rejects this worker, and that the worker has ended. The
-   * controller would also reject a new worker with the same description.
+   * Tells the owner that the controller rejected this worker, which has now stopped. The controller
+   * would also reject a new worker with the same description.
    */
   public record Rejection(String workerId, String reason) {}
 
-  /** Messages to this actor. */
   sealed interface Command {}
 
   private record Received(WorkerProtocol message) implements Command {}
@@ -151,7 +150,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         messages -> messages.match(WorkerProtocol.class, Received::new));
   }
 
-  /** Stops a local worker once it holds no lease and none is in flight. */
+  /**
+   * Stops a local worker after it finishes its leased tasks. These include any task that the
+   * controller has sent but the worker has not received yet.
+   */
   public static void drain(ActorRef<WorkerProtocol> worker) {
     worker.<Object>unsafeUpcast().tell(new Drain());
   }
@@ -229,7 +231,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     return this;
   }
 
-  // ---- what the core decides
+  // ---- executing the core's actions
 
   /** Returns false if the worker must stop. */
   private boolean act() {
@@ -292,7 +294,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private void compute(WorkerAction.Compute compute) {
     ActorRef<Command> worker = getContext().getSelf();
-    Work work = compute.task().lease().work(); // the engine's thread must not read the task
+    Work work = compute.task().lease().work(); // read here, because tasks are not thread-safe
     Engine.Listener listener =
         new Engine.Listener() {
           @Override

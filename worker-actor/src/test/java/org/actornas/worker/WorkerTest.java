@@ -54,7 +54,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Tests the messages of the actor. {@code WorkerCoreTest} tests its decisions. */
+/** Tests the actor's message handling. {@code WorkerCoreTest} tests its logic. */
 class WorkerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(9);
   private static final WeightsShape SHAPE = new WeightsShape(5, 2, 2, 3, NodeForm.HIGHWAY);
@@ -77,7 +77,7 @@ class WorkerTest {
 
   @BeforeEach
   void start() {
-    // only create() reads application-test.conf by itself
+    // only the no-argument create() loads application-test.conf automatically
     kit =
         ActorTestKit.create(
             ManualTime.config().withFallback(ConfigFactory.load("application-test")));
@@ -113,7 +113,8 @@ class WorkerTest {
     nextCall().run();
 
     controller.expectMessage(
-        new RequestWork(DESCRIPTION, Optional.of(TRAINING.id()), worker)); // nearly done
+        // requests the next task early
+        new RequestWork(DESCRIPTION, Optional.of(TRAINING.id()), worker));
     Push push = store.expectMessageClass(Push.class);
     assertThat(engine.installed).isEqualTo(pulled);
     assertThat(push.taskId()).isEqualTo(1);

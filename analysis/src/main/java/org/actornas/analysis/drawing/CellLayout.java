@@ -7,8 +7,8 @@ import org.actornas.protocol.architecture.RecurrentCell;
 /**
  * Places the nodes of a cell on rows and columns. A cell is a tree, because each node reads one
  * other node. The row of a node is its depth. Each leaf has its own column, and an inner node is
- * centred above the nodes that read it. So nodes never overlap, edges never cross, and the column
- * below a leaf is free.
+ * centred above its children. So nodes never overlap, edges never cross, and the column below a
+ * leaf is free.
  */
 final class CellLayout {
   private final int[] rows;
@@ -71,7 +71,7 @@ final class CellLayout {
     return columnCount;
   }
 
-  /** The width of the longest edge in columns. */
+  /** The largest horizontal distance that an edge spans, measured in columns. */
   double longestSpan() {
     return longestSpan;
   }

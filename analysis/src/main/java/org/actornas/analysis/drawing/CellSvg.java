@@ -7,12 +7,11 @@ import org.actornas.protocol.architecture.Activation;
 import org.actornas.protocol.architecture.RecurrentCell;
 
 /**
- * Draws a cell as a self-contained SVG 1.1 document with a title and a description in words. The
- * inputs {@code x_t} and {@code h_{t-1}} are at the top, then the nodes coloured by activation, and
- * the mean with the output {@code h_t} at the bottom. Dashed lines lead to the mean only from the
- * leaves, because lines from other nodes would cross other lines. The label of the mean names all
- * averaged nodes. Identifiers differ from cell to cell, so that one HTML page can hold several
- * drawings.
+ * Draws a cell as a self-contained SVG 1.1 document with a title and a text description. The inputs
+ * {@code x_t} and {@code h_{t-1}} are at the top. The nodes follow, coloured by activation. The
+ * mean and the output {@code h_t} are at the bottom. To avoid crossings, only the leaves are
+ * connected to the mean, by dashed lines. The label on the mean says which nodes are averaged.
+ * Element ids differ from cell to cell, so that one HTML page can hold several drawings.
  */
 public final class CellSvg {
   private static final int NODE_WIDTH = 96;
@@ -115,7 +114,7 @@ public final class CellSvg {
     terminal(centre, outputY(), "h", "t");
   }
 
-  /** Names the nodes whose mean is the output. */
+  /** Returns the label of the mean, such as "mean of 3 leaves". */
   static String mean(RecurrentCell cell) {
     int leaves = cell.leaves().length;
     if (cell.averaged().length > leaves) {

@@ -7,7 +7,8 @@ import org.actornas.protocol.status.Remedy;
 /**
  * An architecture that was sampled at the end of a run.
  *
- * @param perplexity perplexity on the whole validation split, under the run's own shared weights
+ * @param perplexity the perplexity on the whole validation split, under the run's own shared
+ *     weights
  * @param times how often it was sampled
  */
 public record Candidate(Architecture architecture, double perplexity, int times) {

@@ -7,10 +7,11 @@ import org.actornas.protocol.architecture.Architecture;
  * The states and probabilities that a controller's LSTM computed for some architectures. The
  * architectures were either sampled by the LSTM or fed to it. Callers must not change the arrays.
  *
- * @param architectures n architectures, all with the same number of nodes
- * @param finalHidden [n, H] the hidden state from which the last decision was drawn
- * @param argmaxProbabilities [n, D] probability of the most likely choice at each decision, D =
- *     2N-1
+ * @param architectures the n architectures, all with the same number of nodes
+ * @param finalHidden the hidden state from which the last decision was drawn, with one row per
+ *     architecture and one column per hidden unit
+ * @param argmaxProbabilities the probability of the most likely choice, with one row per
+ *     architecture and one column per decision
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ControllerTrace(

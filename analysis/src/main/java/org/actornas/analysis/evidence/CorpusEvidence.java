@@ -5,8 +5,7 @@ import org.actornas.protocol.status.UnknownWords;
 /**
  * Statistics of a run's corpus.
  *
- * @param vocabulary number of words
- * @param unigramPerplexity the perplexity of a model that knows only word frequencies, on the
- *     validation split
+ * @param vocabulary the number of words in the vocabulary
+ * @param unigramPerplexity the validation perplexity of a model that knows only word frequencies
  */
 public record CorpusEvidence(int vocabulary, double unigramPerplexity, UnknownWords unknownWords) {}

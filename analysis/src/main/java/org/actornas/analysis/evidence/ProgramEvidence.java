@@ -6,11 +6,10 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.work.Report;
 
 /**
- * Everything that the analysis reads from a finished run in which a program evaluated the
- * architectures.
+ * The data of a finished run whose architectures were evaluated by the user's program.
  *
- * @param evaluations in the order in which the controller accepted them
- * @param decisions the controller's confidence in each epoch
+ * @param evaluations all evaluations, in the order in which the controller accepted them
+ * @param decisions the statistics of each epoch that show how confident the controller was
  */
 public record ProgramEvidence(
     SearchEvidence.Run run,
@@ -23,10 +22,10 @@ public record ProgramEvidence(
   public record Evaluation(Architecture architecture, Report report) {}
 
   /**
-   * The decisions of an epoch's architectures.
+   * Per-decision statistics of the architectures sampled in one epoch.
    *
    * @param entropies the entropy of each decision, in nats
-   * @param shares for each decision, the share of its most frequent choice, 0 to 1
+   * @param shares the relative frequency of each decision's most common choice, 0 to 1
    */
   public record EpochDecisions(int epoch, List<Double> entropies, List<Double> shares) {}
 
@@ -41,8 +40,8 @@ public record ProgramEvidence(
   }
 
   /**
-   * The highest reward so far after each evaluation; negative infinity until an evaluation
-   * succeeds.
+   * Returns the running maximum of the rewards, with one value per evaluation. The values are
+   * negative infinity until an evaluation succeeds.
    */
   public double[] bestSoFar() {
     double[] best = new double[evaluations.size()];

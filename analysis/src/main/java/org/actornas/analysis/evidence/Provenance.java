@@ -6,7 +6,7 @@ import java.util.Map;
  * Describes how a run was made, for readers who want to repeat or check it.
  *
  * @param corpus the name and the sizes of the corpus, in a few words
- * @param facts facts by name, in display order, such as the seed, the code version and the machine
+ * @param facts the run's metadata, such as the seed, code version and machine, in display order
  * @param configuration the text of the run's config.conf
  */
 public record Provenance(String corpus, Map<String, String> facts, String configuration) {}

@@ -12,9 +12,10 @@ import org.actornas.protocol.architecture.SearchSpace;
  * Everything that the analysis reads from a finished run that searched for cells.
  *
  * @param output the nodes whose mean is a cell's output
- * @param candidates distinct cells, in the order of sampling
+ * @param candidates the distinct cells sampled at the end of the run, in sampling order
  * @param retrained the candidates that were trained from scratch, if any
- * @param best the best cell after full training from scratch, if there was one
+ * @param best the result of fully training the best cell from scratch; empty if the cell was not
+ *     trained
  */
 public record RunEvidence(
     SearchEvidence.Run run,
@@ -29,17 +30,15 @@ public record RunEvidence(
   /**
    * The hidden states of the policy before and after the search.
    *
-   * @param untrained the trace of the run's initial policy, for architectures that this policy
-   *     sampled
-   * @param trained the trace of the final policy, for the candidates. If the strategy has no policy
+   * @param untrained the trace of the initial policy on its own samples
+   * @param trained the trace of the final policy on the candidates. If the strategy has no policy
    *     network, the trace comes from an untrained network
    */
   public record Traces(ControllerTrace untrained, ControllerTrace trained) {}
 
   /**
-   * Sorts runs by their best cells, the best run first. The best candidate of each run is judged by
-   * its perplexity after the short training from scratch. Perplexities under the shared weights of
-   * different runs cannot be compared, so they serve only as a tie-breaker.
+   * Sorts runs by {@link #retrainedPerplexity}, lowest first. Perplexities under the shared weights
+   * of different runs cannot be compared, so they serve only as a tie-breaker.
    */
   public static final Comparator<RunEvidence> BEST_FIRST =
       Comparator.comparingDouble(RunEvidence::retrainedPerplexity)
@@ -74,7 +73,7 @@ public record RunEvidence(
         .orElse(Double.POSITIVE_INFINITY);
   }
 
-  /** The perplexity of a model that knows only word frequencies, on the validation split. */
+  /** The validation perplexity of a model that knows only word frequencies. */
   public double unigramPerplexity() {
     return corpus.unigramPerplexity();
   }

@@ -9,11 +9,11 @@ import java.util.Optional;
  */
 public interface SearchEvidence {
   /**
-   * The facts that every run has.
+   * The data common to all kinds of runs.
    *
    * @param id the name of the run
-   * @param strategy such as {@code enas} (the paper's "unsupervised") or {@code enas-memory} (its
-   *     "supervised")
+   * @param strategy the strategy name, such as {@code enas} (the paper's "unsupervised") or {@code
+   *     enas-memory} (the paper's "supervised")
    * @param reconstruction the form and weight of the reconstruction loss, such as {@code nll x 1};
    *     empty if the strategy has no such loss
    */
@@ -59,7 +59,7 @@ public interface SearchEvidence {
     return run().provenance();
   }
 
-  /** The strategy and, if there is one, the form of reconstruction. */
+  /** The strategy name, followed by the reconstruction loss if there is one. */
   default String label() {
     return strategy() + reconstruction().map(form -> " (" + form + ")").orElse("");
   }

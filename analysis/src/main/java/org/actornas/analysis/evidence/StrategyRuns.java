@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * The runs that use the same strategy and the same reconstruction loss.
  *
- * @param label {@link SearchEvidence#label} of each run
+ * @param label the {@linkplain SearchEvidence#label label} that the runs share
  * @param runs the runs, sorted by seed
  */
 public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs) {
@@ -37,7 +37,10 @@ public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs)
         .toList();
   }
 
-  /** Returns the first random search run for each seed. */
+  /**
+   * Returns the runs that used random search. If several have the same seed, only the first is
+   * included.
+   */
   public static <R extends SearchEvidence> List<R> random(List<StrategyRuns<R>> strategies) {
     return strategies.stream()
         .filter(StrategyRuns::isRandom)

@@ -13,8 +13,8 @@ import org.actornas.analysis.measure.ControllerState.Conditioning;
 /**
  * The short form of the verdict, without statistics.
  *
- * @param summary one sentence
- * @param strategies all answers for each trained strategy
+ * @param summary the overall conclusion
+ * @param strategies the answers, with one entry per trained strategy
  */
 public record Answers(String summary, List<OfStrategy> strategies) {
 

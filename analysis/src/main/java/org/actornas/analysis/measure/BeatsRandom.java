@@ -9,16 +9,16 @@ import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.analysis.measure.RankTests.MannWhitney;
 
 /**
- * Compares a trained strategy with random search, seed by seed.
+ * Tests whether a trained strategy beats random search. Each seed is tested separately.
  *
- * <p>The Mann-Whitney test of a seed shows only whether two sets of cells differ. The cells of a
- * run share a controller and its weights, so they are not independent evidence about the strategy.
- * A strategy is therefore called better only if it is better in every seed.
+ * <p>For a single seed, the Mann-Whitney test shows only whether two sets of cells differ. The
+ * cells of a run share a controller and its weights, so they are not independent evidence about the
+ * strategy. A strategy is therefore called better only if it is better in every seed.
  *
  * @param label the trained strategy
- * @param seeds one comparison per seed in which both strategies have a cell with a finite
- *     perplexity
- * @param missing why there is nothing to compare, if {@code seeds} is empty
+ * @param seeds the comparison for each seed. A seed is included only if both strategies have a cell
+ *     with a finite perplexity
+ * @param missing the reason why there is nothing to compare, if {@code seeds} is empty
  * @param equalBudget whether the runs of each seed have the same number of epochs
  */
 record BeatsRandom(

@@ -18,17 +18,16 @@ import org.hipparchus.distribution.continuous.TDistribution;
 import org.hipparchus.stat.StatUtils;
 
 /**
- * Compares the architectures that have a certain choice with other architectures. The result is
- * only a correlation: the choice can look good because it often occurs together with another choice
- * that is good.
+ * Estimates how one choice affects the score of an architecture. The result is only a correlation:
+ * the choice can look good because it often occurs together with another choice that is good.
  *
  * @param decision the index of the decision in sampling order
- * @param choice the value that the decision has in these architectures
- * @param cells number of distinct architectures with the choice
- * @param effect the difference from the mean: absolute for rewards, relative for perplexities
- *     (-0.03 means 3 % lower)
- * @param low lower end of the 95 % confidence interval
- * @param high upper end of the 95 % confidence interval
+ * @param choice the index of the choice within the decision
+ * @param cells the number of distinct architectures with the choice
+ * @param effect how much the architectures with this choice differ from the mean score. The
+ *     difference is absolute for rewards. It is relative for perplexities, so -0.03 means 3 % lower
+ * @param low the lower end of the 95 % confidence interval
+ * @param high the upper end of the 95 % confidence interval
  */
 public record ChoiceEffect(
     int decision, int choice, int cells, double effect, double low, double high) {
@@ -39,9 +38,9 @@ public record ChoiceEffect(
 
   /**
    * Computes the effect on the reward for each choice that occurs in enough architectures. The
-   * choice with the highest mean reward comes first. Architectures with a choice are compared with
-   * all architectures in which the same decision applies. Extremely low rewards are clamped.
-   * Otherwise, a few training runs that diverged would hide all other effects.
+   * choice with the highest mean reward comes first. The baseline is the mean reward of all
+   * architectures to which the decision applies. Extremely low rewards are clamped. Otherwise, a
+   * few training runs that diverged would hide all other effects.
    *
    * @param rewards the reward of each distinct architecture
    */
@@ -49,13 +48,13 @@ public record ChoiceEffect(
     List<ChoiceEffect> effects = new ArrayList<>();
     double lowest = lowestUsual(rewards);
     for (int step = 0; step < space.size(); step++) {
-      Map<Architecture, Double> made = new LinkedHashMap<>(rewards);
-      made.replaceAll((cell, reward) -> Math.max(reward, lowest));
+      Map<Architecture, Double> active = new LinkedHashMap<>(rewards);
+      active.replaceAll((cell, reward) -> Math.max(reward, lowest));
       int decision = step;
-      made.keySet().removeIf(cell -> !space.made(cell.decisions())[decision]);
-      double mean = made.values().stream().mapToDouble(Double::doubleValue).average().orElse(0);
-      made.replaceAll((cell, reward) -> reward - mean);
-      effects.addAll(ofDecision(step, space.choices(step), made, difference -> difference));
+      active.keySet().removeIf(cell -> !space.active(cell.decisions())[decision]);
+      double mean = active.values().stream().mapToDouble(Double::doubleValue).average().orElse(0);
+      active.replaceAll((cell, reward) -> reward - mean);
+      effects.addAll(ofDecision(step, space.choices(step), active, difference -> difference));
     }
     effects.sort(Comparator.comparingDouble(ChoiceEffect::effect).reversed());
     return effects;
@@ -77,7 +76,7 @@ public record ChoiceEffect(
    * with the lowest perplexities comes first. Cells are compared with the mean of their group.
    *
    * @param space the search space of the cells. It must have no conditional decisions
-   * @param groups cells that were evaluated at about the same time. Perplexities are compared only
+   * @param groups the cells, grouped by when they were evaluated. Perplexities are compared only
    *     within a group, because the shared weights improve during a search.
    */
   public static List<ChoiceEffect> of(SearchSpace space, List<List<Candidate>> groups) {
@@ -97,7 +96,7 @@ public record ChoiceEffect(
 
   /**
    * @param differences each architecture's difference from the mean
-   * @param scale converts a difference to an effect
+   * @param scale a function that converts a difference to an effect
    */
   private static List<ChoiceEffect> ofDecision(
       int step, int choices, Map<Architecture, Double> differences, DoubleUnaryOperator scale) {
@@ -141,7 +140,7 @@ public record ChoiceEffect(
     }
   }
 
-  /** The logarithm of a cell's perplexity minus the mean of its group. */
+  /** A cell's log perplexity minus the mean log perplexity of its group. */
   private record Difference(Architecture cell, double value) {}
 
   private static Stream<Difference> differences(List<Candidate> group) {

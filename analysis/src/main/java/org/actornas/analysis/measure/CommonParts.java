@@ -5,18 +5,20 @@ import org.actornas.protocol.architecture.RecurrentCell;
 
 /**
  * Counts what two cells with the same number of nodes have in common. The paper's "common
- * activations" and "common connections" can be understood in two ways, so each has two numbers.
+ * activations" and "common connections" each have two interpretations, and this record counts both.
  *
  * <p>The paper's text compares cells node by node. The published code (georgeadam/menas, {@code
- * hidden_state_naive_similarity.py}) compares the edges of graphs that include the inputs x and h,
- * the mean of nodes, and the output. It counts an edge if both graphs have it. It counts an
- * activation for each common edge whose target has the same label in both graphs. Node 0 has two
- * incoming edges, so it counts twice. A node that both cells average adds to both counts.
+ * hidden_state_naive_similarity.py}) compares the cells' graphs edge by edge. These graphs have
+ * extra vertices for the inputs x and h, the mean, and the output. An edge that occurs in both
+ * graphs is a common connection. That edge also counts as a common activation if its target has the
+ * same label in both graphs. Node 0 has two incoming edges, so its activation counts twice. If a
+ * node feeds the mean in both cells, that edge counts as one common connection and one common
+ * activation.
  *
- * @param activations the number of nodes that have the same activation in both cells, 0 to N
- * @param connections the number of nodes that read the same node in both cells, 0 to N-1
- * @param activationsOnEdges common activations, counted as the published code does
- * @param edges common connections, counted as the published code does
+ * @param activations the number of nodes that have the same activation in both cells
+ * @param connections the number of nodes that have the same parent in both cells
+ * @param activationsOnEdges the number of common activations, counted as the published code does
+ * @param edges the number of common connections, counted as the published code does
  */
 record CommonParts(int activations, int connections, int activationsOnEdges, int edges) {
   private static final int INPUT_EDGES = 2;

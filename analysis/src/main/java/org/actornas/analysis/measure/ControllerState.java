@@ -11,19 +11,24 @@ import org.hipparchus.linear.SingularValueDecomposition;
 import org.hipparchus.stat.StatUtils;
 
 /**
- * Measures whether a controller's state remembers its choices. Rank correlations are blind to
- * scale: states that differ only in the fifth decimal can still correlate. These numbers show the
- * scale.
+ * Measures whether a controller's state remembers its choices. If it does, different architectures
+ * lead to clearly different hidden states. This record measures the size of those differences. A
+ * rank correlation cannot do so, because it can be high even if the states differ only in the fifth
+ * decimal.
  *
- * @param probabilities for each decision, the probability of the most likely choice, as a mean over
- *     architectures (the paper's Figure 1); empty if there are no architectures
- * @param index the collapse index: each neuron's standard deviation (n - 1) across the final hidden
- *     states, averaged over neurons; NaN for fewer than two architectures
- * @param effectiveRank exp of the entropy of the normalised singular values of the centred states
- *     (Roy and Vetterli 2007): 1 if the states lie on a line, H if they spread equally in all
- *     directions; NaN if they do not differ
- * @param dependence how much the most likely choice's probability varies across architectures: its
- *     standard deviation (n - 1), averaged over decisions
+ * @param probabilities the controller's confidence in each decision (the paper's Figure 1). Each
+ *     value is the probability of the most likely choice, averaged over architectures. The list is
+ *     empty if there are no architectures
+ * @param index the collapse index, which measures how much the final hidden state varies between
+ *     architectures. It is the mean of the neurons' sample standard deviations. It is NaN if there
+ *     are fewer than two architectures
+ * @param effectiveRank the effective number of directions in which the states vary, from 1 to the
+ *     hidden size. To compute it, the states are centred and their singular values are normalised.
+ *     The rank is the exponential of the entropy of these values (Roy and Vetterli 2007). It is NaN
+ *     if all states are equal
+ * @param dependence how much the probability of the most likely choice varies between
+ *     architectures. The sample standard deviation is computed for each decision, and the results
+ *     are averaged
  */
 public record ControllerState(
     List<Double> probabilities,
@@ -40,15 +45,18 @@ public record ControllerState(
   private static final double NEAR_ZERO_SHARE = 0.1;
   private static final double NEAR_ZERO_DEPENDENCE = 1e-3;
 
-  /** What a controller's decisions depend on. The thresholds are set by convention. */
+  /** What a controller's decisions depend on. The thresholds are rules of thumb. */
   public enum Conditioning {
     /**
-     * Neither states nor probabilities differ between architectures. The index is below {@value
-     * #NEAR_ZERO_INDEX} or below {@value #NEAR_ZERO_SHARE} times that of the untrained controller.
-     * The dependence is below {@value #NEAR_ZERO_DEPENDENCE}.
+     * Neither states nor probabilities differ between architectures. The collapse index is below
+     * {@value #NEAR_ZERO_INDEX} or below {@value #NEAR_ZERO_SHARE} times the untrained controller's
+     * index. In addition, {@code dependence} is below {@value #NEAR_ZERO_DEPENDENCE}.
      */
     NOTHING,
-    /** States differ but probabilities do not, as in an untrained controller. */
+    /**
+     * The hidden states differ between architectures but the probabilities do not, as in an
+     * untrained controller.
+     */
     STATE_ONLY,
     /** Probabilities depend on the earlier choices. */
     EARLIER_CHOICES,

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * A rank correlation: Spearman's rho or Kendall's tau-b.
  *
- * @param coefficient -1 to 1, or NaN if undefined
- * @param pValue two-sided, or NaN if undefined
+ * @param coefficient a value from -1 to 1, or NaN if undefined
+ * @param pValue the two-sided p-value, or NaN if undefined
  * @param n the number of pairs of values
  * @param undefined the reason why there is no coefficient; empty if there is one
  */

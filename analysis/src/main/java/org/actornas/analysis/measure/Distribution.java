@@ -15,7 +15,7 @@ public record Distribution(
     int n, int notFinite, double mean, double min, double median, double max, double medianOfAll) {
 
   /**
-   * The number of values, such as {@code 28}, or {@code 28 + 2 infinite} if the mean omits some.
+   * The number of values, such as {@code 28}, or {@code 28 + 2 infinite} if some are not finite.
    */
   public String count() {
     return notFinite == 0 ? Integer.toString(n) : "%s + %s infinite".formatted(n, notFinite);

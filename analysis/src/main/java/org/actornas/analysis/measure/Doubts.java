@@ -13,19 +13,18 @@ import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.Remedy;
 
 /**
- * Says in plain sentences what makes the numbers of a run doubtful: a language model that learned
- * nothing, a policy that samples only one cell, or a policy that still samples at random.
+ * Produces warnings about problems that make a run's results unreliable: a language model that
+ * learned nothing, a policy that samples only one cell, or a policy that still samples at random.
  */
 final class Doubts {
   /**
-   * A controller is nearly untrained if its entropy is above this share of the entropy of random
-   * choices.
+   * A controller is nearly untrained if its entropy exceeds this fraction of the maximum entropy.
    */
   private static final double NEARLY_RANDOM = 0.98;
 
   private Doubts() {}
 
-  /** Lists the doubts about the first run of each seed. Doubts about the corpus come first. */
+  /** Returns the warnings for the first run of each seed. Warnings about the corpus come first. */
   static List<String> of(List<StrategyRuns<RunEvidence>> strategies) {
     List<String> sentences = new ArrayList<>();
     List<RunEvidence> runs =

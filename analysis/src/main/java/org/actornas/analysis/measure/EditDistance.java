@@ -9,36 +9,40 @@ import org.actornas.protocol.architecture.RecurrentCell;
 
 /**
  * Computes the exact graph edit distance of two cells: the fewest edits that turn one cell's graph
- * into the other's. An edit relabels a node (another activation), inserts or deletes an edge, or
- * inserts or deletes a node without edges.
+ * into the other's. An edit relabels a node (changes its activation), inserts or deletes an edge,
+ * or inserts or deletes an isolated node.
  *
- * <p>The graph of a cell is directed. Its vertices are the inputs x and h, the mean of nodes, and N
- * nodes labelled with their activations. Its edges lead from x and h to node 0, from each node to
- * those that read it, and from the averaged nodes to the mean. Edits may pair any nodes with each
- * other, but x, h and the mean only with their counterparts. (The published code ignores labels and
- * takes the first upper bound that NetworkX finds.)
+ * <p>The graph of a cell is directed. Its vertices are the inputs x and h, the cell's nodes, and
+ * the mean that forms the output. Each node is labelled with its activation. Its edges lead from x
+ * and h to node 0, from each node to its children, and from the averaged nodes to the mean. Any
+ * node of one cell may be matched to any node of the other. The vertices x, h and the mean always
+ * match their counterparts. (The published code ignores labels and takes the first upper bound that
+ * NetworkX finds.)
  *
  * <p><b>No node of the smaller cell is deleted.</b> Suppose that a set of edits deletes node a and
- * inserts node b. It then deletes all edges of a and inserts all edges of b. Pair a with b instead,
- * with the same edits of edges: this saves two edits of nodes and costs at most one relabelling. So
- * an optimal set of edits maps the M nodes of the smaller cell one-to-one to some of the N nodes of
- * the larger cell. With a mapping f and E edges in a graph,
+ * inserts node b. It then deletes all edges of a and inserts all edges of b. Matching a to b
+ * instead, with the same edge edits, saves two node edits and costs at most one relabelling. So an
+ * optimal set of edits maps the M nodes of the smaller cell one-to-one to some of the N nodes of
+ * the larger cell. For a mapping f between graphs with E_1 and E_2 edges,
  *
  * <pre>distance = (N - M) + relabelled(f) + E_1 + E_2 - 2 kept(f)</pre>
  *
- * where an edge is kept if f maps it to an edge.
+ * Here relabelled(f) counts the nodes whose activation changes, and kept(f) counts the kept edges.
+ * An edge is kept if f maps it to an edge of the larger cell.
  *
  * <p><b>Finding the best f.</b> Each node but the first has one parent, so the cell is a tree.
- * Whether an edge is kept depends only on where f maps its two ends. Let T(j, S, u) be the best
- * score of a mapping of the subtree of j onto the set S of nodes, if the parent of j is mapped to u
- * outside S:
+ * Whether an edge is kept depends only on where f maps its two ends. A mapping scores 1 for each
+ * matching label and 2 for each kept edge. Let T(j, S, u) be the best score for mapping the subtree
+ * of node j onto a set S of the larger cell's nodes. The parent of j is mapped to node u, which
+ * lies outside S:
  *
  * <pre>T(j, S, u) = max over v in S of own(j, v) + 2 [u is the parent of v] + F(j, S - v, v)</pre>
  *
- * F(j, S, v) is the best sum of T over the children of j, over all ways to divide S between them.
- * own(j, v) is 1 if the labels agree, plus 2 for each kept edge between the node and the inputs or
- * the mean. The subtrees determine the sizes of the sets, so a child takes at most 3^N N steps. The
- * time of a branch-and-bound search, in contrast, would vary from pair to pair.
+ * F(j, S, v) is the sum of T over the children of j, maximized over all partitions of S among the
+ * children. The term own(j, v) scores node j alone. It is 1 if the labels agree, plus 2 for each
+ * kept edge between the node and the inputs or the mean. Each set must be the same size as its
+ * subtree, so processing a child takes at most N * 3^N steps. This makes the running time
+ * predictable, unlike that of a branch-and-bound search.
  *
  * <p>An instance reuses its tables for all pairs. It is not thread-safe.
  */
@@ -51,16 +55,16 @@ final class EditDistance {
     IGNORED
   }
 
-  private static final int KEPT_EDGE = 2; // neither deleted nor inserted
+  private static final int KEPT_EDGE = 2; // a kept edge saves a deletion and an insertion
   private static final short NEVER = -1000;
 
   private final Labels labels;
   private final Deque<short[]> free = new ArrayDeque<>();
 
-  /** All sets of nodes of the larger cell, by size, as bit masks. */
+  /** Bit masks for all subsets of the larger cell's nodes, grouped by size. */
   private int[][] setsBySize = {};
 
-  private int nodes; // of the larger cell
+  private int nodes; // the number of nodes in the larger cell
   private Tree smaller = new Tree(RecurrentCell.of(0));
   private Tree larger = smaller;
 
@@ -117,13 +121,13 @@ final class EditDistance {
   }
 
   /**
-   * Returns a table with F(j, S, v) at index S * N + v. Its values are valid only if S has as many
-   * nodes as j has descendants, and does not contain v.
+   * Returns a table with F(j, S, v) at index S * N + v. An entry is valid only if v is not in S and
+   * the size of S equals the number of j's descendants.
    */
   private short[] forest(int j) {
     short[] forest = table();
     int size = 0;
-    Arrays.fill(forest, 0, nodes, (short) 0); // the empty set
+    Arrays.fill(forest, 0, nodes, (short) 0); // the empty set scores 0
     for (int child : smaller.children(j)) {
       short[] tree = tree(child);
       short[] both = table();
@@ -141,7 +145,7 @@ final class EditDistance {
     return forest;
   }
 
-  /** Finds the best partition of each set between the subtrees of the two tables. */
+  /** Merges two score tables by finding the best way to split each node set between them. */
   private void divide(short[] first, short[] second, int secondSize, int size, short[] result) {
     for (int set : setsBySize[size]) {
       int row = set * nodes;
@@ -160,8 +164,8 @@ final class EditDistance {
   }
 
   /**
-   * Returns a table with T(j, S, u) at index S * N + u. Its values are valid only if S has as many
-   * nodes as the subtree of j, and does not contain u.
+   * Returns a table with T(j, S, u) at index S * N + u. An entry is valid only if u is not in S and
+   * the size of S equals the size of j's subtree.
    */
   private short[] tree(int j) {
     short[] below = forest(j);
@@ -195,10 +199,10 @@ final class EditDistance {
       score++;
     }
     if (smaller.isAveraged(j) && larger.isAveraged(v)) {
-      score += KEPT_EDGE; // to the mean
+      score += KEPT_EDGE; // the edge to the mean is kept
     }
     if (j == 0 && v == 0) {
-      score += 2 * KEPT_EDGE; // from x and from h
+      score += 2 * KEPT_EDGE; // the edges from x and h are kept
     }
     return score;
   }

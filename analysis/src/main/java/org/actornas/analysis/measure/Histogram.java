@@ -24,8 +24,8 @@ public record Histogram(List<Double> edges, List<Series> series) {
    * The counts of one series.
    *
    * @param counts the number of values in each bin
-   * @param beyond the number of values above the last edge or not finite, which are in no bin
-   * @param finite summary of the finite values; empty if there are none
+   * @param beyond the number of values that exceed the last edge or are not finite
+   * @param finite a summary of the finite values; empty if there are none
    */
   public record Series(
       String label, List<Integer> counts, int beyond, Optional<Distribution> finite) {}
@@ -52,7 +52,7 @@ public record Histogram(List<Double> edges, List<Series> series) {
                         ? low * Math.pow(high / low, (double) i / BINS)
                         : low + (high - low) * i / BINS)
             .toArray();
-    edges[BINS] = high; // avoids a rounding error
+    edges[BINS] = high; // the computed last edge may be off by a rounding error
     return Optional.of(
         new Histogram(
             Arrays.stream(edges).boxed().toList(),
@@ -76,7 +76,7 @@ public record Histogram(List<Double> edges, List<Series> series) {
         int found = Arrays.binarySearch(edges, value);
         int bin = found >= 0 ? found : -found - 2;
         counts[Math.min(Math.max(bin, 0), BINS - 1)]++;
-      } else { // includes NaN
+      } else { // the value is beyond the last edge or is NaN
         beyond++;
       }
     }

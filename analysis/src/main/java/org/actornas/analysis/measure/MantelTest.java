@@ -14,12 +14,13 @@ import org.hipparchus.util.MathArrays;
  * test.
  *
  * <p>The pairs of n architectures are not independent, because each architecture is in n - 1 of
- * them. The usual p-value for 4,950 pairs would be far too small. Mantel (1967) permutes the
- * architectures of one matrix, rows and columns together:
+ * them. The usual p-value for the 4,950 pairs of 100 architectures would be far too small. Mantel
+ * (1967) instead applies random permutations to one matrix, reordering rows and columns together:
  *
  * <pre>p = (1 + #{|rho of a permutation| &gt;= |rho|}) / (1 + permutations)</pre>
  *
- * <p>Permutation k depends only on the seed and k.
+ * <p>The test is reproducible, because each permutation depends only on the seed and on its own
+ * index.
  */
 final class MantelTest {
   /** The tolerance for rounding errors caused by the order of summation. */

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /**
  * A symmetric matrix without its diagonal: a number for each pair of n items.
  *
- * @param size n
+ * @param size the number of items, n
  * @param values the numbers for the pairs (0, 1), (0, 2), ..., (1, 2), ...; callers must not change
  *     the array
  */

@@ -1,9 +1,10 @@
 package org.actornas.analysis.measure;
 
 /**
- * The columns of the paper's Table 1: what two architectures have in common, or how much they
- * differ. If the controller remembers its choices, the distance of hidden states correlates
- * negatively with similarities and positively with differences.
+ * The columns of the paper's Table 1: measures of similarity or difference between two
+ * architectures. If the controller remembers its choices, similar architectures have similar hidden
+ * states. The distance between states then correlates negatively with a measure of similarity, and
+ * positively with a measure of difference.
  */
 public enum PairMeasure {
   COMMON_ACTIVATIONS("common activations"),

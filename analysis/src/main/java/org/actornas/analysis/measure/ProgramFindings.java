@@ -17,7 +17,7 @@ import org.actornas.protocol.status.NumberText;
  * their best rewards after equal numbers of evaluations.
  *
  * @param summary one sentence about the best architecture
- * @param verdict further sentences, the most important first
+ * @param verdict the remaining conclusions, in order of importance
  * @param budgets the numbers of evaluations after which strategies are compared, ascending. None
  *     exceeds the length of the shortest run
  * @param comparisons the comparison of each trained strategy with random search, by label. A
@@ -36,9 +36,9 @@ public record ProgramFindings(
    * @param better the number of seeds in which the strategy has the higher reward
    * @param equal the number of seeds in which both have the same reward
    * @param worse the number of seeds in which the strategy has the lower reward
-   * @param pValue p of the Wilcoxon signed-rank test, corrected for the number of strategies; NaN
-   *     if the rewards are equal in all seeds
-   * @param effect the matched-pairs rank-biserial correlation, -1 to 1
+   * @param pValue the p-value of the Wilcoxon signed-rank test, corrected for the number of
+   *     strategies. It is NaN if the rewards are equal in all seeds
+   * @param effect the effect size, -1 to 1. It is the matched-pairs rank-biserial correlation
    */
   public record Comparison(int better, int equal, int worse, double pValue, double effect) {
     private int seeds() {
@@ -80,7 +80,10 @@ public record ProgramFindings(
     return new ProgramFindings(best(runs), verdict, budgets, comparisons);
   }
 
-  /** The highest reward of a run's first evaluations; negative infinity if all of them failed. */
+  /**
+   * Returns a run's best reward after the given number of evaluations, or negative infinity if all
+   * failed.
+   */
   public static double bestOf(ProgramEvidence run, int evaluations) {
     return run.bestSoFar()[evaluations - 1];
   }
@@ -133,7 +136,8 @@ public record ProgramFindings(
   private static double difference(ProgramEvidence run, ProgramEvidence other, int evaluations) {
     double best = bestOf(run, evaluations);
     double otherBest = bestOf(other, evaluations);
-    return best == otherBest ? 0 : best - otherBest; // both infinite if all evaluations failed
+    // if all evaluations failed, both rewards are infinite and subtracting them would give NaN
+    return best == otherBest ? 0 : best - otherBest;
   }
 
   private static String sentence(

@@ -10,11 +10,11 @@ import org.hipparchus.stat.correlation.KendallsCorrelation;
 import org.hipparchus.stat.inference.MannWhitneyUTest;
 
 /**
- * Tests that use only ranks, because perplexities have a long tail. NaN counts as infinite, so it
- * ranks last.
+ * Rank-based statistical tests, which are robust to the long tail of perplexities. NaN counts as
+ * infinite, so it ranks last.
  */
 final class RankTests {
-  /** The distribution of Kendall's S is computed exactly for up to this many values. */
+  /** The largest sample size for which the p-value of Kendall's tau is computed exactly. */
   private static final int EXACT_TAU = 50;
 
   private RankTests() {}
@@ -22,10 +22,11 @@ final class RankTests {
   /**
    * The Mann-Whitney test.
    *
-   * @param pValue the two-sided p-value. It is exact for up to 50 values in total without ties.
-   *     Otherwise it uses the normal approximation with corrections for ties and continuity
-   * @param cliffsDelta the effect size: the share of pairs in which the first value is lower, minus
-   *     the share in which it is higher; -1 to 1
+   * @param pValue the two-sided p-value. It is exact if there are no ties and at most 50 values in
+   *     total. Otherwise it uses the normal approximation with corrections for ties and continuity
+   * @param cliffsDelta the effect size, -1 to 1. Each value of the first set is paired with each
+   *     value of the second. The effect size is the fraction of pairs in which the first value is
+   *     lower, minus the fraction in which it is higher
    */
   record MannWhitney(double pValue, double cliffsDelta) {}
 
@@ -33,7 +34,7 @@ final class RankTests {
   static MannWhitney mannWhitney(double[] first, double[] second) {
     double[] ours = numbers(first);
     double[] theirs = numbers(second);
-    double u = 0; // pairs in which our value is lower; ties count half
+    double u = 0; // counts the pairs whose first value is lower; a tie counts as half
     for (double our : ours) {
       for (double their : theirs) {
         u += our < their ? 1 : our == their ? 0.5 : 0;
@@ -72,12 +73,16 @@ final class RankTests {
     return Correlation.of(new KendallsCorrelation().correlation(first, second), p, n);
   }
 
-  /** P(|S| &gt;= s). A permutation with d inversions has S = pairs - 2 d. */
+  /**
+   * Returns the exact two-sided p-value, P(|S| &gt;= s). Kendall's S is the number of concordant
+   * pairs minus the number of discordant pairs. A permutation with d inversions has S = pairs - 2
+   * d.
+   */
   private static double exactS(int s, int n) {
     int pairs = n * (n - 1) / 2;
     double[] shares = new double[pairs + 1]; // fraction of permutations, by inversion count
     shares[0] = 1;
-    for (int k = 2; k <= n; k++) { // the k-th value goes before 0 to k-1 of the earlier ones
+    for (int k = 2; k <= n; k++) { // inserting the k-th value adds 0 to k-1 inversions
       double[] next = new double[pairs + 1];
       for (int d = 0; d <= k * (k - 1) / 2; d++) {
         for (int before = 0; before < k && before <= d; before++) {
@@ -105,8 +110,9 @@ final class RankTests {
   }
 
   /**
-   * The two-sided p of the sign test; NaN without trials. Does not use Hipparchus's two-sided
-   * binomial test, because it gives 0.625 instead of 1 for 2 successes in 3 trials.
+   * Returns the two-sided p-value of the sign test, or NaN if there are no trials. This method
+   * avoids the two-sided binomial test of the Hipparchus library. For 2 successes in 3 trials, that
+   * test returns 0.625 instead of 1.
    */
   static double signTest(int trials, int successes) {
     if (trials == 0) {
@@ -119,9 +125,10 @@ final class RankTests {
   /**
    * The Wilcoxon signed-rank test of paired values. Pairs without a difference are left out.
    *
-   * @param pValue two-sided and exact, even with ties; NaN if all differences are zero
-   * @param effect the matched-pairs rank-biserial correlation: 1 if all differences are positive,
-   *     -1 if all are negative
+   * @param pValue the two-sided p-value, which is exact even with ties. It is NaN if all
+   *     differences are zero
+   * @param effect the effect size (the matched-pairs rank-biserial correlation). It is 1 if all
+   *     differences are positive, and -1 if all are negative
    */
   record Wilcoxon(double pValue, double effect) {}
 
@@ -150,7 +157,10 @@ final class RankTests {
         Math.min(1, 2 * Arrays.stream(shares, 0, smaller + 1).sum()), 2.0 * positive / total - 1);
   }
 
-  /** Corrects p-values for multiple comparisons (Holm, 1979). NaN stays NaN and does not count. */
+  /**
+   * Corrects p-values for multiple comparisons (Holm, 1979). NaN values are skipped and returned
+   * unchanged.
+   */
   static double[] holm(double[] pValues) {
     double[] corrected = pValues.clone();
     int[] ascending =
@@ -190,7 +200,7 @@ final class RankTests {
     return Arrays.stream(values).distinct().count() < values.length;
   }
 
-  /** Sums a function of the group size over all groups of tied values. */
+  /** Applies {@code ofGroup} to the size of each group of tied values and sums the results. */
   private static double tieTerm(double[] values, DoubleUnaryOperator ofGroup) {
     return Arrays.stream(values)
         .distinct()

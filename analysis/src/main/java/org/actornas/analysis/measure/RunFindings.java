@@ -13,11 +13,13 @@ import org.actornas.analysis.evidence.RunEvidence;
  *
  * @param untrained the measures of the initial controller
  * @param trained the measures of the final controller
- * @param sampled perplexity of the candidates under the shared weights; empty if none is finite
- * @param retrained perplexity of the cells trained from scratch; empty if none is finite
- * @param table1 for each measure, its correlation with the distance of hidden states
- * @param ranking the correlation between the perplexities of cells under shared weights and after
- *     training from scratch
+ * @param sampled the perplexities of the candidates under the shared weights; empty if none is
+ *     finite
+ * @param retrained the perplexities of the cells trained from scratch; empty if none is finite
+ * @param table1 this run's row of the paper's Table 1. It shows how each {@link PairMeasure}
+ *     correlates with the distance between two cells' hidden states
+ * @param ranking how well the shared weights rank cells. This is the correlation between the cells'
+ *     shared-weight perplexities and their from-scratch perplexities
  */
 public record RunFindings(
     RunEvidence evidence,
@@ -43,7 +45,7 @@ public record RunFindings(
             run.retrained().stream().mapToDouble(Retrained::sharedPerplexity).toArray(), scratch));
   }
 
-  /** The correlation of a measure with the distance of hidden states. */
+  /** The correlation of a measure with the distance between hidden states. */
   public Correlation table1(PairMeasure measure) {
     return requireNonNull(table1.get(measure));
   }

@@ -17,8 +17,8 @@ import org.actornas.protocol.architecture.RecurrentCell;
 import org.hipparchus.util.MathArrays;
 
 /**
- * Computes the paper's Table 1: the correlations between the distance of a controller's final
- * hidden states and the similarity of the architectures.
+ * Computes the paper's Table 1: how the similarity of two architectures correlates with the
+ * distance between their final controller states.
  */
 final class StateDistances {
   private final MantelTest test;

@@ -16,11 +16,10 @@ import org.actornas.analysis.evidence.StrategyRuns;
  * The measures of all runs of a study.
  *
  * @param runs the measures of each run, by the id of the run
- * @param figure2 perplexity of the candidates under shared weights, one series for each strategy
- *     with all its seeds; empty if no perplexity is finite
- * @param answers whether the controllers learned anything, without statistics
- * @param verdict plain sentences, the most important first: reasons to doubt the numbers, then what
- *     the numbers show
+ * @param figure2 a histogram of the candidates' perplexities under shared weights. The seeds of
+ *     each strategy are pooled. Empty if no perplexity is finite
+ * @param answers a yes/no summary of the verdict
+ * @param verdict the conclusions as sentences, with caveats first and then results
  */
 public record StudyFindings(
     Map<String, RunFindings> runs,
@@ -29,7 +28,7 @@ public record StudyFindings(
     List<String> verdict) {
 
   /**
-   * Measures runs. The same runs and settings give the same findings, bit for bit.
+   * Computes the findings for the given runs. The result is deterministic.
    *
    * <p>Edit distances take almost all of the time: about 25 seconds on two cores for a run with 100
    * cells of 12 nodes.

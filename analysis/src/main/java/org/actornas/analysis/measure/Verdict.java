@@ -21,9 +21,9 @@ final class Verdict {
   private Verdict() {}
 
   /**
-   * Judges all strategies, the most important sentence first.
+   * Returns the conclusions about all strategies, in order of importance.
    *
-   * @param finalState returns the measures of a run's final controller
+   * @param finalState a function that returns the measures of a run's final controller
    */
   static List<String> of(
       List<StrategyRuns<RunEvidence>> strategies,

@@ -13,11 +13,15 @@ import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * What a decision chooses for a node: its activation or its parent. Each kind has a chart of its
- * own, because a later node has more possible parents, but not more activations.
+ * own, because the number of possible parents grows with the node index while the number of
+ * activations is fixed.
  */
 enum DecisionKind {
   ACTIVATIONS("activations", 0),
-  /** Begins with node 2, because node 1 can read only node 0. */
+  /**
+   * The choice of a node's parent. The chart begins at node 2, because the parent of node 1 is
+   * always node 0.
+   */
   PARENTS("parents", 2);
 
   private final String label;
@@ -40,8 +44,8 @@ enum DecisionKind {
   /**
    * Returns a point for each node with a decision of this kind.
    *
-   * @param decisions the number of decisions of a cell, 2N-1
-   * @param value returns the y of a decision, given its position in sampling order
+   * @param decisions the number of decisions, which is 2N-1 for a cell of N nodes
+   * @param value a function that returns the y value for a decision's index
    */
   List<Point> points(int decisions, IntToDoubleFunction value) {
     return nodes(decisions)
@@ -57,7 +61,7 @@ enum DecisionKind {
     return Axis.of("node", nodes(decisions).mapToObj(Integer::toString).toList());
   }
 
-  /** A line with the probability of a choice if all choices are equally likely. */
+  /** Returns the reference line for a uniform policy. */
   Series uniform(int decisions, boolean listed) {
     SearchSpace space = RecurrentCell.space((decisions + 1) / 2);
     return new Series(

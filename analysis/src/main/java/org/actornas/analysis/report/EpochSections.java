@@ -19,7 +19,7 @@ import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
 import org.actornas.protocol.architecture.RecurrentCell;
 
-/** Shows the columns of epochs.csv over epochs, with a line for each strategy. */
+/** Plots the per-epoch metrics from epochs.csv, with a line for each strategy. */
 final class EpochSections {
   private EpochSections() {}
 
@@ -49,7 +49,7 @@ final class EpochSections {
     return new Section("learning", "Learning curves", List.of(gallery));
   }
 
-  /** A line at the perplexity of a model that knows only word frequencies, over all epochs. */
+  /** Returns a horizontal reference line at the unigram perplexity. */
   private static Stream<Series> wordFrequencies(Study study) {
     double unigram = study.best().evidence().unigramPerplexity();
     int epochs = study.runs().mapToInt(run -> run.evidence().epochs().size()).max().orElse(0);
@@ -144,7 +144,7 @@ final class EpochSections {
   /**
    * The entropy of the policy over the epochs.
    *
-   * @param sampled what the policy samples, such as "cell"
+   * @param sampled the noun for what the policy samples, such as "cell"
    */
   static Stream<Figure> entropy(List<ReportedStrategy> strategies, String sampled) {
     return figure(

@@ -27,7 +27,7 @@ import org.actornas.analysis.report.figure.Figure;
 /**
  * Writes the report as one HTML page. Each figure loads as a static picture. The page's script
  * replaces the picture with an interactive chart, except in print. The content security policy
- * allows only the page's two scripts, by their hashes, and nothing from the network.
+ * blocks network access and allows only the two embedded scripts, identified by their hashes.
  */
 final class Page {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -221,7 +221,7 @@ final class Page {
 
   private String figure(Figure figure) throws JsonProcessingException {
     String alternative = Markup.escape(figure.alternative());
-    // without these characters, no HTML tag or comment can begin in the JSON
+    // escape these characters so that the browser cannot parse any of the JSON as HTML
     String json =
         JSON.writeValueAsString(figure)
             .replace("<", "\\u003c")
@@ -244,7 +244,7 @@ final class Page {
             json);
   }
 
-  /** Reads Apache ECharts as one script that can be part of an HTML page. */
+  /** Loads the Apache ECharts script and checks that it is safe to inline. */
   private static String echarts() throws IOException {
     Properties webjar = new Properties();
     try (InputStream in = open(WEBJAR)) {
@@ -258,7 +258,7 @@ final class Page {
   }
 
   /**
-   * Reads a text and replaces carriage returns by line feeds. Browsers do the same before they
+   * Reads a text resource and normalizes line endings to LF. Browsers do the same before they
    * compute the hash of a script.
    */
   private static String resource(String name) throws IOException {

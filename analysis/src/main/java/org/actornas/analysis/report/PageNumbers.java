@@ -3,7 +3,7 @@ package org.actornas.analysis.report;
 import java.util.Locale;
 import org.actornas.protocol.status.NumberText;
 
-/** Formats numbers for the page, the same in every locale, with a dash for NaN. */
+/** Formats numbers for the page, regardless of locale. NaN appears as a dash. */
 final class PageNumbers {
   static final String NONE = "–";
 

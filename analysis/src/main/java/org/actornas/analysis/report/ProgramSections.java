@@ -37,9 +37,12 @@ import org.actornas.analysis.report.figure.XyFigure;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
-/** The sections on runs in which a program evaluated the architectures. */
+/** Builds the report sections for runs in which a program evaluated the architectures. */
 final class ProgramSections {
-  /** The maximum number of bands in a figure. More would hide each other. */
+  /**
+   * The maximum number of bands in a figure. With more bands, the overlap makes the figure
+   * unreadable.
+   */
   private static final int MOST_BANDS = 3;
 
   private static final int LISTED = 10;
@@ -170,7 +173,7 @@ final class ProgramSections {
         List.of(
             new Table(
                 "best-architectures",
-                "The highest reward of each distinct architecture, and how often it was evaluated. A dash: the decision is not made.",
+                "The highest reward of each distinct architecture, and how often it was evaluated. A dash: the decision is inactive.",
                 head,
                 rows)));
   }
@@ -216,7 +219,7 @@ final class ProgramSections {
             ? new Absent("Too few architectures have been evaluated to tell.")
             : new Table(
                 "effects",
-                "Mean reward of the architectures with this choice, minus the mean of all in which the decision is made, with a 95 % interval. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones.",
+                "Mean reward of the architectures with this choice, minus the mean of all in which the decision is active, with a 95 % interval. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones.",
                 List.of("Decision", "Choice", "Effect", "Low", "High", "Architectures"),
                 rows);
     return new Section("effects", "Which choices go with high rewards?", List.of(part));

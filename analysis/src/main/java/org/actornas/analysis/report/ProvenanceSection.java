@@ -7,7 +7,10 @@ import org.actornas.analysis.evidence.Provenance;
 import org.actornas.analysis.evidence.SearchEvidence;
 import org.actornas.analysis.report.Section.Markup;
 
-/** Lists the facts and the configuration of each run in collapsed sections. */
+/**
+ * Lists the metadata and the configuration of each run. The sections are collapsed until the reader
+ * opens them.
+ */
 final class ProvenanceSection {
   private ProvenanceSection() {}
 

@@ -18,17 +18,16 @@ import org.actornas.analysis.report.figure.Figure;
 import org.actornas.checkpoint.FileChanges;
 
 /**
- * Writes the report on runs. The page {@code report.html} needs no other file and no network. The
- * folder {@code figures/} has all figures and tables as PNG and CSV. On one machine, the same runs
- * always give the same bytes. On another machine the pictures can differ, because they depend on
- * the fonts.
+ * Writes the report files. The page {@code report.html} is self-contained and works offline. The
+ * folder {@code figures/} has all figures and tables as PNG and CSV. On one machine, the output is
+ * deterministic. On another machine the pictures can differ, because they depend on the fonts.
  */
 public final class ReportFiles {
   private ReportFiles() {}
 
   /**
    * Writes the report into a folder and creates the folder if necessary. The files of an earlier
-   * report are replaced atomically, the page last.
+   * report are replaced atomically. The page is written last.
    *
    * @param findings the findings of at least one run
    * @return the path of the page

@@ -16,7 +16,7 @@ import org.actornas.analysis.report.figure.Series.Point;
 import org.hipparchus.stat.StatUtils;
 
 /**
- * The runs with the same strategy and form of reconstruction, and how figures show them.
+ * A group of runs with its plot style. The runs use the same strategy and reconstruction loss.
  *
  * @param seeds the first run of each seed
  */
@@ -26,8 +26,8 @@ record ReportedStrategy(
     List<? extends SearchEvidence> runs,
     List<? extends SearchEvidence> seeds) {
   /**
-   * Fallback colours and markers for strategies without a fixed colour. Colour-blind readers can
-   * tell the colours apart on white (Okabe and Ito's palette, darkened).
+   * Fallback colours and markers for strategies without a fixed colour. The colours come from the
+   * colour-blind-safe Okabe-Ito palette, darkened for a white background.
    */
   private static final List<Look> FURTHER =
       List.of(
@@ -52,7 +52,8 @@ record ReportedStrategy(
 
   /**
    * Selects the style of a strategy. Each of the built-in strategies has the same colour in every
-   * report. Each additional reconstruction form of a strategy gets a fallback colour.
+   * report. If a strategy appears again with a different reconstruction loss, it gets a fallback
+   * colour.
    */
   private static Look look(String name, List<ReportedStrategy> before) {
     boolean isSecond = before.stream().anyMatch(strategy -> strategy.name().equals(name));
@@ -75,7 +76,7 @@ record ReportedStrategy(
     return number < FURTHER.size() ? look : look.dashes();
   }
 
-  /** The name of the strategy, without the form of reconstruction. */
+  /** The name of the strategy, without the reconstruction loss suffix. */
   String name() {
     return runs.get(0).strategy();
   }
@@ -89,7 +90,7 @@ record ReportedStrategy(
         .replaceAll("^-|-$", "");
   }
 
-  /** Returns a line that shows each epoch's mean over seeds. */
+  /** Returns a line that plots a metric by epoch, averaged over seeds. */
   Series line(String name, Look drawn, ToDoubleFunction<EpochPoint> value) {
     return Series.mean(
         name,

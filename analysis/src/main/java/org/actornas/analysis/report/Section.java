@@ -16,7 +16,10 @@ record Section(String id, String title, List<Part> parts) {
 
   record Paragraph(String text) implements Part {}
 
-  /** Says what is missing and how to get it. Text between backquotes is code. */
+  /**
+   * A notice that explains which data is missing and how to get it. Text in backticks is rendered
+   * as code.
+   */
   record Absent(String text) implements Part {}
 
   /**

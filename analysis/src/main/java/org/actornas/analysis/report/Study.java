@@ -19,7 +19,7 @@ import org.actornas.analysis.report.figure.Look;
 /**
  * The findings of runs, grouped by strategy.
  *
- * @param groups one for each strategy, random search first
+ * @param groups the groups, one per strategy. Random search comes first
  */
 record Study(List<Group> groups, StudyFindings findings) {
   /**
@@ -96,7 +96,7 @@ record Study(List<Group> groups, StudyFindings findings) {
     return groups.stream().anyMatch(group -> group.seeds().size() > 1);
   }
 
-  /** Explains the band around lines, if there is one. */
+  /** Returns the caption text that explains the bands; empty if each strategy has one seed. */
   String bandCaption() {
     return hasSeveralSeeds()
         ? " Lines are means over seeds; bands reach from the lowest to the highest seed."
@@ -104,9 +104,9 @@ record Study(List<Group> groups, StudyFindings findings) {
   }
 
   /**
-   * Returns the run with the best cell, which has the lowest validation perplexity after full
-   * training from scratch. If no run has a fully trained cell, returns the first run in the order
-   * of {@link RunEvidence#BEST_FIRST}. The test split is not used.
+   * Returns the run whose best cell has the lowest validation perplexity after full training from
+   * scratch. If no run has a fully trained cell, returns the first run in the order of {@link
+   * RunEvidence#BEST_FIRST}. The test split is not used.
    */
   RunFindings best() {
     return runs()

@@ -10,9 +10,9 @@ import org.actornas.analysis.report.Section.Table;
 /** Shows whether similar cells have similar hidden states: the paper's Table 1. */
 final class Table1Section {
   /**
-   * Table 1 of Adam and Lorraine (arXiv 1904.00438), in the order of {@link PairMeasure}. The
-   * positions of three of the paper's numbers are unclear. Question marks show where they may
-   * belong.
+   * Table 1 of Adam and Lorraine (arXiv 1904.00438), in the order of {@link PairMeasure}. Three of
+   * the paper's values could not be assigned to a row and column with certainty. The table shows
+   * question marks in their place.
    */
   private static final List<List<String>> PAPER =
       List.of(

@@ -87,7 +87,7 @@ final class VerdictSection {
   }
 
   /**
-   * Says for how many epochs the best cells were trained, because this can differ from row to row.
+   * Formats the number of training epochs of the best cells, which can differ between strategies.
    */
   private static String trainingEpochs(Study.Group group) {
     String epochs =

@@ -75,7 +75,8 @@ class CellDotTest {
 
     assertThat(dot.waitFor(30, TimeUnit.SECONDS)).isTrue();
     assertThat(dot.exitValue()).isZero();
-    // N nodes, x, h_previous, mean and h; N-1 edges, two inputs, the leaves and the output
+    // The graph's nodes are the N cell nodes, x, h_previous, mean and h. It has N-1 inner edges,
+    // two input edges, one edge per leaf and one output edge.
     assertThat(Files.readString(said)).doesNotContain("Warning", "Error");
     assertThat(Files.readAllLines(said))
         .filteredOn(line -> line.startsWith("node "))

@@ -104,7 +104,7 @@ class CellSvgTest {
     Rectangle2D picture = new Rectangle2D.Double(0, 0, value(root, "width"), value(root, "height"));
     List<Rectangle2D> shapes = new ArrayList<>();
     for (Element rect : elements(svg, "rect")) {
-      if (!rect.getAttribute("rx").isEmpty()) { // all but the background
+      if (!rect.getAttribute("rx").isEmpty()) { // skips the background
         shapes.add(
             new Rectangle2D.Double(
                 value(rect, "x"), value(rect, "y"), value(rect, "width"), value(rect, "height")));
@@ -130,7 +130,8 @@ class CellSvgTest {
   void every_edge_is_drawn_once(RecurrentCell cell) throws Exception {
     List<Element> paths = elements(parse(CellSvg.draw(cell)), "path");
 
-    // two inputs, N-1 edges, the output; a dashed line for each leaf and one in the legend
+    // Arrows show the two inputs, the N-1 edges and the output. There is one dashed line per leaf,
+    // and one in the legend.
     assertThat(paths.stream().filter(path -> path.hasAttribute("marker-end")))
         .hasSize(2 + cell.nodes() - 1 + 1);
     assertThat(paths.stream().filter(path -> path.hasAttribute("stroke-dasharray")))
@@ -160,7 +161,7 @@ class CellSvgTest {
     String svg = CellSvg.draw(CELL);
     String dot = CellDot.draw(CELL);
     try {
-      // other digits and another decimal point
+      // this locale has its own digits and decimal separator
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
 
       assertThat("%d".formatted(1)).isNotEqualTo("1");

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class PaletteTest {
-  private static final String INK = "#222222"; // of the text in a node
+  private static final String INK = "#222222"; // text colour of a node
 
   @Test
   void activations_differ_in_lightness() {

@@ -64,7 +64,7 @@ public final class MadeUpRun {
     return this;
   }
 
-  /** The perplexities rise from the lowest in steps of 1. */
+  /** Sets the lowest perplexity. The perplexities increase in steps of 1. */
   public MadeUpRun lowest(double lowest) {
     return perplexity(i -> lowest + i);
   }
@@ -74,7 +74,10 @@ public final class MadeUpRun {
     return this;
   }
 
-  /** The scale of the final states. A state has a neuron for each activation of each node. */
+  /**
+   * Sets the scale of the controller's final hidden states. A state has one neuron for each pair of
+   * cell node and activation.
+   */
   public MadeUpRun memory(double scale) {
     memory = scale;
     return this;
@@ -85,13 +88,13 @@ public final class MadeUpRun {
     return this;
   }
 
-  /** How often each candidate was sampled. */
+  /** Sets how often each candidate was sampled. */
   public MadeUpRun times(int count) {
     times = count;
     return this;
   }
 
-  /** The mean entropy of the cells of each epoch, nats. */
+  /** Sets the mean entropy of each epoch's cells. */
   public MadeUpRun entropy(double nats) {
     entropy = nats;
     return this;
@@ -102,7 +105,7 @@ public final class MadeUpRun {
     return this;
   }
 
-  /** The trace still has {@link #CELLS} cells. */
+  /** Sets the number of candidates. The trace always has {@link #CELLS} cells. */
   public MadeUpRun candidates(int count) {
     candidates = count;
     return this;
@@ -134,7 +137,7 @@ public final class MadeUpRun {
             "# <b>markup</b> & more\n"));
   }
 
-  /** A run of which only the name is left. */
+  /** Returns a run with a name but no data. */
   public RunEvidence empty() {
     epochs = 0;
     retrained = 0;

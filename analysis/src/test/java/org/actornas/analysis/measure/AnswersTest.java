@@ -42,7 +42,8 @@ class AnswersTest {
     Answers answers =
         answers(
             new MadeUpRun("random", 1).lowest(90).build(),
-            new MadeUpRun("enas", 1).lowest(30).entropy(10).build()); // of 10.1 nats at most
+            // an entropy of 10 nats is close to the maximum of 10.1
+            new MadeUpRun("enas", 1).lowest(30).entropy(10).build());
 
     assertThat(answers.summary())
         .isEqualTo("No controller is shown to find better cells than random sampling.");

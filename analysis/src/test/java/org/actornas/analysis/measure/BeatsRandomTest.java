@@ -102,7 +102,7 @@ class BeatsRandomTest {
     BeatsRandom comparison =
         compare(Subject.SHARED_WEIGHTS, List.of(diverged), List.of(random(1, 100)));
 
-    // the three finite cells alone would have the lower mean and median
+    // the diverged run would look better if only its three finite perplexities counted
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(Verdict.sentence(comparison))
         .contains("(medians infinite of 3 + 17 infinite and 109.50 of 20, Mann-Whitney");

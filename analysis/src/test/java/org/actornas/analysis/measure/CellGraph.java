@@ -6,8 +6,8 @@ import org.actornas.analysis.measure.EditDistance.Labels;
 import org.actornas.protocol.architecture.RecurrentCell;
 
 /**
- * Computes the edit distance by its definition: the least cost over all ways to pair nodes of one
- * cell with nodes of another. The remaining nodes are deleted or inserted.
+ * Computes the edit distance of two cells by brute force. Tries every way to pair their nodes and
+ * takes the lowest cost. Unpaired nodes are deleted or inserted.
  */
 final class CellGraph {
   private static final int X = -1;

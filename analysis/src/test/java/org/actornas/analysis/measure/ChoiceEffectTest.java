@@ -24,7 +24,10 @@ class ChoiceEffectTest {
 
   private static final SearchSpace SPACE = RecurrentCell.space(4);
 
-  /** Cells of four nodes at one level of perplexity. Those with tanh first are 10 % better. */
+  /**
+   * Returns four-node cells with perplexities near {@code level}. Cells that start with tanh are 10
+   * % better.
+   */
   private List<Candidate> epoch(double level) {
     return Stream.generate(
             () -> {
@@ -47,13 +50,13 @@ class ChoiceEffectTest {
 
   @Test
   void the_choice_that_lowers_the_perplexity_comes_first() {
-    // the second epoch is much better, which must not count
+    // the overall improvement in the second epoch must not affect the result
     List<ChoiceEffect> effects = ChoiceEffect.of(SPACE, List.of(epoch(100), epoch(50)));
 
     ChoiceEffect best = effects.get(0);
     assertThat(best.decision()).isZero();
     assertThat(best.choice()).isZero();
-    // against a mean to which a quarter of good cells belong: 0.9^(3/4) - 1
+    // a quarter of the cells are good, so the effect relative to the mean is 0.9^(3/4) - 1
     assertThat(best.effect()).isCloseTo(Math.pow(0.9, 0.75) - 1, within(0.01));
     assertThat(best.low()).isLessThan(best.effect());
     assertThat(best.high()).isBetween(best.effect(), -0.05);
@@ -88,7 +91,8 @@ class ChoiceEffectTest {
 
     List<ChoiceEffect> effects = ChoiceEffect.onRewards(space, rewards);
 
-    // without layers there are no units, so the low rewards of those architectures do not count
+    // architectures without layers have no choice of units, so their low rewards do not count for
+    // that decision
     assertThat(effects)
         .filteredOn(effect -> effect.decision() == 1)
         .extracting(ChoiceEffect::cells, effect -> Math.round(1000 * effect.effect()))

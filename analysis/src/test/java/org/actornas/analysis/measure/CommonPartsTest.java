@@ -7,23 +7,25 @@ import org.actornas.protocol.architecture.RecurrentCell;
 import org.junit.jupiter.api.Test;
 
 class CommonPartsTest {
-  // tanh; 1 reads 0, relu; 2 reads 0, identity; 3 reads 1, sigmoid: leaves 2, 3
+  // Node 0 uses tanh. Nodes 1 (relu) and 2 (identity) read node 0, and node 3 (sigmoid) reads node
+  // 1. The leaves are nodes 2 and 3.
   private static final RecurrentCell CELL = RecurrentCell.of(0, 0, 1, 0, 2, 1, 3);
 
   @Test
   void a_cell_has_all_parts_in_common_with_itself() {
-    // edges: x, h, three parents, two leaves, the output
+    // there are 8 edges: two for the inputs, three between nodes, two from the leaves and one for
+    // the output
     assertThat(CommonParts.of(CELL, CELL)).isEqualTo(new CommonParts(4, 3, 8, 8));
   }
 
   @Test
   void the_published_code_counts_an_activation_only_on_a_common_edge() {
-    // 3 reads 2 instead of 1: leaves 1, 3
+    // node 3 reads node 2 instead of node 1, so the leaves are nodes 1 and 3
     CommonParts common = CommonParts.of(CELL, RecurrentCell.of(0, 0, 1, 0, 2, 2, 3));
 
     assertThat(common.activations()).isEqualTo(4);
     assertThat(common.connections()).isEqualTo(2);
-    // x and h to 0, 0 to 1, 0 to 2, 3 to the mean, the output
+    // the common edges are x -> 0, h -> 0, 0 -> 1, 0 -> 2, 3 -> mean and mean -> output
     assertThat(common.activationsOnEdges()).isEqualTo(6);
     assertThat(common.edges()).isEqualTo(6);
   }

@@ -17,7 +17,7 @@ class ControllerStateTest {
 
   @Test
   void the_index_is_the_mean_standard_deviation_of_the_neurons() {
-    // sqrt(1/3), 2 sqrt(1/3) and 0
+    // the neurons' standard deviations are sqrt(1/3), 2 sqrt(1/3) and 0
     assertThat(measured(STATES, same(4, 0.5)).index()).isCloseTo(Math.sqrt(1.0 / 3), within(1e-12));
   }
 
@@ -99,14 +99,14 @@ class ControllerStateTest {
         RandomCells.architectures(2, states.length, 1), states, probabilities);
   }
 
-  /** [n, 3] */
+  /** Returns an n x 3 matrix filled with {@code value}. */
   private static double[][] same(int n, double value) {
     return Stream.generate(() -> new double[] {value, value, value})
         .limit(n)
         .toArray(double[][]::new);
   }
 
-  /** [50, 3], of a standard deviation. */
+  /** Returns a 50 x 3 matrix of noise with the given standard deviation. */
   private static double[][] noise(double deviation, long seed) {
     Random random = new Random(seed);
     return IntStream.range(0, 50)

@@ -66,7 +66,7 @@ class DoubtsTest {
 
   @Test
   void a_nearly_untrained_controller_gets_no_credit() {
-    // 5 nodes have 10.1 nats at most
+    // the maximum entropy for 5 nodes is 10.1 nats
     List<String> verdict = verdict(new MadeUpRun("enas", 1).memory(0.5).entropy(10));
 
     assertThat(verdict)

@@ -53,7 +53,7 @@ class EditDistanceTest {
     RecurrentCell chain = RecurrentCell.of(0, 0, 1, 1, 2);
     RecurrentCell star = RecurrentCell.of(0, 0, 1, 0, 2);
 
-    // minus 1 -> 2, plus 0 -> 2 and 1 -> mean
+    // delete edge 1 -> 2; insert edges 0 -> 2 and 1 -> mean
     assertThat(new EditDistance(Labels.COUNTED).between(chain, star)).isEqualTo(3);
   }
 
@@ -71,7 +71,7 @@ class EditDistanceTest {
     RecurrentCell one = RecurrentCell.of(0);
     RecurrentCell two = RecurrentCell.of(0, 0, 1);
 
-    // plus node 1, 0 -> 1 and 1 -> mean, minus 0 -> mean
+    // insert node 1 and edges 0 -> 1 and 1 -> mean; delete edge 0 -> mean
     assertThat(new EditDistance(Labels.COUNTED).between(one, two)).isEqualTo(4);
   }
 

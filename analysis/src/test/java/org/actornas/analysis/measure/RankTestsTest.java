@@ -120,11 +120,11 @@ class RankTestsTest {
     // P(W+ = 15) = 1/32 for five pairs
     assertThat(RankTests.wilcoxon(new double[] {3, 1, 2, 9, 5}))
         .isEqualTo(new RankTests.Wilcoxon(0.0625, 1));
-    // ranks 1 and 2 are negative: W- = 3, and 5 of 32 assignments have at most 3
+    // ranks 1 and 2 are negative, so W- = 3; 5 of the 32 sign assignments give W- <= 3
     RankTests.Wilcoxon mixed = RankTests.wilcoxon(new double[] {3, -1, -2, 9, 5});
     assertThat(mixed.pValue()).isCloseTo(0.3125, within(1e-12));
     assertThat(mixed.effect()).isCloseTo(0.6, within(1e-12));
-    // ties have the mean of their ranks: 1.5, 1.5, 3; 3 of 8 assignments have at most 1.5
+    // tied ranks are averaged: 1.5, 1.5, 3; 3 of the 8 sign assignments give W- <= 1.5
     assertThat(RankTests.wilcoxon(new double[] {1, -1, 0, 2}))
         .isEqualTo(new RankTests.Wilcoxon(0.75, 0.5));
     assertThat(RankTests.wilcoxon(new double[2]).pValue()).isNaN();

@@ -36,7 +36,7 @@ class ProgramReportTest {
 
   @TempDir private Path folder;
 
-  /** The first evaluation fails. Then the rewards rise to the highest one. */
+  /** Creates a run whose first evaluation fails and whose rewards then rise to {@code highest}. */
   private static ProgramEvidence run(String strategy, long seed, double highest) {
     List<Evaluation> evaluations = new ArrayList<>();
     evaluations.add(

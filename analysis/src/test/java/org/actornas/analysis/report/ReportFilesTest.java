@@ -242,7 +242,7 @@ class ReportFilesTest {
         .toList();
   }
 
-  /** The page without its scripts and its document type is well-formed XML. */
+  /** Parses the page as XML after removing its scripts and doctype. */
   private static Document document(String html) throws Exception {
     String markup =
         html.replaceAll("(?s)<script>.*?</script>", "").replaceFirst("<!DOCTYPE html>", "");

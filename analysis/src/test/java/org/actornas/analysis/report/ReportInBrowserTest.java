@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReportInBrowserTest {
   @TempDir private static Path folder;
 
-  /** Child processes of the browser may write here after it has ended. */
+  /** Not cleaned up, because the browser's child processes may write here after it exits. */
   @TempDir(cleanup = CleanupMode.NEVER)
   private static Path profile;
 

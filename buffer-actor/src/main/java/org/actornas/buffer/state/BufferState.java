@@ -41,8 +41,8 @@ public final class BufferState {
   /**
    * An empty buffer.
    *
-   * @param capacity at least 1
-   * @param random chooses the entries that are replaced and those that are sampled
+   * @param capacity the maximum number of entries, at least 1
+   * @param random the source of random numbers that selects which entries to replace or sample
    */
   public static BufferState empty(int capacity, CounterRandom random) {
     return new BufferState(capacity, random, List.of(), 0);
@@ -61,12 +61,10 @@ public final class BufferState {
     return new BufferState(capacity, random, snapshot.entries(), snapshot.lastEpoch());
   }
 
-  /** The buffer's content. */
   public BufferSnapshot snapshot() {
     return new BufferSnapshot(lastEpoch, entries);
   }
 
-  /** How many entries the buffer has. */
   public int size() {
     return entries.size();
   }
@@ -94,8 +92,8 @@ public final class BufferState {
    * Samples entries without replacement. Returns all entries in random order if the buffer has
    * fewer than {@code count}.
    *
-   * @param counter determines the random choice
-   * @param count at least 0
+   * @param counter a number that seeds the sampling
+   * @param count the number of entries to sample, at least 0
    */
   public List<Architecture> sample(long counter, int count) {
     if (count < 0) {

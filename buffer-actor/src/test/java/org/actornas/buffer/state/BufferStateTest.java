@@ -41,7 +41,7 @@ class BufferStateTest {
 
     double chiSquared =
         IntStream.of(times).mapToDouble(n -> (n - 2_500.0) * (n - 2_500.0) / 2_500.0).sum();
-    // the 99.9 % quantile for 19 degrees of freedom
+    // the limit is the 99.9 % quantile of chi-squared with 19 degrees of freedom
     assertThat(chiSquared).isLessThan(43.8);
   }
 

@@ -15,8 +15,8 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * One step of Adam (Kingma &amp; Ba, 2015) on all variables. If the loss or the gradient is not
- * finite, no variable changes. The moments are variables too, named after the variables that they
- * belong to.
+ * finite, no variable changes. Adam's moments are stored as extra variables, each named after the
+ * variable that it tracks.
  */
 final class Adam {
   private static final float BETA_1 = 0.9f;
@@ -34,7 +34,7 @@ final class Adam {
    *
    * @param learned the variables that the step changes
    * @param gradients the gradient of each of these variables, in the same order
-   * @param loss []; the step is taken only if the loss is finite
+   * @param loss a scalar. The step is taken only if the loss is finite
    */
   Adam(
       Ops tf,
@@ -66,26 +66,30 @@ final class Adam {
               tf.constant(BETA_1),
               tf.constant(BETA_2),
               tf.constant(EPSILON),
-              // this output exists only if taken is true; otherwise TensorFlow skips the step
+              // if "taken" is false, this output is absent and TensorFlow skips the step
               tf.switchCond(gradients.get(i), taken).outputTrue()));
     }
   }
 
-  /** The norm of the gradient over all variables, []. */
+  /** The norm of the gradient over all variables, as a scalar. */
   Operand<TFloat32> gradientNorm() {
     return gradientNorm;
   }
 
-  /** Whether loss and gradient are finite, so that the step is taken, []. */
+  /**
+   * A scalar that is true if the loss and the gradient are finite. The step is taken only in that
+   * case.
+   */
   Operand<TBool> taken() {
     return taken;
   }
 
   /**
-   * Adds the step to a run of the graph.
+   * Configures the runner to apply one Adam update.
    *
-   * @param step counted from 1
-   * @param fed collects the tensors that were fed; the caller closes them after the run
+   * @param step the step number, starting at 1
+   * @param fed a list to which this method adds its input tensors. The caller closes them after the
+   *     run
    */
   void addTo(Session.Runner runner, long step, List<Tensor> fed) {
     // StrictMath gives the same bits on every JVM

@@ -10,18 +10,21 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * Reconstructs the decisions from the policy's final hidden state h_D alone. The decoder is an LSTM
- * with its own weights. It starts from the zero state and reads h_D at every step, never a
- * decision, so it only knows what h_D contains.
+ * with its own weights. It starts from the zero state, and its only input at every step is h_D. It
+ * never sees the decisions themselves.
  *
- * <p>The decoder reconstructs D-1 decisions: the policy never reads the last one, so no hidden
- * state contains it. The logits have no temperature and no tanh, because the decoder does not
- * explore.
+ * <p>The decoder reconstructs the first D-1 of the D decisions. The policy never reads the last
+ * one, so no hidden state contains it. The logits have no temperature and no tanh, because nothing
+ * is sampled from the decoder.
  *
- * @param context [H, 4H], the weights of the input h_D
- * @param recurrent [H, 4H]
- * @param bias [4H]
- * @param output [D-1, H, C]
- * @param outputBias [D-1, 1, C]
+ * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * the tensor shapes.
+ *
+ * @param context the weights of the input h_D, [H, 4H]
+ * @param recurrent the recurrent weights, [H, 4H]
+ * @param bias the bias of the LSTM, [4H]
+ * @param output the weights of the output layers, [D-1, H, C]
+ * @param outputBias the biases of the output layers, [D-1, 1, C]
  */
 record AutoencodeDecoder(
     Variable context, Variable recurrent, Variable bias, Variable output, Variable outputBias) {
@@ -44,7 +47,7 @@ record AutoencodeDecoder(
   /**
    * The masked logits of the first D-1 decisions, [D-1, M, C].
    *
-   * @param finalHidden h_D [M, H]
+   * @param finalHidden the state h_D for each of M architectures, [M, H]
    */
   Operand<TFloat32> logits(Ops tf, DecisionLayout layout, Operand<TFloat32> finalHidden) {
     Lstm lstm = new Lstm(tf, recurrent.value());

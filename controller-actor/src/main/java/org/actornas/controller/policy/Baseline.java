@@ -6,13 +6,13 @@ package org.actornas.controller.policy;
  *
  * <p>Each reward changes the baseline: {@code b <- decay * b + (1 - decay) * reward}. The first
  * reward initializes b, so the first advantage is 0. The advantage is {@code reward - b} with the
- * <em>updated</em> b, as in both public implementations of ENAS (the one in TensorFlow, and the one
- * in PyTorch that Adam &amp; Lorraine extended). With the old b, the advantage would be larger by
+ * <em>updated</em> b. Both public implementations of ENAS do the same: the TensorFlow one, and the
+ * PyTorch one that Adam &amp; Lorraine extended. With the old b, the advantage would be larger by
  * the factor {@code 1 / decay}.
  *
- * @param decay weight of the old value, in [0, 1); 0.95 in the paper
+ * @param decay the weight of the old value, in [0, 1); 0.95 in the paper
  * @param value the average so far; 0 before the first reward
- * @param rewards number of rewards so far
+ * @param rewards the number of rewards so far
  */
 public record Baseline(double decay, double value, long rewards) {
   public Baseline {
@@ -40,7 +40,9 @@ public record Baseline(double decay, double value, long rewards) {
     return new Baseline(decay, updated, rewards + 1);
   }
 
-  /** Returns {@code reward - value}. The baseline must already contain the reward. */
+  /**
+   * Returns {@code reward - value}. The baseline must already have been updated with this reward.
+   */
   public double advantage(double reward) {
     return reward - value;
   }

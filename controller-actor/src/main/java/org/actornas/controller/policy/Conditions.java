@@ -11,17 +11,20 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * Masks the logits of decisions that an architecture does not make, because a {@linkplain Condition
- * condition} on earlier decisions does not hold. Only the first choice remains. Its probability is
- * 1, so the decision has no entropy and no gradient.
+ * Masks the logits of inactive decisions. A decision is inactive if any of its {@linkplain
+ * Condition conditions} is false. The mask leaves only the first choice. Its probability is 1, so
+ * the decision has no entropy and no gradient.
  */
 final class Conditions {
   private final Ops tf;
   private final SearchSpace space;
   private final int width;
 
-  /** For each decision so far, [R]: 1 if the architecture makes the decision, otherwise 0. */
-  private final List<Operand<TFloat32>> made = new ArrayList<>();
+  /**
+   * Whether each decision so far is active (1) or inactive (0). Each tensor has one element per
+   * architecture.
+   */
+  private final List<Operand<TFloat32>> active = new ArrayList<>();
 
   Conditions(Ops tf, DecisionLayout layout) {
     this.tf = tf;
@@ -36,19 +39,19 @@ final class Conditions {
    * @param logits the logits of the next decision, [R, C]
    */
   Operand<TFloat32> mask(List<? extends Operand<TInt32>> earlier, Operand<TFloat32> logits) {
-    int step = made.size();
+    int step = active.size();
     List<Condition> conditions = space.decisions().get(step).conditions();
-    Operand<TFloat32> isMade = tf.constant(1f);
+    Operand<TFloat32> isActive = tf.constant(1f);
     for (Condition condition : conditions) {
-      isMade = tf.math.mul(isMade, holds(condition, earlier.get(condition.step())));
+      isActive = tf.math.mul(isActive, holds(condition, earlier.get(condition.step())));
     }
-    made.add(isMade);
+    active.add(isActive);
     if (conditions.isEmpty()) {
       return logits;
     }
-    Operand<TFloat32> isNotMade =
-        tf.expandDims(tf.math.sub(tf.constant(1f), isMade), tf.constant(1)); // [R, 1]
-    return tf.math.add(logits, tf.math.mul(isNotMade, onlyFirst()));
+    Operand<TFloat32> isInactive =
+        tf.expandDims(tf.math.sub(tf.constant(1f), isActive), tf.constant(1)); // [R, 1]
+    return tf.math.add(logits, tf.math.mul(isInactive, onlyFirst()));
   }
 
   private Operand<TFloat32> holds(Condition condition, Operand<TInt32> values) {
@@ -58,7 +61,7 @@ final class Conditions {
       allowed[value] = wanted.contains(value) ? 1 : 0;
     }
     return tf.math.mul(
-        made.get(condition.step()), tf.gather(tf.constant(allowed), values, tf.constant(0)));
+        active.get(condition.step()), tf.gather(tf.constant(allowed), values, tf.constant(0)));
   }
 
   /** Returns the mask that leaves only the first choice, [1, C]. */

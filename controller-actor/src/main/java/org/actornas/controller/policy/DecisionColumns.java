@@ -8,10 +8,10 @@ import org.actornas.protocol.architecture.Architecture;
  *
  * @param steps the number of decisions, D
  * @param hidden the number of hidden units, H
- * @param logProbabilities [D, R]
- * @param entropies [D, R]
- * @param argmaxProbabilities [D, R]
- * @param finalHidden [R, H]
+ * @param logProbabilities the log probability of each choice that was made, [D, R]
+ * @param entropies the entropy of each decision, [D, R]
+ * @param argmaxProbabilities the probability of each decision's most likely choice, [D, R]
+ * @param finalHidden the last hidden state of the LSTM, [R, H]
  */
 @SuppressWarnings("ArrayRecordComponent")
 record DecisionColumns(

@@ -14,7 +14,7 @@ record DecisionLayout(SearchSpace space) {
   /** The row of the start input. */
   static final int START = 0;
 
-  /** Added to the logits of padding, so that its probability is exactly 0. */
+  /** The value added to padding logits, so that their probability is exactly 0. */
   static final float MASKED = -1e9f;
 
   /** The number of decisions, D. */
@@ -22,7 +22,7 @@ record DecisionLayout(SearchSpace space) {
     return space.size();
   }
 
-  /** The largest number of choices of a decision, C. */
+  /** C, the largest number of choices that any decision has. */
   int width() {
     return space.maxChoices();
   }
@@ -55,7 +55,7 @@ record DecisionLayout(SearchSpace space) {
     return mask;
   }
 
-  /** Returns the decisions of R = {@code count} architectures, time-major, [D * R]. */
+  /** Returns the decisions of the architectures as one time-major array, [D * count]. */
   int[] decisionsOf(Iterable<Architecture> architectures, int count) {
     int[] decisions = new int[decisions() * count];
     int column = 0;
@@ -70,8 +70,9 @@ record DecisionLayout(SearchSpace space) {
   }
 
   /**
-   * Returns the embedding rows that the LSTM reads with teacher forcing, time-major, [D * R]: the
-   * start input at the first step, and the previous decision at each later step.
+   * Returns the LSTM's inputs for teacher forcing as one time-major array, [D * count]. Each input
+   * is the index of an embedding row. The first step reads the start input, and each later step
+   * reads the previous decision.
    */
   int[] inputsOf(int[] decisions, int count) {
     int[] inputs = new int[decisions.length];

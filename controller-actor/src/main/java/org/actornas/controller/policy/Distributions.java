@@ -8,16 +8,18 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * The distributions {@code p = softmax(z)} of S decisions of R architectures, each over C choices.
+ * The softmax distributions for a batch of R architectures with S decisions each. Each distribution
+ * is over C choices.
  *
- * @param logProbabilities [S, R, C]
- * @param probabilities [S, R, C]; exactly 0 where masked
+ * @param logProbabilities the log probability of each choice, [S, R, C]
+ * @param probabilities the probability of each choice, [S, R, C]. It is exactly 0 for a masked
+ *     choice
  */
 record Distributions(Ops tf, Operand<TFloat32> logProbabilities, Operand<TFloat32> probabilities) {
 
   /** Computes the distributions from masked logits, [S, R, C]. */
   static Distributions of(Ops tf, Operand<TFloat32> logits) {
-    // the gradient of LogSoftmax in TensorFlow's C++ API is only right for matrices
+    // Reshape to a matrix: for other ranks, TensorFlow's C++ gradient of LogSoftmax is wrong.
     Operand<TInt32> shape = tf.shape(logits);
     Operand<TInt32> matrix = tf.constant(new int[] {-1, Math.toIntExact(logits.shape().get(2))});
     Operand<TFloat32> logProbabilities =
@@ -25,7 +27,10 @@ record Distributions(Ops tf, Operand<TFloat32> logProbabilities, Operand<TFloat3
     return new Distributions(tf, logProbabilities, tf.math.exp(logProbabilities));
   }
 
-  /** The entropies {@code -sum_v p_v log p_v}, nats, [S, R]. A masked choice adds 0 * -1e9 = 0. */
+  /**
+   * The entropy of each distribution in nats, [S, R]. A masked choice contributes nothing, because
+   * its term {@code p log p} is 0 * -1e9 = 0.
+   */
   Operand<TFloat32> entropies() {
     return tf.math.neg(overChoices(tf.math.mul(probabilities, logProbabilities)));
   }

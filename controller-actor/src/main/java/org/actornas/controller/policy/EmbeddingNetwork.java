@@ -31,6 +31,9 @@ import org.tensorflow.types.TInt32;
  * 3). They have fully connected layers instead of LSTMs, because a search has few results to learn
  * from.
  *
+ * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * the tensor shapes.
+ *
  * <p>Owns a graph and a session until it is closed.
  */
 public final class EmbeddingNetwork implements AutoCloseable {
@@ -154,7 +157,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
   /**
    * Opens an untrained network.
    *
-   * @param random determines the initial weights
+   * @param random the generator for the initial weights
    */
   public static EmbeddingNetwork open(
       SearchSpace space, CounterRandom random, SessionSettings settings) {
@@ -168,8 +171,8 @@ public final class EmbeddingNetwork implements AutoCloseable {
   }
 
   /**
-   * Trains the network from its initial weights, so that it depends only on the seed and these
-   * results.
+   * Resets the weights and trains the network. The trained network therefore depends only on the
+   * seed and the arguments.
    *
    * @param scores the score of each architecture. The scores should be approximately standard
    *     normal
@@ -199,7 +202,8 @@ public final class EmbeddingNetwork implements AutoCloseable {
    * Runs gradient ascent on the predicted score from each architecture's embedding, and decodes the
    * embedding after each step.
    *
-   * @return all decoded architectures. Duplicates from the same starting architecture are left out
+   * @return all decoded architectures. If one ascent reaches the same architecture several times,
+   *     that architecture is returned once
    */
   public List<Architecture> improve(List<Architecture> architectures) {
     try (TFloat32 encoded = oneHot(architectures);
@@ -218,15 +222,18 @@ public final class EmbeddingNetwork implements AutoCloseable {
     }
   }
 
-  /** Encodes architectures as one-hot rows, [R, D * C]. A decision that is not made is all 0. */
+  /**
+   * Encodes architectures as one-hot rows, [R, D * C]. An inactive decision is encoded as all
+   * zeros.
+   */
   private TFloat32 oneHot(List<Architecture> architectures) {
     int row = layout.decisions() * layout.width();
     float[] values = new float[architectures.size() * row];
     for (int i = 0; i < architectures.size(); i++) {
       int[] decisions = architectures.get(i).decisions();
-      boolean[] made = space.made(decisions);
+      boolean[] active = space.active(decisions);
       for (int step = 0; step < decisions.length; step++) {
-        values[i * row + step * layout.width() + decisions[step]] = made[step] ? 1 : 0;
+        values[i * row + step * layout.width() + decisions[step]] = active[step] ? 1 : 0;
       }
     }
     return Tensors.of(Shape.of(architectures.size(), row), values);

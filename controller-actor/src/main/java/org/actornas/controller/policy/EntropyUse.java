@@ -1,6 +1,6 @@
 package org.actornas.controller.policy;
 
-/** Where the weighted entropy of a sampled cell is used. */
+/** How the entropy bonus of a sampled cell enters the policy update. */
 public enum EntropyUse {
   /** The entropy is added to the reward, as in ENAS. The policy gets no gradient from it. */
   REWARD,

@@ -17,20 +17,25 @@ import org.tensorflow.types.TFloat32;
  * The caller computes {@code x W_x + b} once for all steps. This is possible because x is either
  * one of a few embedding rows, or the same at every step.
  *
- * @param recurrent W_h [H, 4H]
+ * @param recurrent the recurrent weights W_h, [H, 4H], where H is the number of hidden units
  */
 record Lstm(Ops tf, Operand<TFloat32> recurrent) {
 
-  /** The hidden state h and the cell state c, each [R, H]. */
+  /** The hidden state h and the cell state c of R sequences, each [R, H]. */
   record State(Operand<TFloat32> hidden, Operand<TFloat32> cell) {}
 
-  /** Computes the step from the zero state; {@code projected} is x W_x + b, [R, 4H]. */
+  /**
+   * Computes the first step, which starts from the zero state. The projected input is x W_x + b,
+   * [R, 4H].
+   */
   State first(Operand<TFloat32> projected) {
     Gates gates = gates(projected);
     return state(gates, tf.math.mul(gates.input, gates.candidate));
   }
 
-  /** Computes the step from a state; {@code projected} is x W_x + b, [R, 4H]. */
+  /**
+   * Computes the state that follows {@code previous}. The projected input is x W_x + b, [R, 4H].
+   */
   State next(Operand<TFloat32> projected, State previous) {
     Gates gates = gates(tf.math.add(projected, tf.linalg.matMul(previous.hidden, recurrent)));
     return state(

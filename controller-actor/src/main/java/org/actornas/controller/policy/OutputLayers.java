@@ -11,9 +11,13 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /**
- * The output layers of the policy, one for each decision: {@code z_t = k * tanh((h_t W_t + b_t) /
- * T) + mask_t}, with temperature T and tanh constant k. Two variables contain the weights and the
- * biases of all layers. The mask makes the probability of padding exactly 0.
+ * The output layers of the policy, one for each decision. Layer t turns the hidden state h_t into
+ * the logits {@code z_t = k * tanh((h_t W_t + b_t) / T) + mask_t}, with temperature T and tanh
+ * constant k. Two variables contain the weights and the biases of all layers. The mask makes the
+ * probability of padding exactly 0.
+ *
+ * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * the tensor shapes.
  */
 final class OutputLayers {
   private final Ops tf;
@@ -43,8 +47,8 @@ final class OutputLayers {
   /**
    * Creates the layers of the first S decisions.
    *
-   * @param weights [S, H, C]
-   * @param bias [S, 1, C]
+   * @param weights the matrices W_t, [S, H, C]
+   * @param bias the vectors b_t, [S, 1, C]
    */
   OutputLayers(
       Ops tf, DecisionLayout layout, PolicySettings settings, Variable weights, Variable bias) {
@@ -80,7 +84,7 @@ final class OutputLayers {
     return squashed(product, bias, mask);
   }
 
-  /** Returns the layers one by one, for sampling. */
+  /** Returns a separate layer for each decision, for sampling. */
   List<Layer> each() {
     List<Output<TFloat32>> weightsOf = tf.unstack(weights, (long) steps).output();
     List<Output<TFloat32>> biasOf = tf.unstack(bias, (long) steps).output();

@@ -20,11 +20,14 @@ import org.tensorflow.types.TInt32;
  * The inputs of {@link PolicyTrainingGraph}: R architectures of D decisions. A batch holds either K
  * sampled architectures or M remembered ones (from the memory buffer).
  *
- * @param inputs rows of the embedding, [D, R]
- * @param decisions [D, R]
- * @param advantages advantage / K, or 0 if remembered, [R]
- * @param sampled 1 / K, or 0 if remembered, [R]
- * @param remembered 1 / M, or 0 if sampled, [R]
+ * @param inputs the index of the embedding row that the LSTM reads at each step, [D, R]
+ * @param decisions the choice that was made at each step, [D, R]
+ * @param advantages each architecture's advantage divided by K, [R]. The values are 0 in a
+ *     remembered batch
+ * @param sampled the weights for averaging over sampled architectures, [R]. They are 1 / K in a
+ *     sampled batch, and otherwise 0
+ * @param remembered the weights for averaging over remembered architectures, [R]. They are 1 / M in
+ *     a remembered batch, and otherwise 0
  */
 record PolicyBatch(
     DecisionLayout layout,
@@ -51,9 +54,9 @@ record PolicyBatch(
   /**
    * Runs the graph on some architectures.
    *
-   * @param request adds fetches and feeds to the runner. It must put the fed tensors in the list,
-   *     so that this method can close them
-   * @param read copies values from the result, which is closed afterwards
+   * @param request a callback that sets the runner's inputs and outputs. It must add its input
+   *     tensors to the given list, so that this method can close them
+   * @param read a function that copies values from the result, which is closed afterwards
    */
   <T> T run(
       Session session,
@@ -101,7 +104,8 @@ record PolicyBatch(
   /**
    * The architectures for one run of the graph.
    *
-   * @param advantages one for each sampled architecture; empty if they are remembered
+   * @param advantages the advantage of each sampled architecture; empty if the architectures come
+   *     from the memory buffer
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Rows(List<Architecture> architectures, float[] advantages, boolean areRemembered) {

@@ -14,8 +14,9 @@ import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
 
 /**
- * The controller of ENAS: an LSTM that samples one decision per step and reads it at the next step.
- * It learns by REINFORCE and, with a memory buffer, by reconstructing remembered architectures.
+ * The controller of ENAS: an LSTM that samples one decision per step and feeds it back as the next
+ * input. It is trained with REINFORCE. If there is a memory buffer, it also learns to reconstruct
+ * the architectures in the buffer.
  *
  * <p>Owns a graph and a session until it is closed.
  */
@@ -28,7 +29,7 @@ public final class PolicyNetwork implements AutoCloseable {
   private final boolean remembers;
   private long version;
 
-  /** What {@link #reconstruct} has computed for the next update. */
+  /** The result of {@link #reconstruct}, cached for the next update. */
   private Optional<Prepared> prepared = Optional.empty();
 
   private record Prepared(List<Architecture> remembered, Reconstruction reconstruction) {}
@@ -54,7 +55,7 @@ public final class PolicyNetwork implements AutoCloseable {
   /**
    * Opens a new policy.
    *
-   * @param random seeded by the run; determines the initial weights and all samples
+   * @param random the run's seeded generator, which determines the initial weights and all samples
    */
   public static PolicyNetwork open(
       PolicySettings settings,
@@ -89,16 +90,17 @@ public final class PolicyNetwork implements AutoCloseable {
   }
 
   /**
-   * Samples architectures {@code firstCounter .. firstCounter + count - 1}. Architecture i depends
-   * only on the policy, the seed and i, bit for bit.
+   * Samples architectures {@code firstCounter .. firstCounter + count - 1}. For a given policy and
+   * seed, the same counter always gives exactly the same sample.
    */
   public List<SampledArchitecture> sample(long firstCounter, int count) {
     return sampling.sample(session, firstCounter, count);
   }
 
   /**
-   * Takes a step of Adam on {@code L = L_PG + w * L_Sup}, with {@code L_PG = -(1/K) sum_k
-   * advantage_k * sum_t log pi(a_kt)}.
+   * Updates the policy with one Adam step on the loss {@code L = L_PG + w * L_Sup}. L_Sup is the
+   * reconstruction loss, and w is its weight. L_PG is the policy gradient loss, {@code -(1/K) sum_k
+   * advantage_k * sum_t log pi(a_kt)}, where a_kt is decision t of architecture k.
    *
    * <p>If the entropy is a {@linkplain EntropyUse#REGULARIZER regularizer}, {@code entropyWeight}
    * times the mean entropy of the K architectures is subtracted from L. Otherwise the advantages
@@ -106,10 +108,10 @@ public final class PolicyNetwork implements AutoCloseable {
    *
    * <p>If the loss or the gradient is not finite, the policy does not change.
    *
-   * @param sampled K architectures, at least 1
-   * @param advantages [K] reward minus baseline
-   * @param remembered M architectures of the memory buffer; may be empty. A policy that does not
-   *     reconstruct ignores them
+   * @param sampled the K architectures to learn from; must not be empty
+   * @param advantages each architecture's reward minus the baseline
+   * @param remembered the architectures from the memory buffer; may be empty. A policy without a
+   *     reconstruction loss ignores them
    * @throws IllegalArgumentException if an advantage is missing, or if an architecture does not
    *     belong to the search space
    */

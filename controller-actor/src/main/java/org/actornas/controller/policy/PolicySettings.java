@@ -3,10 +3,11 @@ package org.actornas.controller.policy;
 /**
  * The settings of the policy network.
  *
- * @param hidden number of hidden units of the LSTM, 100 in the paper
- * @param temperature divides the logits, 5 in ENAS
- * @param tanhConstant c in {@code c * tanh(logits / temperature)}, 2.5 in ENAS
- * @param initialRange the initial weights are uniform in [-initialRange, initialRange]; 0.1 in ENAS
+ * @param hidden the number of hidden units of the LSTM, 100 in the paper
+ * @param temperature the divisor of the logits, 5 in ENAS
+ * @param tanhConstant the factor c in {@code c * tanh(logits / temperature)}, 2.5 in ENAS
+ * @param initialRange the bound on the initial weights, 0.1 in ENAS. They are drawn uniformly from
+ *     [-initialRange, initialRange]
  * @param learningRate the learning rate of Adam
  */
 public record PolicySettings(
@@ -21,7 +22,7 @@ public record PolicySettings(
   /**
    * The entropy term, which makes the policy try more architectures.
    *
-   * @param use where the entropy is used
+   * @param use whether the entropy is part of the reward or of the loss
    * @param weight the entropy coefficient; 0 disables the term
    */
   public record EntropyTerm(EntropyUse use, float weight) {}
@@ -30,7 +31,7 @@ public record PolicySettings(
    * The reconstruction loss L_Sup.
    *
    * @param form how L_Sup is computed
-   * @param weight w in {@code L = L_PG + w * L_Sup}
+   * @param weight the factor that multiplies L_Sup before it is added to the policy gradient loss
    */
   public record ReconstructionTerm(ReconstructionForm form, float weight) {}
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a policy. A policy that is restored from it continues as the original would, bit for
  * bit.
  *
- * @param version number of applied updates, which is also the step count of Adam
+ * @param version the number of applied updates, which is also the step count of Adam
  * @param variables the row-major values of each variable, by name. Adam's moments are variables
  *     too. Do not change the arrays
  */

@@ -25,13 +25,17 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * Updates the policy by Adam on {@code L = L_PG + w * L_Sup}. L_Sup does not depend on the rewards,
- * so its gradient is computed first, in a separate run of the graph. The second run computes the
- * gradient of L_PG, sums both gradients and takes the step.
+ * Updates the policy with Adam. The loss is {@code L = L_PG + w * L_Sup}: the policy gradient loss
+ * plus the weighted reconstruction loss. L_Sup does not depend on the rewards, so its gradient is
+ * computed first, in a separate run of the graph. The second run computes the gradient of L_PG,
+ * sums both gradients and takes the step.
  *
- * <p>Both runs use the same graph, which computes both losses with teacher forcing. Its R rows are
- * either K sampled or M remembered architectures. L_Sup has weight 0 for sampled rows, and L_PG for
- * remembered rows.
+ * <p>Both runs use the same graph, which computes both losses with teacher forcing. A batch has R
+ * rows: either K sampled architectures, or M remembered ones from the memory buffer. L_Sup has
+ * weight 0 for sampled rows, and L_PG has weight 0 for remembered rows.
+ *
+ * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * the tensor shapes.
  */
 final class PolicyTrainingGraph {
   private final Ops tf;
@@ -49,7 +53,7 @@ final class PolicyTrainingGraph {
   private final List<Variable> learned;
   private final List<Output<TFloat32>> gradients; // for the current batch
   private final List<PlaceholderWithDefault<TFloat32>>
-      earlier; // gradients of remembered rows, or 0
+      earlier; // the reconstruction gradients from the first run, or 0
   private final List<Operand<TFloat32>> sums; // gradients + earlier
   private final Adam adam;
 
@@ -129,7 +133,7 @@ final class PolicyTrainingGraph {
     this.adam = new Adam(tf, variables, learned, sums, loss, settings.learningRate());
   }
 
-  /** Masks decisions that are not made, [D, R, C]. */
+  /** Masks the logits of inactive decisions, [D, R, C]. */
   private Operand<TFloat32> masked(Operand<TFloat32> logits) {
     if (layout.space().isUnconditional()) {
       return logits;
@@ -145,8 +149,8 @@ final class PolicyTrainingGraph {
   /**
    * Computes the hidden state of the LSTM at each of the D steps, each [R, H].
    *
-   * @param cutsRemembered whether the second step of a remembered row begins from the zero state,
-   *     as in {@link ReconstructionLoss#softmaxCrossEntropy}
+   * @param cutsRemembered whether to reset the LSTM state of remembered rows after the first step.
+   *     {@link ReconstructionLoss#softmaxCrossEntropy} requires this reset
    */
   private List<Operand<TFloat32>> hidden(PolicyVariables policy, boolean cutsRemembered) {
     Lstm lstm = new Lstm(tf, policy.recurrent().value());
@@ -169,8 +173,8 @@ final class PolicyTrainingGraph {
   }
 
   /**
-   * Computes {@code -(1/K) sum_k advantage_k * sum_t log pi(a_kt)}, minus the weighted entropy if
-   * the entropy is a regularizer.
+   * Computes the policy gradient loss, {@code -(1/K) sum_k advantage_k * sum_t log pi(a_kt)}. If
+   * the entropy is a regularizer, the weighted entropy is subtracted.
    */
   private Operand<TFloat32> policyGradientLoss() {
     Operand<TFloat32> reinforce =
@@ -217,7 +221,7 @@ final class PolicyTrainingGraph {
   }
 
   /**
-   * L_Sup of some remembered architectures.
+   * The reconstruction loss L_Sup for a sample from the memory buffer.
    *
    * @param gradients the gradients of w * L_Sup, one for each variable
    */
@@ -238,8 +242,9 @@ final class PolicyTrainingGraph {
   /**
    * Takes a step of Adam.
    *
-   * @param step counted from 1
-   * @param reconstruction computed with the current policy; empty if nothing is remembered
+   * @param step the step number, starting at 1
+   * @param reconstruction the result of {@link #reconstruct} for the current policy; empty if there
+   *     is nothing to reconstruct
    */
   PolicyUpdate update(
       Session session, long step, Rows rows, Optional<Reconstruction> reconstruction) {
@@ -309,7 +314,10 @@ final class PolicyTrainingGraph {
         });
   }
 
-  /** Returns the gradient of L by variable, row-major. The policy does not change. */
+  /**
+   * Returns the gradient of L as row-major arrays, keyed by variable name. The policy does not
+   * change.
+   */
   Map<String, float[]> gradients(
       Session session, Rows rows, Optional<Reconstruction> reconstruction) {
     return batch.run(

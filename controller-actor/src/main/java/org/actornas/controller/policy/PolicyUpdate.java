@@ -3,15 +3,14 @@ package org.actornas.controller.policy;
 import java.util.OptionalDouble;
 
 /**
- * The result of a policy update. The losses are those before the update.
+ * The result of a policy update. The losses are measured before the update.
  *
  * @param outcome whether the policy changed
- * @param policyGradientLoss L_PG, including the entropy regularizer; 0 for a strategy without a
- *     policy network
- * @param reconstructionLoss L_Sup before it is multiplied by its weight; empty if the policy
- *     reconstructed nothing
- * @param meanEntropy mean entropy of the policy for a sampled architecture, nats
- * @param gradientNorm norm of the gradient over all variables
+ * @param policyGradientLoss the REINFORCE loss L_PG, including the entropy regularizer; 0 for a
+ *     strategy without a policy network
+ * @param reconstructionLoss the unweighted loss L_Sup; empty if the policy reconstructed nothing
+ * @param meanEntropy the mean entropy of the policy for a sampled architecture, in nats
+ * @param gradientNorm the norm of the gradient over all variables
  */
 public record PolicyUpdate(
     Outcome outcome,

@@ -10,13 +10,13 @@ import org.tensorflow.types.TFloat32;
  * The variables of the policy. There are V embedding rows, H hidden units, D decisions and at most
  * C choices for a decision.
  *
- * @param embedding E [V, H], a row for the start input and one for each value of each decision
- *     except the last
- * @param input W_x [H, 4H]
- * @param recurrent W_h [H, 4H]
- * @param bias b [4H]
- * @param output [D, H, C]
- * @param outputBias [D, 1, C]
+ * @param embedding the embedding matrix E, [V, H]. It has one row for the start input and one row
+ *     per choice. The last decision has no rows
+ * @param input the LSTM's input weights W_x, [H, 4H]
+ * @param recurrent the LSTM's recurrent weights W_h, [H, 4H]
+ * @param bias the LSTM's bias b, [4H]
+ * @param output the weights of the output layers, [D, H, C]
+ * @param outputBias the biases of the output layers, [D, 1, C]
  */
 record PolicyVariables(
     Variable embedding,
@@ -40,7 +40,7 @@ record PolicyVariables(
         variables.add(OUTPUT_BIAS, Shape.of(layout.decisions(), 1, layout.width())));
   }
 
-  /** {@code E W_x + b}, [V, 4H]: the projected input for every embedding row. */
+  /** Computes the projected LSTM input {@code E W_x + b} for every embedding row, [V, 4H]. */
   Operand<TFloat32> projectedEmbedding(Ops tf) {
     return tf.math.add(tf.linalg.matMul(embedding.value(), input.value()), bias.value());
   }

@@ -13,19 +13,23 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * Reconstructs, from each hidden state, every decision that this state has read. Each decision has
- * one linear layer, which all states share. So all states must encode the decision in the same way.
+ * Reconstructs all earlier decisions from each hidden state of the LSTM. Each decision has one
+ * linear layer, which all states share. So all states must encode the decision in the same way.
  *
  * <pre>
  *   q_ts = softmax(h_t V_s + b_s)                    for s < t
  *   L_Sup = -1/(D-1) sum_s 1/(D-1-s) sum_{t > s} log q_ts(a_s)       mean over architectures
  * </pre>
  *
- * Steps are counted from 0, so h_t has read a_0 to a_{t-1}. No state has read the last decision.
- * The loss averages over the states that have read a decision, and then over the decisions.
+ * Here q_ts is the prediction of decision s from the hidden state h_t. Steps are counted from 0, so
+ * h_t has read the decisions a_0 to a_{t-1}. No state has read the last decision. The loss averages
+ * over the states that have read a decision, and then over the decisions.
  *
- * @param output [H, (D-1) * C], the matrices V_s side by side
- * @param outputBias [(D-1) * C], the vectors b_s one after another
+ * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * the tensor shapes.
+ *
+ * @param output the matrices V_s side by side, [H, (D-1) * C]
+ * @param outputBias the vectors b_s one after another, [(D-1) * C]
  */
 record RecallReadout(Variable output, Variable outputBias) {
 
@@ -37,11 +41,11 @@ record RecallReadout(Variable output, Variable outputBias) {
   }
 
   /**
-   * Computes the loss over M architectures, a scalar.
+   * Computes the scalar loss over M architectures.
    *
-   * @param hidden h_1 to h_{D-1}, each [M, H]
-   * @param oneHot one-hot encodings of decisions 0 to D-2, [D-1, M, C]
-   * @param weights [M], the weight of each architecture
+   * @param hidden the hidden states h_1 to h_{D-1}, each [M, H]
+   * @param oneHot the one-hot encodings of decisions 0 to D-2, [D-1, M, C]
+   * @param weights the weight of each architecture, [M]
    */
   Operand<TFloat32> loss(
       Ops tf,
@@ -51,10 +55,10 @@ record RecallReadout(Variable output, Variable outputBias) {
       Operand<TFloat32> weights) {
     int steps = layout.decisions() - 1;
     int[] columns = choiceColumns(layout);
-    Operand<TInt32> choices = tf.constant(columns); // [K]
-    Operand<TFloat32> states = // [(D-1) * M, H]; TensorFlow concatenates at least two tensors
+    Operand<TInt32> choices = tf.constant(columns); // [K], where K is the total number of choices
+    Operand<TFloat32> states = // [(D-1) * M, H]; tf.concat needs at least two tensors
         hidden.size() == 1 ? hidden.get(0) : tf.concat(hidden, tf.constant(0));
-    // Choices are rows, without padding. This is faster than a softmax over a few columns.
+    // Use one row per choice, without padding. This is faster than a softmax over a few columns.
     Operand<TInt32> rowAxis = tf.constant(0);
     Operand<TFloat32> matrix =
         tf.gather(
@@ -79,7 +83,7 @@ record RecallReadout(Variable output, Variable outputBias) {
         tf.constant(new int[] {0, 1}));
   }
 
-  /** Returns the K columns of the output that are not padding. */
+  /** Returns the indices of the output columns that are not padding. */
   private static int[] choiceColumns(DecisionLayout layout) {
     return IntStream.range(0, (layout.decisions() - 1) * layout.width())
         .filter(column -> column % layout.width() < layout.space().choices(column / layout.width()))
@@ -87,11 +91,12 @@ record RecallReadout(Variable output, Variable outputBias) {
   }
 
   /**
-   * Computes {@code -log q(a_s)} for each decision s and each of R states, [D-1, R].
+   * Computes the cross-entropy {@code -log q(a_s)} for each decision s and each of R states, [D-1,
+   * R].
    *
-   * @param logits [K, R]
-   * @param made 1 for each choice that was made, otherwise 0, [K, R]
-   * @param decisions the decision of each choice, in ascending order, [K]
+   * @param logits the logits, [K, R], where K is the total number of choices
+   * @param made the one-hot encoding of the choices that were made, [K, R]
+   * @param decisions the index of the decision that each choice belongs to, in ascending order, [K]
    */
   private static Operand<TFloat32> crossEntropies(
       Ops tf, Operand<TFloat32> logits, Operand<TFloat32> made, int[] decisions) {
@@ -109,9 +114,9 @@ record RecallReadout(Variable output, Variable outputBias) {
   }
 
   /**
-   * Returns the weight of each prediction in the loss, [1, (D-1) * (D-1)]: {@code 1 / ((D-1)
-   * (D-1-s))} if h_t has read a_s, otherwise 0. The weights are ordered by s, and then by t, from
-   * 1.
+   * Returns the weight of each prediction in the loss, [1, (D-1) * (D-1)]. The weight is {@code 1 /
+   * ((D-1) (D-1-s))} if h_t has read a_s, otherwise 0. The weights are ordered by s, and then by t
+   * (which starts at 1).
    */
   private static Operand<TFloat32> counts(Ops tf, int steps) {
     float[] counts = new float[steps * steps];

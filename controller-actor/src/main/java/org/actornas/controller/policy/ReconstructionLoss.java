@@ -6,19 +6,25 @@ import org.tensorflow.op.core.ReduceSum;
 import org.tensorflow.types.TFloat32;
 
 /**
- * L_Sup: the loss of reconstructing M remembered architectures, in nats per decision. Each form is
- * a mean over architectures and decisions. A decision with one choice has a loss of 0.
+ * The reconstruction loss L_Sup for M architectures from the memory buffer, in nats per decision.
+ * Each {@linkplain ReconstructionForm form} of the loss is a mean over architectures and decisions.
+ * A decision with one choice has a loss of 0.
  *
- * @param tf builds the loss
- * @param weights [R] 1/M for a remembered row, 0 for any other row. If M is 0, the loss is 0
+ * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * the tensor shapes.
+ *
+ * @param tf the API that adds operations to the graph
+ * @param weights the weight of each row, [R]. It is 1/M for a row from the memory buffer, and
+ *     otherwise 0. If M is 0, the loss is 0
  */
 record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
 
   /**
-   * Computes the mean negative log-likelihood {@code -(1/MS) sum_m sum_s log p(a_ms)}. S is D for
-   * the policy's distributions, and D-1 for those of the {@link AutoencodeDecoder}.
+   * Computes the mean negative log-likelihood {@code -(1/MS) sum_m sum_s log p(a_ms)}. S is the
+   * number of predicted decisions: D for the policy's distributions, and D-1 for those of the
+   * {@link AutoencodeDecoder}.
    *
-   * @param distributions [S, R, C]
+   * @param distributions the predicted distributions, [S, R, C]
    * @param oneHot the decisions, [S, R, C]
    */
   Operand<TFloat32> negativeLogLikelihood(
@@ -29,17 +35,17 @@ record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
   /**
    * Computes the loss as the published code of Adam &amp; Lorraine does (georgeadam/menas, {@code
    * SupervisedController}). That code passes probabilities p to a cross-entropy that expects
-   * logits. The loss of a decision a is then {@code log(sum_v exp(p_v)) - p_a}. That code also
-   * omits the first decision, so the mean is over M(D-1) decisions.
+   * logits. If a is the correct choice, the loss of the decision is then {@code log(sum_v exp(p_v))
+   * - p_a}. That code also omits the first decision, so the mean is over M(D-1) decisions.
    *
    * <p>Because p is at most 1, the loss of a decision with C choices cannot fall below {@code log(e
    * + C - 1) - 1}, and its gradient is weak. Teacher forcing starts from the zero state with the
    * first decision as input, as in their code; see {@link PolicyTrainingGraph}. Unlike this class,
    * their code uses different embedding rows for this loss and for sampling.
    *
-   * @param policy [D, R, C]
+   * @param policy the policy's distributions, [D, R, C]
    * @param oneHot the decisions, [D, R, C]
-   * @param mask [D, 1, C], the mask of the logits
+   * @param mask the mask of the logits, [D, 1, C]
    */
   Operand<TFloat32> softmaxCrossEntropy(
       Distributions policy, Operand<TFloat32> oneHot, Operand<TFloat32> mask, int steps) {
@@ -51,9 +57,10 @@ record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
   }
 
   /**
-   * Computes the weighted mean {@code (1/S) sum_r w_r sum_s l_sr}.
+   * Averages each row's losses over its S decisions, and returns the weighted sum of these
+   * averages.
    *
-   * @param losses [S, R]
+   * @param losses the loss of each decision, [S, R]
    */
   private Operand<TFloat32> mean(Operand<TFloat32> losses, int steps) {
     Operand<TFloat32> sum =

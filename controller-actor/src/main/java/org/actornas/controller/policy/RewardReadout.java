@@ -11,13 +11,13 @@ import org.tensorflow.types.TFloat32;
  * Predicts the advantage of an architecture from the final hidden state h of the LSTM, as {@code h
  * v + c}. So the LSTM learns states that tell good architectures from bad ones.
  *
- * @param output v [H, 1]
- * @param outputBias c [1]
+ * @param output the weight vector v, [H, 1], where H is the number of hidden units
+ * @param outputBias the bias c, [1]
  */
 record RewardReadout(Variable output, Variable outputBias) {
   /**
-   * The weight of {@link #loss} in the loss of the policy. With a weight of 1, the policy learns
-   * too slowly.
+   * The weight of the reward prediction error in the policy's total loss. With a weight of 1, the
+   * policy learns too slowly.
    */
   private static final float WEIGHT = 0.1f;
 
@@ -28,12 +28,15 @@ record RewardReadout(Variable output, Variable outputBias) {
   }
 
   /**
-   * Computes a tenth of the mean squared error over K sampled architectures. The term {@code
-   * advantage^2} is left out, because it has no gradient.
+   * Computes the mean squared error over K sampled architectures, scaled by {@link #WEIGHT}.
+   * Expanding the square gives a constant term {@code advantage^2}, which is left out because it
+   * has no gradient.
    *
-   * @param hidden h [R, H]
-   * @param advantages [R] advantage / K; 0 in the rows of remembered architectures
-   * @param weights [R] 1 / K; 0 in the rows of remembered architectures
+   * @param hidden the final hidden state for each of the R architectures in the batch, [R, H]
+   * @param advantages each architecture's advantage divided by K, [R]. The value is 0 for an
+   *     architecture from the memory buffer
+   * @param weights each architecture's weight in the mean, [R]. It is 1 / K for a sampled
+   *     architecture, and 0 for one from the memory buffer
    */
   Operand<TFloat32> loss(
       Ops tf, Operand<TFloat32> hidden, Operand<TFloat32> advantages, Operand<TFloat32> weights) {

@@ -7,12 +7,13 @@ import org.actornas.protocol.architecture.Architecture;
  * the number of hidden units. Do not change the arrays.
  *
  * @param architecture the sample
- * @param logProbabilities [D] log pi(a_t | a_1 .. a_{t-1}), nats; 0 for a decision with one choice
- * @param entropies [D] entropy of each decision's distribution, nats; 0 for a decision with one
- *     choice
- * @param argmaxProbabilities [D] the largest probability of each decision's distribution
- * @param finalHidden [H] the last hidden state of the LSTM, which has read all decisions but the
- *     last; empty for a strategy without a policy network
+ * @param logProbabilities the natural log of each choice's probability given the earlier choices,
+ *     [D]. It is 0 for a decision with one choice
+ * @param entropies the entropy of each decision's distribution in nats, [D]. It is 0 for a decision
+ *     with one choice
+ * @param argmaxProbabilities the probability of each decision's most likely choice, [D]
+ * @param finalHidden the LSTM's hidden state after it has read all decisions but the last, [H]. The
+ *     array is empty for a strategy without a policy network
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record SampledArchitecture(
@@ -22,12 +23,12 @@ public record SampledArchitecture(
     float[] argmaxProbabilities,
     float[] finalHidden) {
 
-  /** The log probability of the whole architecture, nats. */
+  /** The log probability of the whole architecture, in nats. */
   public double logProbability() {
     return sum(logProbabilities);
   }
 
-  /** The sum of the decisions' entropies, nats. ENAS calls it the entropy of a cell. */
+  /** The sum of the decisions' entropies, in nats. ENAS calls it the entropy of a cell. */
   public double entropy() {
     return sum(entropies);
   }

@@ -24,8 +24,11 @@ import org.tensorflow.types.TInt32;
  *
  * <p>Each run of the graph computes a block of B = {@value #BLOCK} rows. Architecture i is always
  * in row {@code i mod B}. The rounding of a matrix product may depend on the number of rows and on
- * the position of a row. Both are fixed here, so architecture i is the same, bit for bit, however
- * many are sampled.
+ * the position of a row. Both are fixed here, so architecture i is bit-identical regardless of how
+ * many architectures are requested.
+ *
+ * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
+ * the tensor shapes.
  */
 final class SamplingGraph {
   static final int BLOCK = 32;
@@ -83,12 +86,12 @@ final class SamplingGraph {
   }
 
   /**
-   * Samples a choice for each row. The choice is the number of cumulative sums {@code p_0, p_0 +
-   * p_1, ...} that are at most u. The last sum is left out, so that rounding errors cannot produce
-   * an out-of-range choice.
+   * Samples a choice for each row by inverse transform sampling. The index of the choice is the
+   * number of cumulative sums {@code p_0, p_0 + p_1, ...} that are at most u. The last sum is left
+   * out, so that rounding errors cannot produce an out-of-range choice.
    *
-   * @param u [B, 1] random numbers in [0, 1)
-   * @return [B], 0 to choices - 1
+   * @param u one uniform random number in [0, 1) per row. The shape is [B, 1]
+   * @return the zero-based index of each row's choice, [B]
    */
   private static Operand<TInt32> pick(
       Ops tf, Operand<TFloat32> z, Operand<TFloat32> u, int choices) {

@@ -23,9 +23,9 @@ final class Variables {
   /**
    * One variable of a graph.
    *
-   * @param name unique in its graph
-   * @param handle refers to the variable, for operations that change it
-   * @param value reads the variable in each run of the graph
+   * @param name a name that is unique within the graph
+   * @param handle the resource handle, used by operations that update the variable
+   * @param value the operation that reads the variable in each run of the graph
    */
   record Variable(
       String name,

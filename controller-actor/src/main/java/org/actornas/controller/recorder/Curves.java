@@ -32,8 +32,8 @@ final class Curves {
   private final Map<Architecture, Double> perplexitiesOfCandidates = new LinkedHashMap<>();
 
   /**
-   * @param drawing draws a cell; returns empty if drawing is unavailable
-   * @param recorded cells that an earlier process evaluated after the last completed epoch
+   * @param drawing a function that draws a cell, or returns empty if drawing is unavailable
+   * @param recorded the cells that an earlier process evaluated after the last completed epoch
    */
   Curves(
       SearchSpace space,
@@ -86,11 +86,11 @@ final class Curves {
       cells(epoch.epoch());
       cellsOfEpoch.clear();
     }
-    perplexitiesOfCandidates.clear(); // left over if a finished search was extended
+    perplexitiesOfCandidates.clear(); // extending a finished search outdates its candidates
   }
 
   /**
-   * Records the distribution of an epoch's cells, the entropy of each decision, and the best cell.
+   * Records a histogram of the epoch's results, the entropy of each decision, and the best cell.
    */
   private void cells(int epoch) {
     boolean byProgram = cellsOfEpoch.get(0).report().isPresent();

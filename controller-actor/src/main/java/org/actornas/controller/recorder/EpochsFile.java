@@ -25,7 +25,7 @@ import org.actornas.controller.search.Metric;
 public final class EpochsFile {
   /**
    * The number of columns before {@code seconds} and {@code time}. Metrics that were added later
-   * come after these two.
+   * come after these two columns.
    */
   private static final int TIMES = 20;
 
@@ -42,7 +42,7 @@ public final class EpochsFile {
    * A parsed row.
    *
    * @param epoch the epoch number, from 1
-   * @param seconds duration of the epoch
+   * @param seconds the duration of the epoch
    */
   public record Epoch(int epoch, Map<Metric, Double> values, double seconds) {
     /** The value of a metric; NaN if there was nothing to average. */

@@ -52,9 +52,10 @@ public final class EventFile implements Closeable {
   /**
    * Creates a file. TensorBoard shows all files of a folder as one run.
    *
-   * @param folder created if it does not exist
-   * @param host name of this machine. Characters that are unusual in file names become {@code _}.
-   * @param clock provides the timestamps for the file name and the events
+   * @param folder the destination folder, which is created if it does not exist
+   * @param host the name of this machine. Characters that are unusual in file names become {@code
+   *     _}.
+   * @param clock the source of the timestamps for the file name and the events
    */
   public static EventFile create(Path folder, String host, InstantSource clock) throws IOException {
     return create(folder, host, clock, FileChanges.unfenced());
@@ -205,7 +206,7 @@ public final class EventFile implements Closeable {
     }
   }
 
-  /** A value that a plugin of TensorBoard shows. */
+  /** Builds a summary for a TensorBoard plugin. */
   private static Summary plugin(String tag, String name, ByteString content, TensorProto tensor) {
     return Summary.newBuilder()
         .addValue(
@@ -258,7 +259,7 @@ public final class EventFile implements Closeable {
     return file;
   }
 
-  /** Lets readers of the file see everything that was written. */
+  /** Makes all written events visible to readers. */
   public void flush() throws IOException {
     file.flush();
   }

@@ -19,8 +19,8 @@ import org.actornas.checkpoint.DamagedFileException;
  */
 public final class GrowingLines<T> {
   /**
-   * How many of the last bytes read are checked again on the next call. A mismatch means that the
-   * file was truncated and rewritten.
+   * The number of bytes that {@link #read} checks again at the end of the part that it has already
+   * parsed. A mismatch means that the file was truncated and rewritten.
    */
   private static final int COMPARED_BYTES = 4096;
 
@@ -32,7 +32,8 @@ public final class GrowingLines<T> {
   private byte[] last = {};
 
   /**
-   * @param parser throws {@link IllegalArgumentException} if a line is invalid
+   * @param parser a function that parses one line. It throws {@link IllegalArgumentException} if a
+   *     line is invalid
    */
   GrowingLines(Path file, Function<String, T> parser) {
     this.file = file;
@@ -50,7 +51,7 @@ public final class GrowingLines<T> {
         forget();
       }
       while (channel.size() > end && readChunk(channel)) {
-        // the next chunk
+        // readChunk does the work
       }
     }
     if (snapshot.size() != values.size()) {
@@ -59,7 +60,7 @@ public final class GrowingLines<T> {
     return snapshot;
   }
 
-  /** Parses the complete lines in the next bytes. Returns whether there were any. */
+  /** Parses the complete lines in the next chunk. Returns whether there were any. */
   private boolean readChunk(FileChannel channel) throws IOException {
     byte[] chunk = bytes(channel, end, (int) Math.min(1 << 24, channel.size() - end));
     int length = chunk.length;
@@ -94,7 +95,7 @@ public final class GrowingLines<T> {
   private static byte[] bytes(FileChannel channel, long position, int length) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocate(length);
     while (buffer.hasRemaining() && channel.read(buffer, position + buffer.position()) > 0) {
-      // until the end
+      // read until the buffer is full or the file ends
     }
     return Arrays.copyOf(buffer.array(), buffer.position());
   }

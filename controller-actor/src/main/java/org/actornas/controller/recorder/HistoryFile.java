@@ -28,10 +28,10 @@ import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code history.jsonl}: a JSON object for each evaluated architecture. A number that is not finite
- * is a string, {@code "Infinity"} or {@code "NaN"}. If a program has evaluated the architecture,
- * the line has {@code numbers} instead of {@code perplexity}, and a decision that is not made is
- * null.
+ * {@code history.jsonl}: a JSON object for each evaluated architecture. A non-finite number is
+ * written as a string: {@code "Infinity"} or {@code "NaN"}. If a program has evaluated the
+ * architecture, the line has {@code numbers} instead of {@code perplexity}. Inactive decisions are
+ * written as null.
  */
 public final class HistoryFile {
   private static final JsonMapper JSON =
@@ -47,7 +47,7 @@ public final class HistoryFile {
 
   private HistoryFile() {}
 
-  /** The keys of a cell's line, in their order. */
+  /** The JSON keys, in order, for an evaluated cell. */
   @SuppressWarnings("ArrayRecordComponent") // lines are never compared
   private record CellLine(
       String stage,
@@ -65,9 +65,9 @@ public final class HistoryFile {
   /**
    * The JSON keys, in order, for an architecture that a program evaluated.
    *
-   * @param failure present only if the program failed
-   * @param stopped present only if the program was stopped early
-   * @param promotions present only if the program has passed a rung
+   * @param failure the reason why the program failed; omitted if it succeeded
+   * @param stopped whether the program was stopped early; omitted if false
+   * @param promotions the number of rungs that the program has passed; omitted if 0
    */
   private record ProgramLine(
       String stage,
@@ -93,7 +93,7 @@ public final class HistoryFile {
                 evaluated.stage().label(),
                 evaluated.epoch(),
                 evaluated.step(),
-                made(evaluated.architecture(), space),
+                active(evaluated.architecture(), space),
                 evaluated.reward(),
                 evaluated.report().get().numbersByName(),
                 evaluated.origin().entropy(),
@@ -122,10 +122,10 @@ public final class HistoryFile {
     }
   }
 
-  private static List<@Nullable Integer> made(Architecture architecture, SearchSpace space) {
+  private static List<@Nullable Integer> active(Architecture architecture, SearchSpace space) {
     List<@Nullable Integer> decisions = new ArrayList<>();
-    for (boolean made : space.made(architecture.decisions())) {
-      decisions.add(made ? architecture.decision(decisions.size()) : null);
+    for (boolean active : space.active(architecture.decisions())) {
+      decisions.add(active ? architecture.decision(decisions.size()) : null);
     }
     return decisions;
   }
@@ -167,7 +167,7 @@ public final class HistoryFile {
       if (!(JSON.readTree(text) instanceof ObjectNode line)) {
         throw new IllegalArgumentException("is no JSON object");
       }
-      line.putIfAbsent("failure", TextNode.valueOf("")); // missing in most lines
+      line.putIfAbsent("failure", TextNode.valueOf("")); // most lines omit these keys
       line.putIfAbsent("stopped", BooleanNode.FALSE);
       line.putIfAbsent("promotions", IntNode.valueOf(0));
       return JSON.treeToValue(line, type);
@@ -198,16 +198,16 @@ public final class HistoryFile {
   }
 
   /**
-   * Returns the architecture of a line. A decision that is not made is null, or 0 in files from
-   * older releases.
+   * Returns the architecture of a line. An inactive decision is stored as null, or as 0 in files
+   * from older releases.
    */
   private static Architecture chosen(List<@Nullable Integer> decisions, SearchSpace space) {
     Architecture architecture =
         architecture(
             decisions.stream().mapToInt(choice -> choice == null ? 0 : choice).toArray(), space);
-    boolean[] made = space.made(architecture.decisions());
-    for (int step = 0; step < made.length; step++) {
-      if (made[step] && decisions.get(step) == null) {
+    boolean[] active = space.active(architecture.decisions());
+    for (int step = 0; step < active.length; step++) {
+      if (active[step] && decisions.get(step) == null) {
         throw new IllegalArgumentException("lacks the decision " + space.name(step));
       }
     }

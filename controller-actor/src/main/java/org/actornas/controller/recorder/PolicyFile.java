@@ -24,8 +24,8 @@ import org.actornas.protocol.wire.VariablesRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code checkpoints/policy.json}, which a search writes when it ends: the number of updates that
- * its policy has applied, and the file with the variables of the policy.
+ * The file {@code checkpoints/policy.json}, which a search writes when it ends. It records the
+ * number of policy updates and points to the file that holds the policy's variables.
  */
 public final class PolicyFile {
   private static final int FORMAT = 1;
@@ -39,9 +39,6 @@ public final class PolicyFile {
   private record Keys(
       @Nullable Integer version, @Nullable Long policyVersion, @Nullable String variables) {}
 
-  /**
-   * @param run the run's folder
-   */
   public PolicyFile(Path run) {
     this.file = run.resolve("checkpoints").resolve("policy.json");
   }
@@ -49,8 +46,8 @@ public final class PolicyFile {
   /**
    * Writes the file.
    *
-   * @param version updates that the policy has applied
-   * @param hash SHA-256 of the file with the variables, which is part of a checkpoint
+   * @param version the number of updates that the policy has applied
+   * @param hash the SHA-256 hash of the checkpoint file that holds the variables
    */
   void write(long version, String hash, FileChanges changes) throws IOException {
     String text =
@@ -58,7 +55,7 @@ public final class PolicyFile {
     changes.write(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Deletes the file, because the search is resumed. */
+  /** Deletes the file. Called when the search is resumed. */
   void delete(FileChanges changes) throws IOException {
     changes.delete(file);
   }

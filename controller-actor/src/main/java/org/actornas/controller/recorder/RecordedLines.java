@@ -13,8 +13,8 @@ import org.actornas.checkpoint.DamagedFileException;
  * The lines of a text file of a run.
  *
  * @param lines the parsed lines, in order
- * @param torn whether the last line has no line feed, because the process ended while it wrote the
- *     line. Such a line is left out.
+ * @param torn whether the last line has no line feed, because the process exited while writing it.
+ *     Such a line is left out.
  */
 public record RecordedLines<T>(List<T> lines, boolean torn) {
   public RecordedLines {
@@ -26,7 +26,8 @@ public record RecordedLines<T>(List<T> lines, boolean torn) {
    *
    * @param header the first line; empty if the file has none. Files from older releases may lack
    *     the last columns.
-   * @param parser throws {@link IllegalArgumentException} if a line is invalid
+   * @param parser a function that parses one line. It throws {@link IllegalArgumentException} if a
+   *     line is invalid
    * @throws DamagedFileException if a line is invalid
    */
   public static <T> RecordedLines<T> read(Path file, String header, Function<String, T> parser)

@@ -41,12 +41,12 @@ public final class RunFiles implements AutoCloseable {
   private final InstantSource clock;
   private final Curves curves;
 
-  /** All open files, by their name in the run's folder. */
+  /** All open files, keyed by path relative to the run's folder. */
   private final Map<String, GrowingFile> growing;
 
   /**
-   * The TensorBoard files that earlier processes of this run wrote, by name in the run's folder.
-   * Each value is the part that the last checkpoint covers.
+   * The TensorBoard files that earlier processes of this run wrote, keyed by relative path. Each
+   * value is the part that the last checkpoint covers.
    */
   private final Map<String, Extent> earlier;
 
@@ -89,10 +89,10 @@ public final class RunFiles implements AutoCloseable {
    * Opens the files.
    *
    * @param run the run's folder, which must exist
-   * @param host name of this machine
-   * @param changes makes the changes to the folder
+   * @param host the name of this machine
+   * @param changes the object that performs the file operations in the run's folder
    * @param settings the settings that TensorBoard shows, by key
-   * @param drawing draws a cell for TensorBoard, where supported
+   * @param drawing a function that draws a cell for TensorBoard, where supported
    * @param kept the part of each file that the last checkpoint covers, by name; empty for a new run
    */
   static RunFiles open(
@@ -196,7 +196,7 @@ public final class RunFiles implements AutoCloseable {
 
   /**
    * Makes the new bytes visible to readers. If that fails, {@link #force} tries again and reports
-   * why.
+   * any error.
    */
   private void flush() {
     for (GrowingFile file : growing.values()) {

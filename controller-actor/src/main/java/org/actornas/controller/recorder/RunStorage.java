@@ -26,7 +26,9 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.WeightsSnapshot;
 
-/** The files of a run, opened by the leader of its search: the record and the checkpoints. */
+/**
+ * Gives the leader of a search access to the run's {@linkplain RunFiles record} and checkpoints.
+ */
 public final class RunStorage implements AutoCloseable {
   /**
    * The working folder of the programs that evaluate architectures. Nothing else uses its files.
@@ -64,8 +66,8 @@ public final class RunStorage implements AutoCloseable {
    * @param run the run's folder, which must exist
    * @param identity the corpus and the settings of the search
    * @param settings the settings that TensorBoard shows, by key
-   * @param host name of this machine
-   * @param drawing draws a cell for TensorBoard, where supported
+   * @param host the name of this machine
+   * @param drawing a function that draws a cell for TensorBoard, where supported
    * @throws UnfitFilesException if the files are damaged, belong to another search, or were written
    *     by an earlier version of the program
    */
@@ -129,12 +131,12 @@ public final class RunStorage implements AutoCloseable {
     return run.resolve(EVALUATIONS).resolve("copies");
   }
 
-  /** Returns whether a run has a folder for checkpoints, so that the search may be resumed. */
+  /** Returns whether a run has a checkpoint folder. Without one, the search cannot be resumed. */
   public static boolean exists(Path run) {
     return Files.isDirectory(run.resolve(CHECKPOINTS));
   }
 
-  /** Reads the memory buffer of a run's last checkpoint, for another search. */
+  /** Reads the memory buffer from a run's last checkpoint, so that another search can reuse it. */
   public static BufferSnapshot buffer(Path run) throws IOException {
     return new CheckpointFolder(run.resolve(CHECKPOINTS), SavedSearchFormat.VERSION)
         .restore(SavedSearchFormat::buffer)
@@ -189,7 +191,7 @@ public final class RunStorage implements AutoCloseable {
   }
 
   /**
-   * Saves a checkpoint that covers the record so far, and waits until it is on disk.
+   * Saves a checkpoint that covers everything recorded so far, and waits until it is on disk.
    *
    * @param isLast whether the search has ended. If it has, {@link PolicyFile} is written too
    * @return the path of the checkpoint's manifest
@@ -213,7 +215,7 @@ public final class RunStorage implements AutoCloseable {
     return parts.manifest();
   }
 
-  /** Deletes the copies of folders that no worker will need. */
+  /** Deletes the copies of evaluation folders that are no longer needed. */
   private void deleteCopies(SearchSnapshot search) {
     try {
       for (Path copy : Disk.list(copies(fence.run()))) {
@@ -223,7 +225,7 @@ public final class RunStorage implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // Most runs have no copies folder. After any other error, the next checkpoint retries.
+      // Ignored: most runs have no such folder. Otherwise, the next checkpoint tries again.
     }
   }
 

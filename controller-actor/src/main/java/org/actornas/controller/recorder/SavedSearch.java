@@ -10,10 +10,9 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 
 /**
  * A checkpoint of a search. All parts are from the same moment, except that the weights may already
- * contain pushes of open tasks.
+ * contain updates from unfinished tasks.
  *
- * @param files the part of each growing file that the checkpoint covers, by name in the run's
- *     folder
+ * @param files the part of each append-only file that the checkpoint covers, keyed by relative path
  */
 public record SavedSearch(
     SearchSnapshot search,
@@ -22,7 +21,7 @@ public record SavedSearch(
     WeightsSnapshot weights,
     Map<String, Extent> files) {
 
-  /** Returns the checkpoint without the shared weights, which take much memory. */
+  /** Returns the checkpoint without the shared weights, which use a lot of memory. */
   public SavedSearch withoutWeights() {
     return new SavedSearch(
         search, policy, buffer, new WeightsSnapshot(weights.version(), List.of(), Map.of()), files);

@@ -33,10 +33,11 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 
 /**
- * Writes and reads the parts of a checkpoint. {@code state} is JSON and contains everything that is
- * small. {@code policy} contains the variables of the policy. {@code weights} contains the blocks
- * of the shared weights one after another (float32, little-endian, row-major). Large models spill
- * over into {@code weights-2} and so on, so that several threads can read them.
+ * Writes and reads the parts of a checkpoint. {@code state} is JSON and contains everything except
+ * the policy's variables and the weight values. {@code policy} contains the variables of the
+ * policy. {@code weights} contains the blocks of the shared weights one after another (float32,
+ * little-endian, row-major). Large models spill over into {@code weights-2} and so on, so that
+ * several threads can read them.
  */
 final class SavedSearchFormat {
   /** The version of the format. Checkpoints of other versions are rejected. */
@@ -46,7 +47,7 @@ final class SavedSearchFormat {
   private static final String STATE = "state";
   private static final String WEIGHTS = "weights";
 
-  /** The approximate number of weights in one part: 64 MiB. */
+  /** The approximate number of weights in one part. That many weights take up 64 MiB. */
   private static final int PART_SIZE = 1 << 24;
 
   private static final JsonMapper JSON =

@@ -5,8 +5,9 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Frames bytes as a record of TensorFlow's TFRecord format: the length (8 bytes), its checksum (4),
- * the bytes, their checksum (4). Integers are little-endian. A checksum is a masked CRC32C.
+ * Frames bytes as a record of TensorFlow's TFRecord format. A record consists of the length (8
+ * bytes), the length's checksum (4 bytes), the data, and the data's checksum (4 bytes). Integers
+ * are little-endian. A checksum is a masked CRC32C.
  */
 final class TfRecord {
   private static final int MASK_DELTA = 0xA282EAD8;

@@ -5,13 +5,14 @@ package org.actornas.controller.search;
  * staleness of a step is the number of policy updates since its cells were sampled.
  *
  * @param schedule the order of shared training and controller steps
- * @param maxLag L: a step may be sampled only if at most L earlier steps still await their policy
- *     update. In {@link Schedule#ALTERNATING}, the staleness is then at most L. With 0, learning is
- *     strictly on-policy
- * @param maxStaleness the largest staleness of a step that the policy still learns from, in {@link
+ * @param maxLag the limit L on how far sampling may run ahead of learning. A step may be sampled
+ *     only if at most L earlier steps still await their policy update. In {@link
+ *     Schedule#ALTERNATING}, the staleness is then at most L. If L is 0, learning is strictly
+ *     on-policy
+ * @param maxStaleness the staleness above which a step is dropped. Applies only to {@link
  *     Schedule#OVERLAPPED}
- * @param maxImportanceWeight c, at least 1: the weight of a stale cell is {@code min(pi_now /
- *     pi_then, c)}
+ * @param maxImportanceWeight the cap on a stale cell's importance weight, at least 1. The weight is
+ *     the cell's current probability divided by its probability when it was sampled
  */
 public record Asynchrony(
     Schedule schedule, int maxLag, int maxStaleness, double maxImportanceWeight) {

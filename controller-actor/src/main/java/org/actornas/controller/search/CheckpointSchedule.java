@@ -61,19 +61,19 @@ final class CheckpointSchedule {
     failure = Optional.of(reason);
   }
 
-  /** Why no checkpoint can be saved, as text for the user; empty while checkpoints succeed. */
+  /** A user-facing explanation of why checkpoints cannot be saved; empty while they succeed. */
   Optional<String> trouble(long now) {
     return failure.map(
         reason ->
             "no checkpoint could be saved for %d s: %s".formatted(age(now).toSeconds(), reason));
   }
 
-  /** The age of the last checkpoint: the work that a crash would cost. */
+  /** The age of the last checkpoint, which is how much work a crash would lose. */
   Duration age(long now) {
     return Duration.ofNanos(now - saved);
   }
 
-  /** Whether checkpoints have failed for too long, or the current one takes too long. */
+  /** Whether checkpoints have been failing for too long, or the current one is taking too long. */
   boolean isOverdue(long now) {
     return (failure.isPresent() && age(now).compareTo(settings.maxAge()) > 0)
         || (saving && now - begun > settings.maxAge().toNanos());

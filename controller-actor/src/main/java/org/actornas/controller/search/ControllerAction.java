@@ -33,7 +33,7 @@ public sealed interface ControllerAction<W> {
   /** Sample cells from the memory buffer; answered by {@link ControllerCore#onRemembered}. */
   record Remember<W>(long counter, int count) implements ControllerAction<W> {}
 
-  /** Let the strategy begin its next update; not answered. */
+  /** Let the strategy begin its next update. No answer is expected. */
   record Prepare<W>(List<Architecture> remembered) implements ControllerAction<W> {}
 
   /** Let the strategy learn; answered by {@link ControllerCore#onLearned}. */
@@ -55,9 +55,7 @@ public sealed interface ControllerAction<W> {
    */
   record Save<W>(SearchSnapshot search, boolean isLast) implements ControllerAction<W> {}
 
-  /**
-   * Report that the search is paused. The controller has saved a checkpoint or failed to save one.
-   */
+  /** Report that the search is paused. Issued after the checkpoint attempt, even if it failed. */
   record Rest<W>() implements ControllerAction<W> {}
 
   /**

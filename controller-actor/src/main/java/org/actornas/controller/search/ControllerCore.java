@@ -17,20 +17,22 @@ import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 
 /**
- * Decides what a search does. Callers report what has happened, and then carry out {@link
- * #actions}.
+ * The decision logic of the controller. The caller reports each event, and then carries out the
+ * resulting {@link #actions}.
  *
  * <p>The core sends the policy and the memory buffer one request at a time, and waits for the
  * answer. It takes a checkpoint only when no request is pending, so that the saved parts are
- * consistent. The saved weights may already contain the pushes of open tasks. The store remembers
- * the outcomes of these pushes, so repeating a task does not change the weights again.
+ * consistent. The saved weights may already contain updates from unfinished tasks. The weight store
+ * remembers the outcomes of these tasks, so repeating one does not change the weights again.
  *
  * <p>Times are nanoseconds from a monotonic clock.
  *
  * @param <W> the type of a worker's address, for example {@code ActorRef}
  */
 public final class ControllerCore<W> {
-  /** The search fails if its program has failed for this many architectures and never succeeded. */
+  /**
+   * The search fails after this many failed program evaluations, unless at least one has succeeded.
+   */
   private static final int HOPELESS = 10;
 
   private final SearchState state;
@@ -119,7 +121,7 @@ public final class ControllerCore<W> {
     @Override
     public void exhausted(Leases.Lost lost, String reason) {
       if (lost.task() instanceof Task.ScratchTraining) {
-        // failing here would discard the result that the search already has
+        // Fail only this task, because failing the search would discard its result.
         onDone(lost.id(), lost.worker(), Outcome.Evaluated.FAILED, now);
       } else {
         fail(reason);
@@ -139,8 +141,7 @@ public final class ControllerCore<W> {
   /**
    * Handles a request for work.
    *
-   * @param currentLease the only lease that the worker has, which is nearly done; empty if it has
-   *     none
+   * @param currentLease the lease that the worker is about to finish; empty if the worker is idle
    */
   public void onRequest(WorkerDescription worker, Optional<LeaseId> currentLease, W ref, long now) {
     this.now = now;
@@ -194,7 +195,7 @@ public final class ControllerCore<W> {
    * Handles a lease that a worker gives back.
    *
    * @param isLost whether the failure is unrelated to the task, for example because the store does
-   *     not answer. Such a failure is not counted
+   *     not answer. Such a failure does not count towards the attempt limit
    */
   public void onFailed(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
     this.now = now;
@@ -252,7 +253,7 @@ public final class ControllerCore<W> {
     proceed();
   }
 
-  /** The memory buffer has sampled the cells that the policy reconstructs. */
+  /** Handles the memory buffer's sample of cells for the policy to reconstruct. */
   public void onRemembered(List<Architecture> cells, long now) {
     this.now = now;
     actions.add(requests.remembered(cells));
@@ -359,7 +360,7 @@ public final class ControllerCore<W> {
     }
   }
 
-  /** Ends the search with its result so far. */
+  /** Ends the search early and keeps its best result so far. */
   public void onStop(String reason, long now) {
     this.now = now;
     if (stage == Stage.SEARCHING) {
@@ -404,14 +405,14 @@ public final class ControllerCore<W> {
       effects.history().forEach(line -> log.candidateScored(scored.taskId(), line));
     } else if (event instanceof SearchEvent.CandidateRetrained retrained) {
       effects.history().forEach(line -> log.candidateRetrained(retrained.taskId(), line));
-      checkpoints.request(); // a crash must not cost a long training run
+      checkpoints.request(); // save now, because training from scratch is expensive to repeat
     }
     effects.stale().forEach(log::rewardStale);
   }
 
   /**
-   * Starts everything that can start now. Leasing can use up the waiting tasks, so the policy is
-   * asked again afterwards.
+   * Starts all work that is ready. Granting leases can empty the task queue, so the policy is then
+   * asked for more architectures.
    */
   private void proceed() {
     askPolicy();
@@ -450,8 +451,8 @@ public final class ControllerCore<W> {
   }
 
   /**
-   * Returns the next action; empty if the controller must wait for workers. In the meantime, the
-   * strategy begins its next update.
+   * Returns the next action; empty if the controller must wait for workers. Idle time is used to
+   * prepare the strategy's next update.
    */
   private Optional<Next> next() {
     Next next = state.next();
@@ -464,9 +465,9 @@ public final class ControllerCore<W> {
   }
 
   /**
-   * Whether it is too early to sample an architecture for a program. An evaluation can take hours.
-   * So an architecture is sampled only when a worker waits for it. Until then, the policy can learn
-   * from more results.
+   * Whether it is too early to sample an architecture for a program. An evaluation can take hours,
+   * so sampling is deferred until a worker is waiting. This lets the policy learn from as many
+   * results as possible first.
    */
   private boolean isTooEarly(Next next) {
     return samplesOnDemand

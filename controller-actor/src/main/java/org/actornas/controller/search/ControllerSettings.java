@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param search the schedule
  * @param usesMemory whether the strategy fills and reads the memory buffer
  * @param rewardEntropyWeight the weight of a cell's entropy in its reward
- * @param leases rules for workers
+ * @param leases the timeouts and limits for leasing tasks to workers
  * @param checkpoints when the search is saved
  */
 public record ControllerSettings(
@@ -22,9 +22,9 @@ public record ControllerSettings(
   /**
    * The sizes of the training text and of its minibatches.
    *
-   * @param streamLength number of positions in a training stream
-   * @param streamSteps T, the number of time steps in a minibatch of shared training
-   * @param vocabulary number of words in the vocabulary
+   * @param streamLength the number of positions in a training stream
+   * @param streamSteps the number of time steps T in a minibatch of shared training
+   * @param vocabulary the number of words in the vocabulary
    */
   public record TextSizes(int streamLength, int streamSteps, int vocabulary) {}
 
@@ -32,8 +32,8 @@ public record ControllerSettings(
    * When a search is saved.
    *
    * @param interval the time between checkpoints. A checkpoint is also saved after each epoch
-   * @param maxAge the largest age of the last checkpoint. If checkpoints fail for longer, no tasks
-   *     are leased
+   * @param maxAge how old the last checkpoint may become while new ones fail. Beyond this age,
+   *     leasing stops
    */
   public record Checkpoints(Duration interval, Duration maxAge) {}
 

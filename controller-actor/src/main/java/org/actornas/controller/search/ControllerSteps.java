@@ -63,7 +63,7 @@ final class ControllerSteps {
   /**
    * An update that the policy can apply now.
    *
-   * @param staleness policy updates since the cells were sampled
+   * @param staleness the number of policy updates since the cells were sampled
    * @param baseline the baseline after the update
    */
   record Ready(Results results, long staleness, Baseline baseline) {}
@@ -77,7 +77,6 @@ final class ControllerSteps {
     steps.add(new Step(task, drawn));
   }
 
-  /** The number of steps. */
   int size() {
     return steps.size();
   }
@@ -98,7 +97,7 @@ final class ControllerSteps {
         .findFirst();
   }
 
-  /** Stores the results of a step. Returns its lines for the history. */
+  /** Stores the results of a step. Returns the lines to append to the history. */
   List<EvaluatedArchitecture> rewarded(int epoch, SearchEvent.RewardAccepted event) {
     Step step =
         find(event.taskId())
@@ -133,8 +132,8 @@ final class ControllerSteps {
   }
 
   /**
-   * Returns the reward that the policy learns from. If a program reported the reward, the reward's
-   * rank is used instead.
+   * Returns the reward that the policy learns from. A reward reported by a program is replaced with
+   * its rank.
    */
   private double learned(Step step, Outcome.Evaluated outcome, int index) {
     double entropy = step.drawn.entropies().get(index);
@@ -196,7 +195,7 @@ final class ControllerSteps {
   List<StaleStep> dropStale(long policyVersion) {
     List<StaleStep> dropped = new ArrayList<>();
     if (!asynchrony.isOverlapped()) {
-      return dropped; // the lag bounds the staleness
+      return dropped; // nothing to drop, because maxLag already limits the staleness
     }
     for (Optional<Step> step = next();
         step.isPresent() && step.get().staleness(policyVersion) > asynchrony.maxStaleness();
@@ -215,7 +214,7 @@ final class ControllerSteps {
   /**
    * A snapshot of a step.
    *
-   * @param outcome empty until its rewards arrive
+   * @param outcome the result of the evaluation; empty until the rewards arrive
    */
   record SavedStep(
       Task.Evaluation task, SearchEvent.StepSampled drawn, Optional<Outcome.Evaluated> outcome) {}
@@ -223,9 +222,9 @@ final class ControllerSteps {
   /**
    * A snapshot of all steps.
    *
-   * @param steps in the order of sampling
-   * @param rewarded tasks whose rewards have arrived, in the order of arrival
-   * @param ranked rewards of all programs that succeeded
+   * @param steps the steps, in the order of sampling
+   * @param rewarded the IDs of the tasks whose rewards have arrived, in the order of arrival
+   * @param ranked the rewards of all programs that succeeded
    */
   record Snapshot(List<SavedStep> steps, List<Long> rewarded, List<Double> ranked) {}
 

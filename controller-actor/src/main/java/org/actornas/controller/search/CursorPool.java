@@ -11,16 +11,17 @@ import java.util.TreeMap;
 import org.actornas.protocol.work.StreamCursor;
 
 /**
- * The positions of shared training in the training streams. Tasks that run at the same time have
- * different cursors. There are at least two cursors. A task continues where the last task with the
- * same cursor ended. A cursor wraps around at the end of the text. A new cursor starts far from the
- * places where the others started. Cursors take turns, so that none falls behind when fewer tasks
- * run.
+ * A pool of cursors for shared training. A cursor is a read position in the training text. Tasks
+ * that run at the same time have different cursors. There are at least two cursors. A task
+ * continues where the last task with the same cursor ended. A cursor wraps around at the end of the
+ * text. A new cursor starts far from the places where the others started. Cursors are used in
+ * rotation, so that all of them advance even if there are fewer tasks than cursors.
  */
 final class CursorPool {
   /**
-   * The smallest number of cursors. A worker can hold two leases. With a minimum of one cursor, the
-   * result of a search would depend on when the first worker requests its second lease.
+   * The minimum number of cursors, which equals the number of leases that a worker can hold. With a
+   * lower minimum, the result of a search would depend on when the first worker requests its second
+   * lease.
    */
   private static final int FEWEST = 2;
 
@@ -33,8 +34,8 @@ final class CursorPool {
   private final Deque<Integer> resting = new ArrayDeque<>();
 
   /**
-   * @param length number of positions in a training stream
-   * @param steps T, the number of time steps in a minibatch. Cursors start at multiples of T
+   * @param length the number of positions in a training stream
+   * @param steps the number of time steps T in a minibatch. Cursors start at multiples of T
    */
   CursorPool(int length, int steps) {
     this.length = length;
@@ -90,7 +91,6 @@ final class CursorPool {
     return cursor;
   }
 
-  /** The number of cursors. */
   int size() {
     return cursors.size();
   }
@@ -98,7 +98,7 @@ final class CursorPool {
   /**
    * A snapshot of the pool.
    *
-   * @param resting free cursors, in the order in which they became free
+   * @param resting the free cursors, in the order in which they became free
    * @param assigned the cursor of each open task that has been leased, by task
    */
   record Snapshot(List<StreamCursor> resting, Map<Long, StreamCursor> assigned) {}
@@ -127,8 +127,8 @@ final class CursorPool {
   }
 
   /**
-   * Returns where a new cursor starts. The starts follow van der Corput's sequence: 0, 1/2, 1/4,
-   * 3/4, 1/8 ... of the stream.
+   * Returns where a new cursor starts. The start positions follow the van der Corput sequence: 0,
+   * 1/2, 1/4, 3/4, 1/8 ... of the stream.
    */
   private int start(int id) {
     double fraction = 0;

@@ -9,7 +9,7 @@ import org.actornas.protocol.architecture.Architecture;
 
 /**
  * Finds the result of a search: the best of the final candidates on the validation split. The
- * candidates of one task race, so that the worker can drop bad ones early.
+ * candidates in a task compete in a race, so that the worker can drop bad ones early.
  */
 final class Derivation {
   private final int raceSize;
@@ -19,7 +19,7 @@ final class Derivation {
   private long firstTask;
 
   /**
-   * @param raceSize number of candidates in one task
+   * @param raceSize the number of candidates in one task
    */
   Derivation(int raceSize) {
     this.raceSize = raceSize;
@@ -53,7 +53,7 @@ final class Derivation {
   }
 
   /**
-   * Stores the scores of a race. Returns their lines for the history.
+   * Stores the scores of a race. Returns the lines to append to the history.
    *
    * @param epoch the last epoch of the search
    */
@@ -97,7 +97,7 @@ final class Derivation {
   /**
    * A snapshot of the derivation.
    *
-   * @param candidates empty until they have been sampled
+   * @param candidates the final candidates; empty until they have been sampled
    * @param firstTask the number of the first task
    * @param scored the scored candidates, in the order of arrival
    */

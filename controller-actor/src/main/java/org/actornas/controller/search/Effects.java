@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The consequences of an event.
  *
- * @param tasks new tasks for workers
- * @param history newly evaluated architectures
- * @param stale controller steps that were dropped, because they were too old to learn from
+ * @param tasks the new tasks for workers
+ * @param history the newly evaluated architectures
+ * @param stale the controller steps that were dropped, because they were too old to learn from
  */
 public record Effects(
     List<Task> tasks, List<EvaluatedArchitecture> history, List<StaleStep> stale) {

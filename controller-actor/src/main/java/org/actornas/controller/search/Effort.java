@@ -7,8 +7,8 @@ import org.actornas.protocol.work.Outcome;
  * The cost of a search so far, summed over all processes that have led it.
  *
  * @param nanos the nanoseconds spent in each phase
- * @param minibatches number of minibatches of shared training
- * @param evaluatedTokens number of tokens that were predicted to evaluate cells
+ * @param minibatches the number of minibatches of shared training
+ * @param evaluatedTokens the number of tokens processed while evaluating cells
  */
 public record Effort(Map<Phase, Long> nanos, long minibatches, long evaluatedTokens) {
   public static final Effort NONE = new Effort(Map.of(), 0, 0);

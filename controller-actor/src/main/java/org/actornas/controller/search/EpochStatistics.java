@@ -6,11 +6,11 @@ import java.util.OptionalDouble;
 import org.actornas.controller.policy.PolicyUpdate;
 
 /**
- * Sums over the controller steps of an epoch. Immutable.
+ * Running totals for the controller steps of an epoch. Immutable.
  *
- * @param best lowest perplexity of the evaluated cells
- * @param worst highest perplexity of the evaluated cells
- * @param sums all other sums and counts. A missing one is 0
+ * @param best the lowest perplexity of the evaluated cells
+ * @param worst the highest perplexity of the evaluated cells
+ * @param sums all other sums and counts. A missing key counts as 0
  */
 public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) {
   /** The statistics at the start of an epoch. */
@@ -75,8 +75,9 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
   /**
    * Adds a policy update.
    *
-   * @param staleness number of updates that the policy applied since it sampled the step's cells
-   * @param importanceWeight mean importance weight of the step's cells
+   * @param staleness the number of updates that the policy applied since it sampled the step's
+   *     cells
+   * @param importanceWeight the mean importance weight of the step's cells
    */
   EpochStatistics updated(PolicyUpdate update, long staleness, double importanceWeight) {
     if (update.outcome() == PolicyUpdate.Outcome.DROPPED_NOT_FINITE) {

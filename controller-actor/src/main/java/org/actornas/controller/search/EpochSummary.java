@@ -8,9 +8,9 @@ import java.util.Optional;
  *
  * @param epoch the number of the epoch, from 1
  * @param learningRate the learning rate of the shared weights
- * @param training sums over the shared training
- * @param statistics sums over the controller steps
- * @param best see {@link SearchState#best}
+ * @param training the totals for shared training
+ * @param statistics the totals for the controller steps
+ * @param best the best architecture, as defined by {@link SearchState#best}
  */
 public record EpochSummary(
     int epoch,
@@ -33,7 +33,7 @@ public record EpochSummary(
     return best.map(EvaluatedArchitecture::perplexity).orElse(Double.NaN);
   }
 
-  /** The highest reward that a program has reported; NaN with shared weights. */
+  /** The highest reward that a program has reported; NaN if the search uses shared weights. */
   double bestReward() {
     return best.filter(line -> line.report().isPresent())
         .map(EvaluatedArchitecture::reward)

@@ -12,12 +12,12 @@ import org.actornas.protocol.work.Report;
 /**
  * An evaluated architecture: one line of a run's history.
  *
- * @param perplexity the perplexity with the shared weights, or after training from scratch; NaN if
- *     a program has evaluated the architecture
- * @param reward the reward, including the entropy term; 0 for a candidate. For a program, this is
- *     the reported reward, or NaN if the program failed
- * @param report the report of the program that evaluated the architecture; empty with shared
- *     weights
+ * @param perplexity the perplexity with the shared weights, or after training from scratch. It is
+ *     NaN if a program has evaluated the architecture
+ * @param reward the reward, including the entropy term. It is 0 for a final candidate. For a
+ *     program, this is the reported reward, or NaN if the program failed
+ * @param report the report of the program that evaluated the architecture; empty if the search uses
+ *     shared weights
  */
 public record EvaluatedArchitecture(
     Position position,
@@ -34,15 +34,15 @@ public record EvaluatedArchitecture(
    *     minibatch. {@link Phase#DERIVATION}: on the whole validation split. {@link
    *     Phase#RETRAINING}: on the whole validation split, after training from scratch
    * @param epoch the number of the epoch, from 1
-   * @param step the number of the controller step in the whole search, from 0. In the other stages,
-   *     the number of the candidate, from 0
+   * @param step the number of the controller step in the whole search, from 0. During derivation
+   *     and retraining, it is the number of the candidate, from 0
    */
   public record Position(Phase stage, int epoch, long step) {}
 
   /**
    * The policy, the worker and the weights that led to a result.
    *
-   * @param entropy the entropy of the policy when it sampled the architecture, nats
+   * @param entropy the entropy of the policy when it sampled the architecture, in nats
    * @param worker the worker that evaluated the architecture
    * @param policyVersion the version of the policy that sampled the architecture
    * @param weightsVersion the version of the shared weights
@@ -50,8 +50,8 @@ public record EvaluatedArchitecture(
   public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {}
 
   /**
-   * Puts the best architecture first: by perplexity or, if a program has evaluated the
-   * architectures, by reward. NaN comes last.
+   * Orders architectures from best to worst. Cells are compared by perplexity, and program results
+   * by reward. NaN comes last.
    */
   public static final Comparator<EvaluatedArchitecture> BEST_FIRST =
       Comparator.comparingDouble(EvaluatedArchitecture::perplexity)
@@ -69,8 +69,8 @@ public record EvaluatedArchitecture(
   }
 
   /**
-   * Returns the best distinct architectures with a result, the best first. An architecture that was
-   * evaluated several times is returned once, with its best result.
+   * Returns the top architectures, best first. Failed evaluations are left out. An architecture
+   * that was evaluated several times is returned once, with its best result.
    *
    * @param most the maximum number to return
    */

@@ -23,13 +23,15 @@ import org.actornas.protocol.work.WorkerDescription;
 public final class LeaseDesk<W> {
 
   /**
-   * The limits for workers.
+   * The settings for leasing tasks to workers.
    *
    * @param corpusHash the hash of the corpus that every worker must have read
    * @param leaseTimeout how long a lease lasts without being renewed
    * @param trainAtOnce how many workers may train at the same time
-   * @param maxAttempts how many failed attempts at one task end the search
-   * @param stallTimeouts how many lease timeouts without progress end the search
+   * @param maxAttempts the attempt limit. The search fails once a single task has failed this many
+   *     times
+   * @param stallTimeouts how long the search may go without progress before it fails, as a multiple
+   *     of {@code leaseTimeout}
    */
   public record Rules(
       String corpusHash,
@@ -47,7 +49,10 @@ public final class LeaseDesk<W> {
     /** Returns the work for a task that is about to be leased. */
     Work workFor(Task task);
 
-    /** The minimum number of pushes that the store must have applied. */
+    /**
+     * The oldest version of the shared weights that a new lease may use. It equals the number of
+     * finished training tasks.
+     */
     long weightsVersion();
 
     /** Sends a message to a worker. */
@@ -72,7 +77,8 @@ public final class LeaseDesk<W> {
   private long lastFailureAt;
 
   /**
-   * @param term leadership term, part of every lease; results from earlier terms are rejected
+   * @param term the leadership term, which is part of every lease. Results from earlier terms are
+   *     rejected
    */
   public LeaseDesk(Rules rules, long term, Search<W> search, SearchLog log, long now) {
     this.rules = rules;
@@ -88,7 +94,7 @@ public final class LeaseDesk<W> {
     leases.add(task);
   }
 
-  /** Notes that the search makes progress. */
+  /** Records that the search has made progress. */
   public void moved(long now) {
     lastProgress = now;
   }
@@ -96,7 +102,7 @@ public final class LeaseDesk<W> {
   /**
    * Handles a request for work. A worker whose corpus differs from the search's is rejected.
    *
-   * @param currentLease the only lease that the worker has; empty if it has none
+   * @param currentLease the lease that the worker is about to finish; empty if the worker is idle
    * @return whether the worker is new and must be watched for termination
    */
   public boolean request(
@@ -111,7 +117,7 @@ public final class LeaseDesk<W> {
       search.tell(ref, new WorkerProtocol.WorkerRejected(reason));
       return false;
     }
-    // a new actor with a known name: the old actor's termination has not been reported yet
+    // Dismiss any older worker with this name. Its termination has not been reported yet.
     workers.find(id).filter(known -> !known.ref.equals(ref)).ifPresent(old -> dismiss(id, now));
     if (closed) {
       search.tell(ref, new WorkerProtocol.SearchEnded());
@@ -122,7 +128,7 @@ public final class LeaseDesk<W> {
       workers.join(new Workers.Entry<>(worker, ref));
       log.workerJoined(worker);
     }
-    // the worker either never received its other leases or abandoned them
+    // Revoke the worker's other leases, because it never received them or has abandoned them.
     lost(leases.workerLost(id, currentLease), "its worker asked for work again", now);
     workers.waits(id);
     grant(now);
@@ -143,7 +149,7 @@ public final class LeaseDesk<W> {
     }
   }
 
-  /** Extends a lease, because its worker makes progress. */
+  /** Extends a lease at the worker's request. */
   public void renew(LeaseId lease, String workerId, W ref, long now) {
     if (!leases.renew(lease, workerId, now)) {
       search.tell(ref, new WorkerProtocol.LeaseRevoked(lease));
@@ -157,7 +163,7 @@ public final class LeaseDesk<W> {
     return !closed && leases.isHeld(lease, workerId);
   }
 
-  /** Handles a result. Returns the task if the result counts. */
+  /** Handles a result. Returns the task if the result is accepted. */
   public Optional<Task> complete(LeaseId lease, String workerId, Outcome outcome) {
     if (closed) {
       return Optional.empty();
@@ -175,14 +181,14 @@ public final class LeaseDesk<W> {
    * Handles a lease that a worker gives back.
    *
    * @param isLost whether the failure is unrelated to the task, for example because the store does
-   *     not answer. Such a failure is not counted
+   *     not answer. Such a failure does not count towards the attempt limit
    */
   public void fail(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
     if (!closed) {
       Optional<Leases.Lost> taken =
           isLost ? leases.giveBack(lease, workerId) : leases.fail(lease, workerId);
       if (taken.isPresent()) {
-        workers.waitsNoMore(workerId); // the worker requests work again when it is able to
+        workers.waitsNoMore(workerId); // dequeue the worker until it requests work again
         lost(taken.get(), reason, now);
       }
       grant(now);
@@ -215,7 +221,7 @@ public final class LeaseDesk<W> {
             .formatted(seconds(rules.leaseTimeout())),
         now);
     grant(now);
-    // without workers the search waits, because some may still join
+    // A search without workers does not time out, because workers may still join.
     if (leases.openCount() == 0 || paused || workers.all().isEmpty()) {
       moved(now);
     } else if (now - lastProgress > stallTimeout().toNanos()) {
@@ -315,7 +321,7 @@ public final class LeaseDesk<W> {
     return workers.statuses(leases.held(), this::idleReason);
   }
 
-  /** Why a worker has no lease, for users. */
+  /** A user-facing explanation of why a worker has no lease. */
   private String idleReason(String worker) {
     if (paused) {
       return "paused";
@@ -328,7 +334,9 @@ public final class LeaseDesk<W> {
         : "workers.train-at-once is " + rules.trainAtOnce();
   }
 
-  /** Why a lease was last lost or a worker was last rejected; empty if neither has happened. */
+  /**
+   * The reason for the most recent lost lease or rejected worker; empty if there has been neither.
+   */
   public String lastFailure() {
     return lastFailure;
   }

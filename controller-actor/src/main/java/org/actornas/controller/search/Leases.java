@@ -28,8 +28,8 @@ import org.actornas.protocol.work.Outcome;
  *                       expire, fail, worker lost: ahead of newer tasks of its kind
  * </pre>
  *
- * The first result of a task counts, even if it belongs to an earlier attempt. A second result is
- * rejected, and so is a result from another leadership term. A task is exhausted when it has failed
+ * The first result of a task counts, even if it belongs to an earlier attempt. Duplicate results
+ * and results from another leadership term are rejected. A task is exhausted when it has failed
  * {@code maxFailures} times. Lost workers do not count as failures.
  */
 public final class Leases {
@@ -40,8 +40,8 @@ public final class Leases {
   private final Map<Long, Entry> open = new LinkedHashMap<>();
 
   /**
-   * The waiting tasks of controller steps. They are leased first, because the policy waits for
-   * their rewards. Within each kind of task, the oldest one is leased first.
+   * The queued tasks that evaluate the cells of controller steps. They are leased first, because
+   * the policy waits for their rewards. Within each kind of task, the oldest one is leased first.
    */
   private final NavigableSet<Long> waitingSteps = new TreeSet<>();
 
@@ -78,14 +78,13 @@ public final class Leases {
     /** The first result of the task. */
     record Accepted(Task task) implements Completion {}
 
-    /** A result that does not count. */
     record Rejected(String reason) implements Completion {}
   }
 
   /**
    * @param term the leadership term, which is part of every lease
    * @param timeoutNanos how long a lease lasts without being renewed
-   * @param maxFailures the number of failures that exhausts a task
+   * @param maxFailures the number of failures after which a task is considered exhausted
    * @param trainAtOnce how many workers may train at the same time, at least 1
    */
   public Leases(long term, long timeoutNanos, int maxFailures, int trainAtOnce) {
@@ -95,7 +94,7 @@ public final class Leases {
     this.trainAtOnce = trainAtOnce;
   }
 
-  /** Adds a task behind the waiting tasks of its kind. */
+  /** Appends a task to the queue for its kind. */
   public void add(Task task) {
     if (open.putIfAbsent(task.id(), new Entry(task)) != null) {
       throw new IllegalStateException("task " + task.id() + " is open already");
@@ -110,7 +109,7 @@ public final class Leases {
     return task instanceof Task.Training ? waitingTrainingTasks : waitingOthers;
   }
 
-  /** The lease that each worker works on, which is its oldest one. */
+  /** Returns each worker's oldest lease, which is the one in progress. */
   public Map<String, WorkerStatus.HeldLease> held() {
     Map<String, WorkerStatus.HeldLease> held = new HashMap<>();
     open.values().stream()
@@ -137,8 +136,8 @@ public final class Leases {
   }
 
   /**
-   * Whether the given lease is for this entry's task. The attempt is ignored, because the worker
-   * may not know the newest one yet.
+   * Whether the given lease is for this entry's task. The attempt number is ignored, because the
+   * worker may not have received the latest lease yet.
    */
   private boolean isOf(Entry entry, Optional<LeaseId> lease) {
     return lease.filter(id -> id.taskId() == entry.task.id() && id.term() == term).isPresent();
@@ -173,8 +172,8 @@ public final class Leases {
   }
 
   /**
-   * Whether a worker may get a training task: it has one already, or fewer than {@code trainAtOnce}
-   * workers have one.
+   * Whether a worker may get a training task. True if the worker is already training, or if fewer
+   * than {@code trainAtOnce} workers are training.
    */
   boolean mayTrain(String worker) {
     Set<String> training =
@@ -221,8 +220,8 @@ public final class Leases {
   }
 
   /**
-   * Whether the worker of a lease has made progress. The first renewal only shows that the worker
-   * is alive.
+   * Whether a lease has been renewed at least twice, which indicates progress. The first renewal
+   * only shows that the worker is alive.
    */
   public boolean isUnderWay(LeaseId id) {
     Entry entry = open.get(id.taskId());

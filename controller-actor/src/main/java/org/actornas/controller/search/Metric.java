@@ -13,8 +13,8 @@ import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.Standing;
 
 /**
- * A number that a search reports. Each is defined here for all places that show it: epochs.csv,
- * TensorBoard, the console, {@code --json}, the HTTP status and the log.
+ * A number that a search reports. All outputs share these definitions: epochs.csv, TensorBoard, the
+ * console, {@code --json}, the HTTP status and the log.
  *
  * <p>The constants are in the column order of epochs.csv, so add new metrics at the end.
  */
@@ -22,9 +22,7 @@ import org.actornas.protocol.status.Standing;
 public enum Metric {
   /** Learning rate of the shared weights. */
   LEARNING_RATE("learning_rate", "epoch/learning_rate", EpochSummary::learningRate),
-  /**
-   * The exponential of the mean loss of shared training, over the minibatches that were applied.
-   */
+  /** The perplexity of shared training: exp of the mean loss of the applied minibatches. */
   TRAIN_PERPLEXITY(
       "train_perplexity", "epoch/train_perplexity", epoch -> Math.exp(epoch.training().loss())),
   /** Minibatches of shared training. */
@@ -33,7 +31,7 @@ public enum Metric {
   DROPPED_MINIBATCHES("dropped_minibatches", "", epoch -> epoch.training().dropped()),
   /** Cells evaluated for rewards. */
   EVALUATIONS("evaluations", "", epoch -> epoch.statistics().count(Sum.EVALUATIONS)),
-  /** Arithmetic mean over the evaluated cells with a finite perplexity. */
+  /** Arithmetic mean of the evaluated cells' perplexities. Only finite values count. */
   MEAN_PERPLEXITY(
       "mean_perplexity",
       "mean_perplexity",
@@ -41,7 +39,7 @@ public enum Metric {
       2,
       epoch -> epoch.statistics().meanPerplexity()),
   /**
-   * Lowest perplexity of a cell that the epoch evaluated. While a search runs, its status shows the
+   * Lowest perplexity among the cells evaluated in the epoch. The live status instead shows the
    * perplexity of the best cell so far.
    */
   BEST_PERPLEXITY(
@@ -58,14 +56,14 @@ public enum Metric {
   MEAN_REWARD("mean_reward", "reward", "reward", 3, epoch -> epoch.statistics().meanReward()),
   /** Moving average of the rewards. */
   BASELINE("baseline", "baseline", "baseline", 3, epoch -> epoch.policy().baseline()),
-  /** Mean entropy of the policy for an evaluated cell, nats. */
+  /** Mean entropy of the policy for an evaluated cell, in nats. */
   MEAN_ENTROPY("mean_entropy", "entropy", "entropy", 2, epoch -> epoch.statistics().meanEntropy()),
   /** Mean policy gradient loss L_PG of the updates that were applied. */
   POLICY_LOSS(
       "policy_loss",
       "epoch/policy_loss",
       epoch -> epoch.statistics().mean(Sum.POLICY_LOSS, Sum.UPDATES)),
-  /** Mean reconstruction loss L_Sup, nats per decision. */
+  /** Mean reconstruction loss L_Sup, in nats per decision. */
   RECONSTRUCTION_LOSS(
       "reconstruction_loss",
       "reconstruction_loss",
@@ -76,7 +74,7 @@ public enum Metric {
   DROPPED_UPDATES("dropped_updates", "", epoch -> epoch.statistics().count(Sum.DROPPED_UPDATES)),
   /** Cells in the memory buffer. */
   BUFFER_SIZE("buffer_size", "buffer_size", "buffer", 0, epoch -> epoch.policy().bufferSize()),
-  /** Policy updates of the whole search. */
+  /** The number of policy updates applied in the whole search. */
   POLICY_VERSION("policy_version", "", epoch -> epoch.policy().version()),
   /** Controller steps that were dropped because their rewards came too late. */
   STALE_STEPS(
@@ -130,13 +128,16 @@ public enum Metric {
 
   /** Computes {@link Standing#metrics} from the running epoch. */
   static Map<String, Number> current(EpochSummary epoch, boolean byProgram) {
-    // the wire format requires the cell metrics for every kind of search
+    // Always include the cell metrics, because the wire format requires them.
     return Stream.concat(OF_CELLS.stream(), ofStatus(byProgram).stream())
         .distinct()
         .collect(Collectors.toMap(Metric::column, metric -> metric.now.apply(epoch)));
   }
 
-  /** The metrics of a status by their keys in JSON, in the order of the console's table. */
+  /**
+   * Returns the metrics of a status, keyed by JSON name, in the column order of the console's
+   * table.
+   */
   public static Map<String, Number> byKey(Standing status) {
     Map<String, Number> values = new LinkedHashMap<>();
     ofStatus(status.isByProgram()).forEach(metric -> values.put(metric.key, metric.of(status)));
@@ -204,7 +205,10 @@ public enum Metric {
     return decimals;
   }
 
-  /** The value for a running search, an integer or a double. The mean of no values is NaN. */
+  /**
+   * The value for a running search, an integer or a double. A mean is NaN if there is nothing to
+   * average.
+   */
   public Number of(Standing status) {
     return status.metrics().getOrDefault(column, Double.NaN);
   }

@@ -11,7 +11,6 @@ public sealed interface Next {
   /** Let the policy sample architectures {@code firstCounter .. firstCounter + count - 1}. */
   record Sample(Purpose purpose, long firstCounter, int count) implements Next {}
 
-  /** The purpose of a sample. */
   enum Purpose {
     TRAINING,
     STEP,
@@ -31,8 +30,8 @@ public sealed interface Next {
   /**
    * Let the strategy begin its next update, while workers evaluate.
    *
-   * @param remembered as in {@link Update}
-   * @param counter as in {@link Update}
+   * @param remembered how many entries of the memory buffer the strategy reconstructs
+   * @param counter the number of the update, from 0
    */
   record Preparation(int remembered, long counter) implements Next {}
 

@@ -17,7 +17,7 @@ public final class PhaseClock {
   /**
    * Starts with the first phase and epoch.
    *
-   * @param earlier nanoseconds that earlier processes spent in each phase
+   * @param earlier the nanoseconds that earlier processes spent in each phase
    */
   public PhaseClock(Phase first, Map<Phase, Long> earlier, long now) {
     this.spent.putAll(earlier);

@@ -26,8 +26,8 @@ final class PolicyProgress {
   /**
    * Whether the next step may be sampled.
    *
-   * @param paced the pacing limit: no step is due if this phase has already sampled more steps than
-   *     this
+   * @param paced the pacing limit. If more than this many steps have been sampled in this phase,
+   *     sampling pauses
    */
   boolean stepIsDue(long paced) {
     if (!settings.usesSharedWeights()) { // steps do not wait for the end of an epoch
@@ -56,7 +56,7 @@ final class PolicyProgress {
     return steps.openTasks();
   }
 
-  /** Stores the results of a step. Returns its lines for the history. */
+  /** Stores the results of a step. Returns the lines to append to the history. */
   List<EvaluatedArchitecture> rewarded(int epoch, SearchEvent.RewardAccepted event) {
     return steps.rewarded(epoch, event);
   }
@@ -77,12 +77,11 @@ final class PolicyProgress {
     }
   }
 
-  /** Drops the next steps that are too old to learn from. */
+  /** Drops steps from the front of the queue that are too stale to learn from. */
   List<StaleStep> dropStale() {
     return steps.dropStale(version);
   }
 
-  /** Begins a new phase. */
   void enterPhase() {
     updatesInPhase = 0;
   }
@@ -90,10 +89,10 @@ final class PolicyProgress {
   /**
    * A snapshot of the progress.
    *
-   * @param version updates that the policy has applied
-   * @param updatesInPhase updates applied or dropped in this phase
-   * @param stepsInSearch controller steps sampled in the whole search
-   * @param updatesInSearch updates applied or dropped in the whole search
+   * @param version the number of updates that the policy has applied
+   * @param updatesInPhase the number of updates applied or dropped in this phase
+   * @param stepsInSearch the number of controller steps sampled in the whole search
+   * @param updatesInSearch the number of updates applied or dropped in the whole search
    */
   record Snapshot(
       Baseline baseline,
@@ -126,12 +125,12 @@ final class PolicyProgress {
     return version;
   }
 
-  /** Updates of this phase, dropped ones included. */
+  /** The number of updates in this phase, including dropped ones. */
   int updatesInPhase() {
     return updatesInPhase;
   }
 
-  /** Updates of the whole search, dropped ones included. */
+  /** The number of updates in the whole search, including dropped ones. */
   long updatesInSearch() {
     return updatesInSearch;
   }

@@ -8,17 +8,14 @@ import java.util.Objects;
 
 /**
  * Trains some candidates from scratch, at the end of a search that belongs to a study. The results
- * show whether the ranking under the shared weights means anything, and whether the controller's
- * cells are better than random ones.
+ * show whether the shared weights rank cells reliably, and whether the controller's cells are
+ * better than random ones.
  */
 final class Retraining {
   private final int count;
   private final Map<Long, Task.ScratchTraining> open = new LinkedHashMap<>();
   private int planned;
 
-  /**
-   * @param count how many candidates are trained
-   */
   Retraining(int count) {
     this.count = count;
   }
@@ -26,7 +23,7 @@ final class Retraining {
   /**
    * Chooses the candidates to train from scratch, and creates a task for each.
    *
-   * @param scored all candidates
+   * @param scored the candidates with their scores
    * @param first the number of the first task
    */
   List<Task.ScratchTraining> plan(List<EvaluatedArchitecture> scored, long first) {
@@ -59,7 +56,7 @@ final class Retraining {
     return open.containsKey(taskId);
   }
 
-  /** Ends a task. Returns its line for the history. */
+  /** Ends a task. Returns the line to append to the history. */
   EvaluatedArchitecture finish(SearchEvent.CandidateRetrained event) {
     EvaluatedArchitecture candidate =
         Objects.requireNonNull(open.remove(event.taskId())).candidate();
@@ -84,8 +81,8 @@ final class Retraining {
   /**
    * A snapshot of the retraining.
    *
-   * @param open tasks that are not done
-   * @param planned number of all tasks
+   * @param open the tasks that are not done
+   * @param planned the total number of tasks
    */
   record Snapshot(List<Task.ScratchTraining> open, int planned) {}
 

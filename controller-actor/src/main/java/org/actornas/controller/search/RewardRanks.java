@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ranks the rewards of programs. The policy learns from the ranks, so the scale of the rewards does
- * not matter. An extreme reward, such as the loss of a training run that diverged, does no harm.
+ * Ranks the rewards that the user's program reports. The policy learns from the ranks, so the scale
+ * of the rewards does not matter. An extreme reward, such as the loss of a training run that
+ * diverged, does no harm.
  */
 final class RewardRanks {
   /** The rewards of all programs that succeeded. */
@@ -18,10 +19,10 @@ final class RewardRanks {
   }
 
   /**
-   * Returns the rank of a reward, from -1 to 1: the share of rewards so far that are lower, minus
-   * the share of those that are higher.
+   * Returns the rank of a reward among all rewards so far, from -1 to 1. The rank is the fraction
+   * of lower rewards minus the fraction of higher rewards.
    *
-   * @param reward NaN if the program failed, which counts as lower than all rewards
+   * @param reward the reward, or NaN if the program failed. NaN ranks below all rewards
    */
   double of(double reward) {
     if (rewards.isEmpty()) {

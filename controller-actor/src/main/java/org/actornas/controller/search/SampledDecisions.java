@@ -12,16 +12,18 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * How sure a policy is of each decision, estimated from cells that it sampled. Each decision is
- * counted only in the cells that make it. A decision that no cell makes has entropy 0 and share 1.
+ * A policy's confidence in each decision, estimated from cells that it sampled. Each decision is
+ * counted only in the cells where it is active. A decision that is never active has entropy 0 and
+ * share 1.
  *
- * @param policyEntropy mean entropy of the policy for a whole cell, nats
- * @param cells number of sampled cells
- * @param distinct number of distinct cells among them
- * @param entropies the entropy of each decision, nats
- * @param shares the share of the most frequent choice of each decision, 0 to 1
+ * @param policyEntropy the mean entropy of the policy for a whole cell, in nats
+ * @param cells the number of sampled cells
+ * @param distinct the number of distinct cells among them
+ * @param entropies the entropy of each decision, in nats
+ * @param shares the relative frequency of each decision's most common choice, from 0 to 1
  * @param top the most frequent choice of each decision
- * @param dependence total correlation of the decisions, nats: 0 if each decision ignores the others
+ * @param dependence how strongly the decisions depend on each other, measured as their total
+ *     correlation in nats. It is 0 if they are independent
  */
 public record SampledDecisions(
     double policyEntropy,
@@ -56,21 +58,21 @@ public record SampledDecisions(
    * Counts the choices in one or more cells.
    *
    * @param space the search space of the cells
-   * @param policyEntropy mean entropy of the policy for a whole cell, nats. The dependence is the
-   *     sum of the decisions' entropies minus this entropy.
+   * @param policyEntropy the mean entropy of the policy for a whole cell, in nats. The dependence
+   *     is the sum of the decisions' entropies minus this entropy.
    */
   static SampledDecisions of(SearchSpace space, List<Architecture> cells, double policyEntropy) {
     Double[] entropies = new Double[space.size()];
     Double[] shares = new Double[space.size()];
     Integer[] top = new Integer[space.size()];
     List<int[]> sampled = cells.stream().map(Architecture::decisions).toList();
-    List<boolean[]> made = sampled.stream().map(space::made).toList();
+    List<boolean[]> active = sampled.stream().map(space::active).toList();
     double sum = 0;
     for (int step = 0; step < space.size(); step++) {
       int[] counts = new int[space.choices(step)];
       int times = 0;
       for (int cell = 0; cell < sampled.size(); cell++) {
-        if (made.get(cell)[step]) {
+        if (active.get(cell)[step]) {
           counts[sampled.get(cell)[step]]++;
           times++;
         }
@@ -92,7 +94,7 @@ public record SampledDecisions(
 
   /**
    * Estimates the entropy of a decision from n samples. If k choices occur, the empirical entropy
-   * is too low by about {@code (k - 1) / 2n} (Miller, 1955), so this term is added.
+   * is too low by about {@code (k - 1) / 2n} (Miller, 1955). This method corrects for that bias.
    */
   private static double entropy(int[] counts, int samples) {
     double entropy = 0;

@@ -5,8 +5,8 @@ public enum Schedule {
   /** All shared training first, then all controller steps, as in the paper. */
   ALTERNATING,
   /**
-   * Both at once. The controller steps are spread over the shared training. The training of the
-   * next epoch may begin before the last steps are done.
+   * Shared training and controller steps run concurrently, with the steps spread evenly across the
+   * epoch. The training of the next epoch may begin before the last steps are done.
    */
   OVERLAPPED
 }

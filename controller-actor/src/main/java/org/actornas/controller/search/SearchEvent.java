@@ -22,8 +22,8 @@ public sealed interface SearchEvent {
    * The policy has sampled the cells of a controller step.
    *
    * @param policyVersion the version of the policy that sampled the cells
-   * @param entropies the entropy of each cell, nats
-   * @param logProbabilities the log probability of each cell under that policy, nats
+   * @param entropies the entropy of each cell, in nats
+   * @param logProbabilities the log probability of each cell under that policy, in nats
    */
   record StepSampled(
       long policyVersion,
@@ -45,8 +45,8 @@ public sealed interface SearchEvent {
   /**
    * The policy has applied or dropped the next update.
    *
-   * @param importanceWeight mean importance weight of the cells; 1 if the policy has not changed
-   *     since it sampled them
+   * @param importanceWeight the mean importance weight of the cells; 1 if the policy has not
+   *     changed since it sampled them
    */
   record PolicyUpdated(PolicyUpdate update, double importanceWeight) implements SearchEvent {}
 
@@ -54,7 +54,7 @@ public sealed interface SearchEvent {
    * The memory buffer has stored the architectures sampled at the end of an epoch.
    *
    * @param sampled how many were sampled for the buffer
-   * @param size number of entries in the buffer now
+   * @param size the number of entries in the buffer now
    */
   record MemoryStored(int sampled, int size) implements SearchEvent {}
 

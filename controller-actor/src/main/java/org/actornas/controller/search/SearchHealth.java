@@ -4,8 +4,8 @@ import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.Quality;
 
 /**
- * Warns when cells of a search diverge, and when its policy collapses. A lasting collapse, or
- * lasting divergence of all cells, is reported only once.
+ * Warns when cells of a search diverge, and when its policy collapses. The warning is not repeated
+ * while the policy stays collapsed or all cells keep diverging.
  */
 public final class SearchHealth {
   /**
@@ -19,15 +19,12 @@ public final class SearchHealth {
   private boolean isDiverged;
   private boolean isCollapsed;
 
-  /**
-   * @param vocabulary number of words in the vocabulary
-   */
   SearchHealth(SearchLog log, int vocabulary) {
     this.log = log;
     this.vocabulary = vocabulary;
   }
 
-  /** Whether a policy with this entropy samples the same cell in at least nine of ten cases. */
+  /** Whether a policy with this entropy samples the same cell at least 90 % of the time. */
   public static boolean hasCollapsed(double entropy) {
     return entropy < COLLAPSED;
   }
@@ -52,7 +49,7 @@ public final class SearchHealth {
   /**
    * Checks the entropy of the policy after it has sampled cells.
    *
-   * @param entropy the mean entropy of the cells, nats
+   * @param entropy the mean entropy of the cells, in nats
    */
   void sampled(int epoch, double entropy) {
     boolean collapses = hasCollapsed(entropy);

@@ -19,8 +19,8 @@ public final class SearchLog {
   private final Supplier<Logger> logger;
 
   /**
-   * @param logger returns the logger. It is called for each line, because the logger of an actor
-   *     adds the context of the current message
+   * @param logger a supplier of the logger. It is called for each line, because the logger of an
+   *     actor adds the context of the current message
    */
   public SearchLog(Supplier<Logger> logger) {
     this.logger = logger;
@@ -197,8 +197,7 @@ public final class SearchLog {
   }
 
   /**
-   * Returns a perplexity, or nothing if it is NaN, for example because a program evaluates the
-   * architectures.
+   * Returns the perplexity, or empty if it is NaN. Searches that use a program have no perplexity.
    */
   private static Optional<Double> known(double perplexity) {
     return Double.isNaN(perplexity) ? Optional.empty() : Optional.of(perplexity);

@@ -5,10 +5,10 @@ import org.actornas.protocol.buffer.MemorySchedule;
 /**
  * The schedule of a search.
  *
- * @param epochs number of epochs
+ * @param epochs the number of epochs
  * @param asynchrony what runs in parallel
  * @param memory when the buffer is filled and sampled
- * @param candidates cells sampled at the end
+ * @param candidates the settings for the final candidates
  */
 public record SearchSettings(
     int epochs,
@@ -19,22 +19,24 @@ public record SearchSettings(
     Candidates candidates) {
 
   /**
-   * The training of the shared weights.
+   * The settings for training the shared weights.
    *
-   * @param minibatches S: minibatches of shared training per epoch, each with its own cell; 0 if a
-   *     program evaluates the architectures
-   * @param minibatchesPerLease minibatches in one lease of shared training
+   * @param minibatches the number of minibatches per epoch, S. Each minibatch trains its own cell.
+   *     The number is 0 if a program evaluates the architectures
+   * @param minibatchesPerLease the number of minibatches in one lease of shared training
    * @param learningRate the learning rate of the shared weights
    */
   public record SharedPhase(int minibatches, int minibatchesPerLease, LearningRate learningRate) {}
 
   /**
-   * The controller steps.
+   * The settings for the controller steps. Each step samples cells, evaluates them and updates the
+   * policy.
    *
-   * @param steps C: policy updates per epoch
-   * @param architecturesPerStep number of cells in a controller step. The policy update averages
-   *     over them
-   * @param rewardScale the reward of a cell is {@code rewardScale / perplexity}; 80 in the paper
+   * @param steps the number of policy updates per epoch, C
+   * @param architecturesPerStep the number of cells in a controller step. The policy update
+   *     averages over them
+   * @param rewardScale the scale of the rewards, 80 in the paper. The reward of a cell is {@code
+   *     rewardScale / perplexity}
    * @param baselineDecay the decay of the moving average of the rewards, 0.95 in the paper
    */
   public record ControllerPhase(
@@ -64,19 +66,19 @@ public record SearchSettings(
   }
 
   /**
-   * The cells that are sampled at the end. The best one on the whole validation split is the
-   * result.
+   * The settings for the candidates, which are the cells sampled at the end of a search. The best
+   * one on the whole validation split is the result.
    *
-   * @param count number of candidates. If it is 0, the result is the best architecture that the
+   * @param count the number of candidates. If it is 0, the result is the best architecture that the
    *     search has evaluated
-   * @param raceSize number of candidates in one task. With 1, each candidate is scored on the whole
-   *     split
+   * @param raceSize the number of candidates in one task. If it is 1, each candidate is scored on
+   *     the whole split
    * @param retrained how many of the candidates are then trained from scratch
    */
   public record Candidates(int count, int raceSize, int retrained) {
     /**
      * Estimates the number of passes over the validation split needed to score all candidates.
-     * Racing cuts the number to about a fifth.
+     * Dropping bad candidates early in a race cuts the number to about a fifth.
      */
     public int passes() {
       return raceSize == 1 ? count : (count + 4) / 5;
@@ -86,12 +88,12 @@ public record SearchSettings(
   /**
    * The learning rate of SGD.
    *
-   * @param initial rate of the first epochs
-   * @param decay factor for each epoch after {@code decayAfterEpoch}
-   * @param decayAfterEpoch last epoch with the initial rate
+   * @param initial the rate in the first epochs
+   * @param decay the factor that multiplies the rate in each epoch after {@code decayAfterEpoch}
+   * @param decayAfterEpoch the last epoch with the initial rate
    */
   public record LearningRate(float initial, float decay, int decayAfterEpoch) {
-    /** The rate of an epoch, counted from 1. */
+    /** Returns the learning rate for an epoch. Epochs are numbered from 1. */
     public float at(int epoch) {
       return (float) (initial * Math.pow(decay, Math.max(0, epoch - decayAfterEpoch)));
     }

@@ -8,11 +8,11 @@ import java.util.Optional;
  * A copy of a {@link SearchState}, for a checkpoint. Leased tasks count as open tasks, so a resumed
  * search leases them again.
  *
- * @param bufferSize number of entries in the memory buffer
- * @param statistics sums over the controller steps of the epoch
- * @param best the best cell of the last epoch that evaluated one; if a program evaluates the
- *     architectures, the best one of the search
- * @param rungs the rewards of programs at each rung, by task
+ * @param bufferSize the number of entries in the memory buffer
+ * @param statistics the totals for the controller steps of the epoch
+ * @param best the best cell of the most recent epoch with evaluations. If a program evaluates the
+ *     architectures, this is the best architecture of the whole search
+ * @param rungs the rewards reported at each rung of successive halving, keyed by task ID
  * @param effort the cost of the search so far
  */
 public record SearchSnapshot(
@@ -27,9 +27,9 @@ public record SearchSnapshot(
   /**
    * The position in the schedule.
    *
-   * @param epoch counted from 1
-   * @param nextTask number of the next task
-   * @param nextArchitecture counter of the next sampled architecture
+   * @param epoch the number of the epoch, from 1
+   * @param nextTask the number of the next task
+   * @param nextArchitecture the counter of the next sampled architecture
    */
   public record Point(int epoch, Phase phase, long nextTask, long nextArchitecture) {}
 
@@ -47,14 +47,17 @@ public record SearchSnapshot(
       Derivation.Snapshot derivation,
       Retraining.Snapshot retraining) {}
 
-  /** Whether a controller step has its result. Steps have numbers from 0. */
+  /** Whether a controller step has been evaluated. Steps are numbered from 0. */
   public boolean isEvaluated(long step) {
     return step < phases.policy().stepsInSearch()
         && phases.policy().steps().steps().stream()
             .noneMatch(open -> open.task().step() == step && open.outcome().isEmpty());
   }
 
-  /** Returns a copy with the given effort, which {@link SearchState} does not track. */
+  /**
+   * Returns a copy with the given {@link Effort}. The caller supplies it, because {@link
+   * SearchState} does not track the cost of the search.
+   */
   public SearchSnapshot after(Effort all) {
     return new SearchSnapshot(point, bufferSize, statistics, phases, best, rungs, all);
   }

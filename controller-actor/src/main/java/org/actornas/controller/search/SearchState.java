@@ -25,8 +25,9 @@ import org.actornas.protocol.work.Work;
  * steps. The training of the next epoch is planned early, so that workers do not run out of tasks.
  * In a study, the phase RETRAINING follows DERIVATION.
  *
- * <p>The state has no clock and no randomness: equal events give equal states. A state that is
- * restored from a {@linkplain #snapshot snapshot} equals the original. Not thread-safe.
+ * <p>The state has no clock and no randomness: the same sequence of events always produces the same
+ * state. A state that is restored from a {@linkplain #snapshot snapshot} equals the original. Not
+ * thread-safe.
  */
 public final class SearchState {
   private final SearchSettings settings;
@@ -51,8 +52,8 @@ public final class SearchState {
    * @param settings the schedule
    * @param usesMemory whether the strategy fills and reads the memory buffer
    * @param rewardEntropyWeight the weight of a cell's entropy in its reward
-   * @param streamLength number of positions in a training stream
-   * @param streamSteps T, the number of time steps in a minibatch of shared training
+   * @param streamLength the number of positions in a training stream
+   * @param streamSteps the number of time steps T in a minibatch of shared training
    */
   public SearchState(
       SearchSettings settings,
@@ -72,7 +73,6 @@ public final class SearchState {
     this.phase = firstPhase();
   }
 
-  /** The first phase of an epoch. */
   private Phase firstPhase() {
     if (!settings.usesSharedWeights()) {
       return Phase.CONTROLLER;
@@ -105,7 +105,7 @@ public final class SearchState {
     return new Next.Sample(purpose, nextArchitecture, count);
   }
 
-  /** Whether cells for shared training must be sampled first. */
+  /** Whether it is time to sample more cells for shared training. */
   private boolean trainingIsDue() {
     boolean aheadIsDue =
         phase == Phase.OVERLAPPED && !training.isPlannedAhead() && training.runsShort();
@@ -113,10 +113,10 @@ public final class SearchState {
   }
 
   /**
-   * Returns the next sample or update of the policy. In the alternating schedule, their order must
-   * not depend on the speed of the workers. So a step is sampled as soon as {@link
-   * Asynchrony#maxLag} allows it. In the overlapped schedule, the policy first learns from all
-   * rewards that have arrived.
+   * Decides whether the policy samples or updates next. In the alternating schedule, the order of
+   * these actions must not depend on the speed of the workers. So a step is sampled as soon as
+   * {@link Asynchrony#maxLag} allows it. In the overlapped schedule, the policy first learns from
+   * all rewards that have arrived.
    */
   private Next nextControllerStep() {
     Optional<Next.Update> update = dueUpdate();
@@ -151,7 +151,10 @@ public final class SearchState {
     return policy.stepIsDue(phase == Phase.CONTROLLER ? Long.MAX_VALUE : stepsPaced());
   }
 
-  /** Returns C m / S, the number of controller steps due after m minibatches. */
+  /**
+   * Returns the number of controller steps that are due so far in this epoch. After m of the
+   * epoch's S minibatches, {@code C m / S} of its C steps are due.
+   */
   private long stepsPaced() {
     return (long) settings.controller().steps()
         * training.tally().minibatches()
@@ -281,7 +284,7 @@ public final class SearchState {
 
   private Effects endEpoch(SearchEvent.EpochEnded event) {
     require(phase == Phase.EPOCH_END, event);
-    if (epoch >= settings.epochs()) { // the status still shows the numbers of the last epoch
+    if (epoch >= settings.epochs()) { // keep the last epoch's metrics for the status
       enter(settings.candidates().count() > 0 ? Phase.DERIVATION : Phase.DONE);
     } else {
       beginNextEpoch();
@@ -375,8 +378,8 @@ public final class SearchState {
   }
 
   /**
-   * Restores a snapshot into a new search. If the saved search had finished and more epochs are now
-   * configured, the next epoch begins.
+   * Restores a snapshot into this newly created state. If the saved search had finished and more
+   * epochs are now configured, the next epoch begins.
    */
   public void restore(SearchSnapshot snapshot) {
     epoch = snapshot.point().epoch();
@@ -434,7 +437,8 @@ public final class SearchState {
   }
 
   /**
-   * The number of training tasks that are done. The store has applied one push for each of them.
+   * The number of training tasks that are done. The weight store has applied one update for each of
+   * them.
    */
   public long trainingTasksDone() {
     return training.tasksDone();
@@ -464,9 +468,9 @@ public final class SearchState {
   }
 
   /**
-   * The best candidate on the whole validation split. Before a candidate is scored, this is the
-   * best cell that the current epoch has evaluated on a minibatch. If the current epoch has
-   * evaluated none, the previous epoch's best cell is used.
+   * The best candidate on the whole validation split. Until a candidate has been scored, returns
+   * the cell with the best minibatch result in the current epoch. If this epoch has no results yet,
+   * the previous epoch's best cell is used.
    *
    * <p>If a program evaluates the architectures, this is the best one of the whole search.
    */
@@ -474,7 +478,7 @@ public final class SearchState {
     return derivation.scored().stream().min(EvaluatedArchitecture.BEST_FIRST).or(() -> best);
   }
 
-  /** The progress of the search, for users. */
+  /** The progress of the search, as shown to users. */
   public Standing standing() {
     return switch (phase) {
       case SHARED -> standing(training.tally().minibatches(), settings.shared().minibatches());

@@ -106,7 +106,7 @@ final class SharedTraining {
     return List.copyOf(open.values());
   }
 
-  /** The sums over this epoch so far. */
+  /** The totals for this epoch so far. */
   TrainingTally tally() {
     return tally;
   }
@@ -116,7 +116,6 @@ final class SharedTraining {
     return tasksDone;
   }
 
-  /** Begins the next epoch. */
   void beginEpoch() {
     epoch++;
     tally = tallyAhead;
@@ -124,21 +123,21 @@ final class SharedTraining {
   }
 
   /**
-   * The amount of training for which tasks were planned.
+   * The amount of training planned so far.
    *
-   * @param epochs epochs whose cells have been sampled
-   * @param minibatches minibatches planned in the whole search
+   * @param epochs the number of epochs whose cells have been sampled
+   * @param minibatches the number of minibatches planned in the whole search
    */
   record Planned(int epochs, long minibatches) {}
 
   /**
    * A snapshot of shared training.
    *
-   * @param epoch counted from 1
-   * @param tasksDone tasks done in the whole search
-   * @param tally sums over the epoch so far
-   * @param tallyAhead sums over the next epoch, whose training may begin early
-   * @param open tasks that are not done, in the order of planning
+   * @param epoch the number of the epoch, from 1
+   * @param tasksDone the number of tasks done in the whole search
+   * @param tally the totals for the epoch so far
+   * @param tallyAhead the totals for the next epoch, whose training may begin early
+   * @param open the tasks that are not done, in the order of planning
    * @param cursors the positions in the training streams
    */
   record Snapshot(

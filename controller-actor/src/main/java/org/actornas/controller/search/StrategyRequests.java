@@ -5,7 +5,8 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 
 /**
- * The requests to the search strategy and to the memory buffer. Only one request is open at a time.
+ * The requests to the search strategy and to the memory buffer. Only one request is pending at a
+ * time.
  *
  * @param <W> the type of a worker's address
  */
@@ -15,7 +16,7 @@ final class StrategyRequests<W> {
   /** The number of the last update that the strategy was told to begin, or -1. */
   private long prepared = -1;
 
-  /** Whether the strategy or the memory buffer has not answered yet. */
+  /** Whether a request to the strategy or the memory buffer is pending. */
   boolean isOpen() {
     return open.isPresent();
   }

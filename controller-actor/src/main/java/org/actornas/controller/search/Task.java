@@ -7,7 +7,7 @@ import org.actornas.protocol.work.Work;
 /** A unit of work that must be completed once. It may be leased several times. */
 public sealed interface Task {
 
-  /** The number of the task in the search, from 0, in the order of planning. */
+  /** The task ID. Tasks are numbered from 0 in the order in which they are planned. */
   long id();
 
   /** The cells to train or evaluate, in order. */
@@ -16,7 +16,7 @@ public sealed interface Task {
   /** The version of the policy that sampled the cells. */
   long policyVersion();
 
-  /** The kind of work, as in logs. */
+  /** The name of this kind of task, as shown in logs. */
   String kind();
 
   /**
@@ -24,7 +24,7 @@ public sealed interface Task {
    *
    * @param epoch the epoch that the task belongs to
    * @param learningRate the learning rate of SGD
-   * @param firstStep number of minibatches that the search planned before this task
+   * @param firstStep the number of minibatches that the search planned before this task
    */
   record Training(
       long id,

@@ -3,12 +3,12 @@ package org.actornas.controller.search;
 import org.actornas.protocol.work.Outcome;
 
 /**
- * Sums over the shared training of an epoch.
+ * Running totals for the shared training of an epoch.
  *
- * @param minibatches number of minibatches that were computed
- * @param dropped number of minibatches that were not applied, because loss or gradient was not
+ * @param minibatches the number of minibatches that were computed
+ * @param dropped the number of minibatches that were not applied, because loss or gradient was not
  *     finite
- * @param lossSum sum of the losses of the applied minibatches, nats per token
+ * @param lossSum the sum of the losses of the applied minibatches, in nats per token
  */
 public record TrainingTally(int minibatches, int dropped, double lossSum) {
   static final TrainingTally NONE = new TrainingTally(0, 0, 0);

@@ -34,7 +34,6 @@ final class Workers<W> {
     }
   }
 
-  /** Returns the worker with the given id. */
   Optional<Entry<W>> find(String id) {
     return Optional.ofNullable(known.get(id));
   }
@@ -99,7 +98,7 @@ final class Workers<W> {
    * The status of all workers, in the order in which they joined.
    *
    * @param held the lease of each worker
-   * @param idle says why a worker has no lease
+   * @param idle a function that explains why a worker has no lease
    */
   List<WorkerStatus> statuses(
       Map<String, WorkerStatus.HeldLease> held, UnaryOperator<String> idle) {

@@ -6,11 +6,12 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * Describes a population as if each decision were sampled independently. If m members made a
- * decision with C choices, and n of them took a certain choice, that choice has probability {@code
- * (n + 1) / (m + C)}. Without members, all choices are equally likely.
+ * Models a population as one independent distribution per decision. Suppose that a decision has C
+ * choices and is active in m members. A choice that occurs in n of those members then has
+ * probability {@code (n + 1) / (m + C)}. If the population is empty, all choices are equally
+ * likely.
  *
- * @param probabilities for each decision, the probabilities of its choices
+ * @param probabilities the probabilities of each decision's choices
  */
 record ChoiceShares(SearchSpace space, List<float[]> probabilities) {
   static ChoiceShares of(SearchSpace space, List<Member> population) {
@@ -18,9 +19,9 @@ record ChoiceShares(SearchSpace space, List<float[]> probabilities) {
         space.decisions().stream().map(decision -> new float[decision.choices().size()]).toList();
     for (Member member : population) {
       int[] values = member.architecture().decisions();
-      boolean[] made = space.made(values);
+      boolean[] active = space.active(values);
       for (int step = 0; step < values.length; step++) {
-        counts.get(step)[values[step]] += made[step] ? 1 : 0;
+        counts.get(step)[values[step]] += active[step] ? 1 : 0;
       }
     }
     return new ChoiceShares(space, counts.stream().map(ChoiceShares::probabilities).toList());
@@ -39,18 +40,18 @@ record ChoiceShares(SearchSpace space, List<float[]> probabilities) {
   }
 
   /**
-   * Returns an architecture with its probabilities. A decision that is not made is treated as
-   * having a single choice.
+   * Returns an architecture with its probabilities. An inactive decision is treated as having a
+   * single choice.
    */
   SampledArchitecture describe(Architecture architecture) {
     int[] values = architecture.decisions();
-    boolean[] made = space.made(values);
+    boolean[] active = space.active(values);
     float[] logProbabilities = new float[values.length];
     float[] entropies = new float[values.length];
     float[] largest = new float[values.length];
     for (int step = 0; step < values.length; step++) {
-      largest[step] = made[step] ? 0 : 1;
-      if (made[step]) {
+      largest[step] = active[step] ? 0 : 1;
+      if (active[step]) {
         logProbabilities[step] = log(probabilities.get(step)[values[step]]);
         for (float probability : probabilities.get(step)) {
           entropies[step] -= probability * log(probability);

@@ -22,9 +22,9 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
  * et al., "DARTS", 2019, first order). The weights of a decision are the softmax of its logits.
  *
  * <p>DARTS evaluates the weighted mixture of all architectures. Here, a sampled architecture is
- * evaluated, and its gradient is used as if it were that of the mixture, as in GDAS (Dong &amp;
- * Yang, 2019). So the shared weights are used as they were trained: with one architecture at a
- * time.
+ * evaluated, and its gradient is used as an estimate of the mixture's gradient, as in GDAS (Dong
+ * &amp; Yang, 2019). So the shared weights are used as they were trained: with one architecture at
+ * a time.
  */
 final class Darts implements SearchStrategy {
   private static final String WEIGHTS = "choices";
@@ -38,7 +38,7 @@ final class Darts implements SearchStrategy {
   private final CounterRandom random;
   private final double learningRate;
   private final int size; // number of choices, over all decisions
-  private float[] logits; // first those of decision 0, then of decision 1 ...
+  private float[] logits; // concatenated in decision order
   private float[] firstMoment;
   private float[] secondMoment;
   private long version;
@@ -153,8 +153,9 @@ final class Darts implements SearchStrategy {
   }
 
   /**
-   * Adds the gradient of the logits. For choice k of a decision with the weights w, it is {@code
-   * w_k (g_k - sum over l of w_l g_l)}, where g is the gradient of the weights.
+   * Backpropagates through the softmax and adds the result to {@code gradient}. Let w be the
+   * weights of a decision, and g their gradient. The gradient of logit k is then {@code w_k (g_k -
+   * sum over l of w_l g_l)}.
    */
   private static void addThroughSoftmax(
       double[] gradient, List<Double> ofWeights, List<float[]> weights) {

@@ -11,19 +11,23 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * Differential evolution on relaxed decisions (Awad et al., 2020). Choice i of n choices becomes a
- * random point of the interval [i/n, (i+1)/n). A new point is {@code a + F (b - c)} for three
- * random members a, b and c (the variant rand/1). This point is then crossed over with a fourth
- * member.
+ * Differential evolution on a continuous relaxation of the decisions (Awad et al., 2020). If a
+ * decision has n choices, choice i becomes a random point in the interval [i/n, (i+1)/n). A new
+ * point is {@code a + F (b - c)} for three random members a, b and c (the variant rand/1). This
+ * point is then crossed over with a fourth member.
  *
- * <p>Results arrive in any order, so a result competes with the worst member instead of with its
- * parent. If a member is evaluated again, its new result replaces the old one.
+ * <p>Results arrive in any order, so a new architecture competes with the worst member of the
+ * population instead of with its parent. If a member is evaluated again, its new result replaces
+ * the old one.
  */
 record DifferentialEvolution(SearchSpace space) implements Explorer {
-  /** F, the scale of a difference. */
+  /** F, the factor that scales the difference {@code b - c}. */
   private static final float SCALE = 0.5f;
 
-  /** The probability that a decision comes from the new point. */
+  /**
+   * The probability that crossover takes a decision from the new point instead of the fourth
+   * member.
+   */
   private static final float CROSSOVER = 0.5f;
 
   @Override
@@ -85,7 +89,7 @@ record DifferentialEvolution(SearchSpace space) implements Explorer {
     return (architecture.decision(step) + random.nextFloat()) / space.choices(step);
   }
 
-  /** Reflects a point of (-1, 2) at the bounds of [0, 1]. */
+  /** Maps a value in (-1, 2) into [0, 1] by reflecting it at the boundaries. */
   private static float reflected(float point) {
     float above = Math.abs(point);
     return above > 1 ? 2 - above : above;

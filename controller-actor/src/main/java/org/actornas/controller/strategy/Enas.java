@@ -15,12 +15,13 @@ import org.actornas.tensorflow.SessionSettings;
 
 /**
  * Samples from a policy network (Pham et al., 2018). If each architecture is trained from scratch,
- * this is the search of Zoph &amp; Le (2017).
+ * this is the method of Zoph &amp; Le (2017).
  *
  * <p>Architectures that an older policy sampled are weighted by truncated importance sampling
- * (Ionides, 2008): the gradient of architecture k is multiplied by {@code rho_k = min(pi_now(a_k) /
- * pi_then(a_k), c)}. This corrects the expectation as far as c allows, and bounds the variance.
- * IMPALA (Espeholt et al., 2018) calls c {@code rho-bar}.
+ * (Ionides, 2008). The gradient of architecture k is multiplied by {@code rho_k = min(pi_now(a_k) /
+ * pi_then(a_k), c)}. Here pi_now is the current policy, and pi_then is the older one. Truncating
+ * the ratio at c bounds the variance, at the cost of some bias. IMPALA (Espeholt et al., 2018)
+ * calls c {@code rho-bar}.
  */
 record Enas(PolicyNetwork policy) implements SearchStrategy {
   static Enas open(
@@ -60,7 +61,7 @@ record Enas(PolicyNetwork policy) implements SearchStrategy {
   }
 
   /**
-   * Returns the importance weights, [K].
+   * Returns the importance weight of each architecture.
    *
    * @param then the probabilities under the older policy that sampled the architectures
    * @param now the architectures with their probabilities under the current policy

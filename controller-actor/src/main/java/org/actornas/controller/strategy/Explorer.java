@@ -8,17 +8,17 @@ import org.actornas.protocol.architecture.Architecture;
 
 /** Decides which results a search keeps as its population, and what it evaluates next. */
 public interface Explorer {
-  /** The maximum size of the population; 0 if results do not matter. */
+  /** The maximum size of the population; 0 if the explorer ignores results. */
   int capacity();
 
-  /** Returns the population after a result. By default the newest results are kept. */
+  /** Returns the population after adding a result. By default the newest results are kept. */
   default List<Member> add(List<Member> population, Member result) {
     List<Member> members = new ArrayList<>(population);
     members.add(result);
     return List.copyOf(members.subList(Math.max(0, members.size() - capacity()), members.size()));
   }
 
-  /** Returns a function that chooses the next architectures, one with each call. */
+  /** Returns a function that proposes one architecture per call. */
   Function<RandomGenerator, Architecture> explore(List<Member> population);
 
   /** Releases native memory, if the explorer has any. */

@@ -5,7 +5,7 @@ import org.actornas.controller.policy.PolicyUpdate;
 /**
  * The result of {@link SearchStrategy#learn}.
  *
- * @param meanWeight mean importance weight of the architectures; 1 if the policy has not changed
- *     since it sampled them
+ * @param meanWeight the mean importance weight of the architectures; 1 if the policy has not
+ *     changed since it sampled them
  */
 public record Learned(PolicyUpdate update, double meanWeight) {}

@@ -7,7 +7,7 @@ import org.actornas.protocol.architecture.Architecture;
 /**
  * An evaluated architecture of a population.
  *
- * @param reward higher is better; negative infinity if the evaluation failed
+ * @param reward the reward, or negative infinity if the evaluation failed. Higher is better
  */
 public record Member(Architecture architecture, float reward) {
   /** Returns the distinct architectures with the highest rewards, the best one first. */

@@ -13,10 +13,10 @@ import org.actornas.protocol.architecture.SearchSpace;
  * Neural architecture optimization (Luo et al., 2018): embeds the best architectures, moves the
  * embeddings by gradient ascent towards higher predicted rewards, and decodes the results.
  *
- * @param network closed with this explorer
+ * @param network the embedding network. Closing this explorer closes the network
  */
 record Nao(SearchSpace space, EmbeddingNetwork network) implements Explorer {
-  /** The number of results before the first prediction. */
+  /** The number of results required before the predictor is used. */
   private static final int FIRST = 10;
 
   private static final int PARENTS = 3;

@@ -45,7 +45,10 @@ final class PopulationStrategy implements SearchStrategy {
         .toList();
   }
 
-  /** Returns the members with the highest rewards. If there are too few, new proposals follow. */
+  /**
+   * Returns the members with the highest rewards. If there are too few, the list is filled with new
+   * proposals.
+   */
   @Override
   public List<SampledArchitecture> best(long firstCounter, int count) {
     List<SampledArchitecture> described =

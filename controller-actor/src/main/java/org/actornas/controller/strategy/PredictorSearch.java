@@ -14,8 +14,8 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * Proposes the architecture that a {@link RewardPredictor} prefers among random architectures and
- * variants of the best ones.
+ * Proposes the candidate that a {@link RewardPredictor} rates highest. The candidates are random
+ * architectures and mutations of the best architectures so far.
  *
  * @param isProgressive true for progressive search (Liu et al., 2018), false for Bayesian
  *     optimization (Jones et al., 1998). Progressive search maximizes the predicted reward and
@@ -23,10 +23,13 @@ import org.actornas.protocol.architecture.SearchSpace;
  *     expected improvement
  */
 record PredictorSearch(SearchSpace space, boolean isProgressive) implements Explorer {
-  /** The number of results before the first prediction. */
+  /** The number of results required before the predictor is used. */
   private static final int FIRST = 10;
 
-  /** A progressive search varies all decisions after {@code GROWTH - FIRST} results. */
+  /**
+   * Controls how quickly a progressive search widens. After {@code GROWTH - FIRST} results, the
+   * search varies all decisions.
+   */
   private static final int GROWTH = 50;
 
   private static final int CANDIDATES = 32;
@@ -68,7 +71,7 @@ record PredictorSearch(SearchSpace space, boolean isProgressive) implements Expl
     };
   }
 
-  /** Changes one, two or three decisions of one of the best architectures. */
+  /** Picks one of the best architectures and mutates it one to three times. */
   private Architecture variant(List<Architecture> best, RandomGenerator random) {
     Architecture variant = best.get(random.nextInt(best.size()));
     for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {

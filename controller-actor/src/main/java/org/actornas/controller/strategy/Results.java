@@ -7,14 +7,16 @@ import org.actornas.protocol.architecture.Architecture;
 /**
  * The evaluated architectures that a strategy learns from in one update.
  *
- * @param architectures K architectures, at least 1
- * @param rewards [K], higher is better; NaN if the evaluation failed
- * @param advantages [K] the rewards for a policy network, minus the baseline. They include the
- *     entropy term. If a program reported the rewards, their ranks are used instead
+ * @param architectures the evaluated architectures; must not be empty
+ * @param rewards the reward of each architecture, or NaN if its evaluation failed. Higher is better
+ * @param advantages the advantage of each architecture, used to train a policy network. It is the
+ *     reward plus the entropy term, minus the baseline. Rewards reported by a program are first
+ *     replaced with their ranks
  * @param offPolicy the probabilities under the older policy that proposed the architectures; empty
  *     if the policy has not changed since then
- * @param gradients [K] the gradients of the loss with respect to the weight of each choice of each
- *     decision; empty lists unless {@link StrategyName#learnsFromGradients}
+ * @param gradients the gradient of each architecture's loss with respect to the DARTS choice
+ *     weights. Each gradient is empty unless the strategy {@linkplain
+ *     StrategyName#learnsFromGradients learns from gradients}
  */
 public record Results(
     List<Architecture> architectures,
@@ -26,8 +28,8 @@ public record Results(
   /**
    * The probabilities of the architectures under the older policy that sampled them.
    *
-   * @param logProbabilities [K], log pi_then of each architecture, nats
-   * @param maxWeight the largest importance weight c
+   * @param logProbabilities the natural log of each architecture's probability
+   * @param maxWeight the cap on the importance weights
    */
   public record OffPolicy(List<Double> logProbabilities, double maxWeight) {
     public OffPolicy {

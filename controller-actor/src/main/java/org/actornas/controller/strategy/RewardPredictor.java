@@ -13,11 +13,12 @@ import org.hipparchus.linear.RealVector;
 
 /**
  * Predicts rewards of architectures by Gaussian process regression (Rasmussen &amp; Williams, 2006,
- * algorithm 2.1). The covariance of two architectures is {@code exp(-d / l)}, with d the share of
- * decisions that differ. The length scale l is chosen by maximum likelihood from {@link #LENGTHS}.
+ * algorithm 2.1). The covariance of two architectures is {@code exp(-d / l)}, where d is the
+ * fraction of decisions that differ. The length scale l is chosen by maximum likelihood from {@link
+ * #LENGTHS}.
  *
- * <p>Rewards are replaced by their normal scores, so that their scale and extreme values do not
- * matter.
+ * <p>Each reward is replaced by its normal score: the standard normal quantile that corresponds to
+ * its rank. The scale of the rewards and outliers therefore do not matter.
  */
 final class RewardPredictor {
   private static final double[] LENGTHS = {0.1, 0.25, 0.6, 1.5};
@@ -27,8 +28,8 @@ final class RewardPredictor {
   private final List<Architecture> known;
   private final double best;
   private final double length;
-  private final DecompositionSolver covariance; // K, [n, n]
-  private final RealVector weights; // K^-1 scores, [n]
+  private final DecompositionSolver covariance; // the matrix K for n results, [n, n]
+  private final RealVector weights; // K^-1 times the normal scores, [n]
   private final double logLikelihood;
 
   /**

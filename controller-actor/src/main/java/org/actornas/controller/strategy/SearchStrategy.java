@@ -19,10 +19,10 @@ import org.actornas.tensorflow.SessionSettings;
 public interface SearchStrategy extends AutoCloseable {
 
   /**
-   * Opens a strategy that has learned nothing yet.
+   * Opens an untrained strategy.
    *
-   * @param random seeded by the run; determines all proposals
-   * @param session settings for the TensorFlow session of a strategy with a neural network
+   * @param random the run's seeded generator, which determines all proposals
+   * @param session the settings for the TensorFlow session of a strategy with a neural network
    */
   static SearchStrategy open(
       StrategyName name,
@@ -58,10 +58,10 @@ public interface SearchStrategy extends AutoCloseable {
   }
 
   /**
-   * Proposes architectures {@code firstCounter .. firstCounter + count - 1}. Architecture i depends
-   * only on the seed, i and what the strategy has learned, bit for bit.
+   * Proposes architectures {@code firstCounter .. firstCounter + count - 1}. For a given seed and
+   * learned state, the same counter always gives exactly the same proposal.
    *
-   * @param count how many, at least 0
+   * @param count the number of architectures, at least 0
    */
   List<SampledArchitecture> propose(long firstCounter, int count);
 
@@ -69,7 +69,7 @@ public interface SearchStrategy extends AutoCloseable {
    * Returns the final candidates of a search: the architectures that the strategy expects to be
    * best. Some of them may never have been evaluated.
    *
-   * @param firstCounter as in {@link #propose}
+   * @param firstCounter the counter of the first architecture, as in {@link #propose}
    */
   default List<SampledArchitecture> best(long firstCounter, int count) {
     return propose(firstCounter, count);
@@ -78,8 +78,8 @@ public interface SearchStrategy extends AutoCloseable {
   /**
    * Learns from results.
    *
-   * @param remembered architectures of the memory buffer; may be empty. A strategy without memory
-   *     ignores them
+   * @param remembered the architectures from the memory buffer; may be empty. A strategy without
+   *     memory ignores them
    */
   Learned learn(Results results, List<Architecture> remembered);
 

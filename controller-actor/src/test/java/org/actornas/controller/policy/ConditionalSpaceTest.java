@@ -18,7 +18,7 @@ import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Policies on a search space in which some decisions are made only after certain others. */
+/** Tests policies on a search space with conditional decisions. */
 class ConditionalSpaceTest {
   private static final SearchSpace SPACE =
       new SearchSpace(
@@ -62,7 +62,7 @@ class ConditionalSpaceTest {
         int[] values = sample.architecture().decisions();
         assertThatCode(() -> SPACE.require(sample.architecture())).doesNotThrowAnyException();
         for (int step = 0; step < SPACE.size(); step++) {
-          if (SPACE.made(values)[step]) {
+          if (SPACE.active(values)[step]) {
             assertThat(sample.entropies()[step]).isPositive();
           } else {
             assertThat(sample.entropies()[step]).isZero();

@@ -8,7 +8,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.tensorflow.SessionSettings;
 
-/** Policies for tests: small, on one thread. */
+/** Small, single-threaded policies for tests. */
 final class Policies {
   private Policies() {}
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The gradient in the graph against finite differences of {@link ReferencePolicy}. */
+/** Compares the graph's gradient with finite differences of {@link ReferencePolicy}. */
 class PolicyGradientTest {
   private static final int NODES = 4;
   private static final float[] ADVANTAGES = {0.7f, -1.3f, 0.4f};

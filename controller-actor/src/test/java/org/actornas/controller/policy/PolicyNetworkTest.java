@@ -109,12 +109,12 @@ class PolicyNetworkTest {
       }
       assertThat(total).isCloseTo(1, within(1e-9));
       assertThat(smallest * count).as("expected counts are large enough").isGreaterThan(1);
-      // 127 degrees of freedom: exceeded by chance once in 10,000 seeds
+      // with 127 degrees of freedom, only one seed in 10,000 exceeds this limit by chance
       assertThat(chiSquared).isLessThan(193);
     }
   }
 
-  /** 4 x 4 x 2 x 4 cells. */
+  /** Returns all 128 cells with three nodes. */
   private static List<Architecture> allOfThreeNodes() {
     List<Architecture> all = new ArrayList<>();
     for (int i = 0; i < 128; i++) {
@@ -191,7 +191,8 @@ class PolicyNetworkTest {
       learn(original, 0, 2);
       prepared.reconstruct(Policies.architectures(4, 0, 9));
       learn(prepared, 0, 1);
-      prepared.reconstruct(Policies.architectures(4, 7, 9)); // others than the update has
+      // reconstructs cells that the following update does not use
+      prepared.reconstruct(Policies.architectures(4, 7, 9));
       List<Architecture> sampled = architectures(prepared.sample(3, 3));
       prepared.update(sampled, new float[] {1, -0.5f, 0.25f}, Policies.architectures(4, 2, 9));
 

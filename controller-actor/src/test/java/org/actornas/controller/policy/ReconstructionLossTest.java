@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ReconstructionLossTest {
-  /** With every weight 0 but one bias, the probabilities of act_1 are known without the LSTM. */
+  /**
+   * This bias is the policy's only nonzero parameter, so the probabilities of decision act_1 do not
+   * depend on the LSTM.
+   */
   private static final float BIAS = 10;
 
   private static final double FAVOURED = Math.exp(2.5 * Math.tanh(BIAS / 5));
@@ -24,7 +27,8 @@ class ReconstructionLossTest {
     double likely = Math.log(Math.exp(P) + 3 * Math.exp(Q)) - P;
     double unlikely = Math.log(Math.exp(P) + 3 * Math.exp(Q)) - Q;
 
-    // two decisions count: prev_1, whose loss is 0, and act_1; act_0 would add log 4
+    // The loss is the mean over two decisions: prev_1, which costs 0, and act_1. The skipped
+    // decision act_0 would cost log 4.
     assertThat(lossOf(ReconstructionForm.SOFTMAX_CE, Architecture.of(3, 0, 2)))
         .isCloseTo(likely / 2, within(1e-6));
     assertThat(lossOf(ReconstructionForm.SOFTMAX_CE, Architecture.of(0, 0, 1)))
@@ -41,7 +45,7 @@ class ReconstructionLossTest {
   void autoencode_does_not_reconstruct_the_last_decision() {
     double uniform = Math.log(4) / 2;
 
-    // the decoder's own biases are 0: act_0 costs log 4, prev_1 nothing, act_1 is not asked for
+    // the decoder's biases are 0, so act_0 costs log 4 and prev_1 costs 0; act_1 is skipped
     assertThat(lossOf(ReconstructionForm.AUTOENCODE, Architecture.of(3, 0, 2)))
         .isCloseTo(uniform, within(1e-6));
   }
@@ -73,7 +77,7 @@ class ReconstructionLossTest {
       double first = learn(network, memory, 1);
       double last = learn(network, memory, 300);
 
-      // softmax-ce cannot fall far: its floor for a certain choice of 4 is log(e + 3) - 1 = 0.74
+      // softmax-ce cannot fall far: with 4 choices its minimum is log(e + 3) - 1 = 0.74
       double lowered = form == ReconstructionForm.SOFTMAX_CE ? 0.9 : 0.6;
       assertThat(last).isLessThan(lowered * first);
     }

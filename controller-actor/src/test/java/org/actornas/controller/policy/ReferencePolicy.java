@@ -142,7 +142,7 @@ final class ReferencePolicy {
     return p;
   }
 
-  /** {@code L = L_PG + w * L_Sup}. */
+  /** Returns the policy-gradient loss plus the weighted reconstruction loss. */
   double loss(List<Architecture> sampled, float[] advantages, List<Architecture> remembered) {
     double loss = 0;
     for (int k = 0; k < sampled.size(); k++) {
@@ -155,7 +155,7 @@ final class ReferencePolicy {
     return loss + settings.reconstruction().weight() * reconstruction(remembered);
   }
 
-  /** L_Sup. */
+  /** Returns the reconstruction loss. */
   double reconstruction(List<Architecture> remembered) {
     double loss = 0;
     for (Architecture architecture : remembered) {

@@ -130,7 +130,7 @@ class EventFileTest {
         .isEqualTo(IntStream.rangeClosed(100, 160).map(i -> i * i).sum() - 107.0 * 107);
     assertThat(histogram.getBucketLimitList()).hasSize(30).isSorted().endsWith(160.0);
     assertThat(histogram.getBucketLimit(0)).isCloseTo(102, within(1e-9));
-    // two values a bucket; 107 is missing, and 160 belongs to the last one
+    // two values per bucket, except that 107 is missing and the last bucket includes 160
     List<Double> counts = new ArrayList<>(Collections.nCopies(30, 2.0));
     counts.set(3, 1.0);
     counts.set(29, 3.0);

@@ -52,7 +52,7 @@ class GrowingLinesTest {
   void a_file_that_was_cut_is_read_again() throws IOException {
     append("1\n2\n3\n");
     assertThat(lines.read()).hasSize(3);
-    Files.writeString(file, "1\n7\n8\n9\n"); // cut after the first line, and already longer
+    Files.writeString(file, "1\n7\n8\n9\n"); // truncated to one line, then extended
 
     assertThat(lines.read()).containsExactly(1, 7, 8, 9);
   }

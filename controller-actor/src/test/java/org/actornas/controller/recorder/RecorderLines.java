@@ -29,7 +29,7 @@ final class RecorderLines {
         new EvaluatedArchitecture.Origin(3.25, "worker-1", 7, 21));
   }
 
-  /** An epoch of eight controller steps, whose cells all had one perplexity. */
+  /** An epoch of eight controller steps in which all cells have the same perplexity. */
   static EpochSummary epoch(int epoch, double perplexity, OptionalDouble loss) {
     return new EpochSummary(
         epoch,

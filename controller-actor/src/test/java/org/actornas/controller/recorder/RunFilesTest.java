@@ -60,7 +60,7 @@ class RunFilesTest {
         events().stream()
             .filter(event -> !scalars(event).containsKey("controller/reward"))
             .toList();
-    // for each epoch its numbers, perplexities, entropies, and best cell as text and picture
+    // five events per epoch: scalars, perplexities, entropies, best cell as text and as image
     assertThat(epochs).hasSize(1 + 2 * 5);
     assertThat(scalars(epochs.get(1)))
         .containsEntry("epoch/mean_perplexity", 50f)
@@ -141,7 +141,7 @@ class RunFilesTest {
       epoch(files, RecorderLines.epoch(1, Double.NaN, OptionalDouble.of(Double.NaN)));
     }
 
-    // no histogram: there is nothing finite in it
+    // no histogram is written, because no value is finite
     assertThat(events()).hasSize(6);
     assertThat(scalars(events().get(2)))
         .doesNotContainKeys("epoch/mean_perplexity", "epoch/reconstruction_loss")
@@ -186,7 +186,7 @@ class RunFilesTest {
     assertThat(events()).isEqualTo(before.subList(0, 3));
     try (Stream<Path> files = Files.list(folder.resolve("tensorboard"))) {
       List<Event> after = EventRecords.read(files.sorted().skip(1).findFirst().orElseThrow());
-      // of the whole epoch, also of what was evaluated before
+      // the histogram includes cells that were evaluated before the search resumed
       assertThat(after.get(4).getSummary().getValue(0).getHisto().getNum()).isEqualTo(2);
     }
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.actornas.protocol.architecture.Architecture;
 
-/** The 128 cells of three nodes, by number. */
+/** Assigns a number to each of the 128 three-node cells. */
 public final class Cells {
   private Cells() {}
 

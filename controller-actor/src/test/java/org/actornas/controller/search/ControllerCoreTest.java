@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.helpers.NOPLogger;
 
-/** The core with a policy that answers at once, and workers that the tests control. */
+/** Tests the core with a policy that answers immediately and with scripted workers. */
 class ControllerCoreTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TASK_TIME = Duration.ofMillis(1);
@@ -34,10 +34,10 @@ class ControllerCoreTest {
   private static final int MAX_ATTEMPTS = 3;
   private static final int STALL_TIMEOUTS = 5;
 
-  /** Two epochs of two leases of training and two of evaluation, and three candidates. */
+  /** Two epochs, each with two training and two evaluation tasks, plus three candidates. */
   private static final int TASKS = 2 * 4 + 3;
 
-  /** What the core told the recorder and the listener. */
+  /** The core's messages to the recorder and the listener. */
   private final Deque<ControllerAction<FakeWorker>> news = new ArrayDeque<>();
 
   /** Checkpoints that are being written. */
@@ -114,7 +114,7 @@ class ControllerCoreTest {
     assertThat(List.of(one.taskId(), other.taskId())).containsExactly(0L, 1L);
     third.expectNothing();
 
-    // the controller's first step needs all of the shared training
+    // the third worker gets a task only after both training tasks are complete
     first.answer(one);
     first.ask();
     second.answer(other);
@@ -365,7 +365,7 @@ class ControllerCoreTest {
     FakeWorker idle = worker("idle");
     first.ask();
     second.ask();
-    idle.ask(); // there are two tasks
+    idle.ask(); // gets no lease, because there are only two tasks
     Lease lease = first.lease();
     Lease other = second.lease();
 
@@ -389,7 +389,7 @@ class ControllerCoreTest {
     begin(true);
     worker("w1").doTasks(TASKS);
     ControllerAction.End<?> expected = ended();
-    List<FakeStrategy.Told> learned = strategy.learned;
+    List<FakeStrategy.Update> learned = strategy.learned;
     buffer.clear();
     strategy = new FakeStrategy(-1);
     begin(true);
@@ -408,7 +408,7 @@ class ControllerCoreTest {
     worker("w1").doTasks(TASKS - tasksBefore);
 
     assertThat(ended()).isEqualTo(expected);
-    assertThat(learned).endsWith(strategy.learned.toArray(FakeStrategy.Told[]::new));
+    assertThat(learned).endsWith(strategy.learned.toArray(FakeStrategy.Update[]::new));
   }
 
   @Test
@@ -422,7 +422,7 @@ class ControllerCoreTest {
         recorded.add(history.lines().get(0).stage().label() + " " + history.lines().size());
       } else if (action instanceof ControllerAction.RecordEpoch<FakeWorker> record) {
         recorded.add("epoch " + record.epoch().epoch());
-        // two leases of training and two of evaluation
+        // two training leases and two evaluation leases
         assertThat(record.took()).isEqualTo(TASK_TIME.multipliedBy(4));
       }
     }
@@ -445,7 +445,7 @@ class ControllerCoreTest {
     FakeWorker worker = worker("w1");
     worker.doTasks(4);
 
-    // 3 cells for training and 4 for controller steps were sampled before
+    // the buffer starts at cell 7, because training used 3 cells and the controller steps used 4
     assertThat(buffer).isEqualTo(Cells.cells(7, 5));
     worker.doTasks(4);
 
@@ -458,7 +458,7 @@ class ControllerCoreTest {
   void the_strategy_begins_an_update_while_its_cells_are_evaluated() {
     begin(true);
     FakeWorker worker = worker("w1");
-    worker.doTasks(4 + 2); // an epoch without memory, and the shared training of the next one
+    worker.doTasks(4 + 2); // all of epoch 1, then the shared training of epoch 2
 
     assertThat(strategy.prepared).containsExactly(Cells.cells(7, 4));
     assertThat(strategy.learned).hasSize(2);
@@ -661,7 +661,7 @@ class ControllerCoreTest {
     worker("w1").doTasks(4);
     core.onPause(now);
     act();
-    core.onSaved(now); // the checkpoint of the epoch's end
+    core.onSaved(now); // the end-of-epoch checkpoint
     act();
     assertThat(news).doesNotContain(new ControllerAction.Rest<>());
 
@@ -685,9 +685,8 @@ class ControllerCoreTest {
         .endsWith(new ControllerAction.Break<>("its end cannot be saved: No space left on device"));
   }
 
-  // ---- the world
+  // ---- test fixtures
 
-  /** A worker that the tests control. */
   private final class FakeWorker {
     private final Deque<WorkerProtocol> inbox = new ArrayDeque<>();
     private final String id;
@@ -774,7 +773,7 @@ class ControllerCoreTest {
     return next(ControllerAction.End.class);
   }
 
-  /** Returns the next action of a kind and drops those before it. */
+  /** Returns the next action of the given type and discards all earlier actions. */
   private <A> A next(Class<A> kind) {
     while (!kind.isInstance(news.element())) {
       news.removeFirst();

@@ -155,7 +155,7 @@ class ControllerStepsTest {
   }
 
   private static long taskOf(Ready ready) {
-    // the cells of a task are numbered from ten times its number
+    // the cells of task n are numbered from 10 * n
     for (long task = 0; ; task++) {
       if (Cells.cells(10 * task, 1).get(0).equals(ready.results().architectures().get(0))) {
         return task;

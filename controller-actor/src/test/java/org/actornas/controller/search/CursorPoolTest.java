@@ -75,7 +75,7 @@ class CursorPoolTest {
   void new_cursors_halve_the_largest_parts_at_multiples_of_the_steps() {
     List<StreamCursor> started = LongStream.range(0, 6).mapToObj(this::assignFree).toList();
 
-    // 0, 1/2, 1/4, 3/4, 1/8 and 5/8 of 805 positions
+    // the cursors start at 0, 1/2, 1/4, 3/4, 1/8 and 5/8 of the 805 positions
     assertThat(started)
         .extracting(StreamCursor::position)
         .containsExactly(0, 400, 200, 600, 100, 500);

@@ -19,7 +19,7 @@ class LeaseDeskTest {
   private static final long NOW = 5;
   private static final SearchLog LOG = new SearchLog(() -> NOPLogger.NOP_LOGGER);
 
-  /** The decisions as text. Workers are reached by their names. */
+  /** The desk's decisions, recorded as text. A worker's name serves as its address. */
   private final List<String> decisions = new ArrayList<>();
 
   private final LeaseDesk<String> desk =
@@ -97,7 +97,7 @@ class LeaseDeskTest {
   void a_request_ends_all_leases_that_the_worker_does_not_know() {
     add(0, 1, 2);
     ask("a");
-    askAhead("a", 0, 1); // the answer, 1/1, is lost
+    askAhead("a", 0, 1); // the reply with lease 1/1 is lost
     decisions.clear();
 
     askAhead("a", 0, 1);
@@ -137,7 +137,7 @@ class LeaseDeskTest {
   void giving_a_lease_back_does_not_cancel_a_later_request() {
     add(0);
     ask("a");
-    ask("a"); // the worker loses 0/1
+    ask("a"); // the worker loses lease 0/1
     decisions.clear();
 
     desk.fail(new LeaseId(0, 1, 2), "a", "late", true, NOW);

@@ -40,7 +40,7 @@ class LeasesTest {
 
     assertThat(one.hasTaskFor("b")).isFalse();
     assertThat(one.grant("b", 0)).isEmpty();
-    // the worker continues
+    // the worker that is already training may take the next training task
     assertThat(one.grant("a", 0).orElseThrow().id()).isEqualTo(id(1, 1));
     one.add(evaluation(3));
     assertThat(one.grant("b", 0).orElseThrow().id()).isEqualTo(id(3, 1));

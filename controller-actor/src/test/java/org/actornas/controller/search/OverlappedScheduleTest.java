@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@link SearchState} with both kinds of work at once. */
+/** Tests {@link SearchState} when training and evaluation overlap. */
 class OverlappedScheduleTest {
   private static ScriptedSearch search(int lag, int maxStaleness, long seed) {
     Asynchrony asynchrony = new Asynchrony(Schedule.OVERLAPPED, lag, maxStaleness, 2);
@@ -99,7 +99,7 @@ class OverlappedScheduleTest {
           search.workFor(next.get());
           leased.add(next.get());
         } else {
-          // an evaluation is short, and all training tasks take the same time
+          // evaluations finish first, because they are short; training tasks finish in lease order
           Task done =
               leased.stream()
                   .filter(Task.Evaluation.class::isInstance)

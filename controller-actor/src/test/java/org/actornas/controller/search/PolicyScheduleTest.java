@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When {@link SearchState} uses the policy and the memory buffer. */
+/** Tests at which points {@link SearchState} uses the policy and the memory buffer. */
 class PolicyScheduleTest {
   @Test
   void every_epoch_takes_as_many_updates_as_asked_each_of_as_many_cells() {
@@ -113,7 +113,7 @@ class PolicyScheduleTest {
   void the_memory_is_filled_on_schedule() {
     ScriptedSearch search = ScriptedSearch.of(0, true, 1).play();
 
-    // epochs 2 to 6, from 0, 3, 6, 7 and 7 entries
+    // epochs 2 to 6 start with 0, 3, 6, 7 and 7 buffer entries
     assertThat(search.samples(Next.Purpose.MEMORY))
         .extracting(Next.Sample::count)
         .containsExactly(3, 3, 1, 2, 2);

@@ -71,8 +71,8 @@ class ProgramSearchTest {
   }
 
   /**
-   * Runs a whole search. Evaluations take 1 to 10 seconds. As long as there are some left, a worker
-   * gets one at once.
+   * Runs a whole search. Evaluations take 1 to 10 seconds. An idle worker immediately gets the next
+   * evaluation, if any remain.
    */
   private void play(int workers, int stepsPerEpoch) {
     core = create(stepsPerEpoch);
@@ -210,7 +210,7 @@ class ProgramSearchTest {
             new SearchEnd.Failed("the program failed for each of the first 19 architectures"));
   }
 
-  /** Lets the program fail until the history has so many lines. */
+  /** Fails evaluations until the history has the given number of lines. */
   private void failUntil(int lines) {
     request(0);
     while (history.size() < lines) {
@@ -295,7 +295,8 @@ class ProgramSearchTest {
     reachRung(first, 0.9);
     reachRung(second, 0.8);
 
-    assertThat(core.actions()).isEmpty(); // there is no better reward
+    // the reward of 0.9 does not count, because its evaluation was interrupted
+    assertThat(core.actions()).isEmpty();
   }
 
   @Test

@@ -15,7 +15,7 @@ class RetrainingTest {
   void the_best_the_worst_and_evenly_spaced_ranks_between_are_chosen() {
     List<EvaluatedArchitecture> candidates = new ArrayList<>();
     for (int i = 0; i < 9; i++) {
-      candidates.add(candidate(i, 50 - i)); // the last is the best
+      candidates.add(candidate(i, 50 - i)); // the last candidate is the best
     }
 
     assertThat(Retraining.choose(candidates, 3))

@@ -45,7 +45,7 @@ class SampledDecisionsTest {
   }
 
   @Test
-  void a_decision_counts_only_where_it_is_made() {
+  void a_decision_counts_only_where_it_is_active() {
     SearchSpace space =
         new SearchSpace(
             List.of(

@@ -14,8 +14,9 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 
 /**
- * Runs a {@link SearchState} with a policy that samples {@link Cells} by counter, workers that
- * finish in random order, and a buffer. Records all requests and events.
+ * Runs a {@link SearchState} with a simulated policy, workers and memory buffer. The policy
+ * proposes the numbered {@link Cells} in order, and the workers finish in random order. All
+ * requests and events are recorded.
  */
 public final class ScriptedSearch {
   static final int EPOCHS = 6;
@@ -25,8 +26,8 @@ public final class ScriptedSearch {
   static final int CANDIDATES = 7;
 
   /**
-   * From epoch 2, each epoch stores 3 cells until the buffer has 7, and then replaces 2. Controller
-   * steps read the buffer from epoch 3.
+   * From epoch 2 on, each epoch adds 3 cells to the buffer. Once the buffer holds 7 cells, each
+   * epoch replaces 2 of them. Controller steps read the buffer from epoch 3 on.
    */
   static final MemorySchedule MEMORY = new MemorySchedule(2, 3, 7, 2, 3, 5);
 
@@ -42,14 +43,14 @@ public final class ScriptedSearch {
   private boolean isBusy;
 
   /**
-   * @param seed of the order in which workers finish
+   * @param seed determines the order in which workers finish
    */
   ScriptedSearch(SearchState state, long seed) {
     this.state = state;
     this.random = new SplittableRandom(seed);
   }
 
-  /** Continues the search with another, equal state. */
+  /** Returns a search that continues from {@code other}, a copy of the current state. */
   ScriptedSearch with(SearchState other, long seed) {
     ScriptedSearch next = new ScriptedSearch(other, seed);
     next.policyVersion = policyVersion;
@@ -61,7 +62,6 @@ public final class ScriptedSearch {
     return new ScriptedSearch(state(lag, usesMemory), seed);
   }
 
-  /** Creates the state of a new search. */
   static SearchState state(int lag, boolean usesMemory) {
     return state(settings(lag), usesMemory);
   }
@@ -97,12 +97,12 @@ public final class ScriptedSearch {
     return new Outcome.Evaluated(DoubleStream.of(perplexities).boxed().toList(), 100, 7);
   }
 
-  /** 0 to end - 1. */
+  /** Returns the numbers from 0 to {@code end - 1}. */
   static List<Long> range(int end) {
     return LongStream.range(0, end).boxed().toList();
   }
 
-  /** Returns a different perplexity for each cell, from 100 on. */
+  /** Returns a distinct perplexity of at least 100 for each cell. */
   static double perplexity(Architecture cell) {
     int number = 0;
     for (int decision : cell.decisions()) {
@@ -119,7 +119,7 @@ public final class ScriptedSearch {
     return this;
   }
 
-  /** Runs the search until a phase begins. */
+  /** Runs the search until the given phase begins. */
   public ScriptedSearch playTo(Phase phase) {
     while (state.phase() != phase) {
       step();
@@ -127,20 +127,19 @@ public final class ScriptedSearch {
     return this;
   }
 
-  /** Returns a snapshot of the state. */
   public SearchSnapshot snapshot() {
     return state.snapshot();
   }
 
   /**
-   * Applies the next event: the answer to a request or, if the search waits, the result of an open
-   * task.
+   * Advances the search by one event. If the search is waiting, a worker finishes an open task.
+   * Otherwise the search receives the answer to its request.
    */
   void step() {
     Next next = state.next();
     asked.add(next);
     if (next instanceof Next.Wait) {
-      // other tasks may have been leased before
+      // sometimes leases other tasks first, without finishing them
       while (random.nextInt(3) == 0) {
         workFor(someOpenTask());
       }
@@ -255,7 +254,7 @@ public final class ScriptedSearch {
     return SearchEvent.ofResult(task, "w", outcome);
   }
 
-  /** The requests for samples with a purpose, in order. */
+  /** Returns the sample requests with the given purpose, in order. */
   List<Next.Sample> samples(Next.Purpose purpose) {
     return asked.stream()
         .filter(next -> next instanceof Next.Sample sample && sample.purpose() == purpose)

@@ -13,9 +13,9 @@ public final class SmallSchedule {
    * Creates a schedule with 3 minibatches per epoch. Each epoch stores 5 cells in the memory
    * buffer. From the second epoch on, steps read 4 of them.
    *
-   * @param minibatches in one lease
-   * @param steps of the controller per epoch
-   * @param cells in a step
+   * @param minibatches minibatches per lease
+   * @param steps controller steps per epoch
+   * @param cells cells per controller step
    */
   public static SearchSettings of(
       int epochs, int minibatches, int steps, int cells, SearchSettings.Candidates candidates) {

@@ -11,12 +11,12 @@ class SuccessiveHalvingTest {
 
   @Test
   void the_best_third_so_far_goes_on() {
-    assertThat(halving.goesOn(0, 1, 0.5)).isTrue(); // nobody to compare with
+    assertThat(halving.goesOn(0, 1, 0.5)).isTrue(); // nothing to compare with yet
     assertThat(halving.goesOn(0, 2, 0.4)).isFalse();
     assertThat(halving.goesOn(0, 3, 0.6)).isTrue();
     assertThat(halving.goesOn(0, 4, 0.55)).isFalse();
     assertThat(halving.goesOn(0, 5, 0.1)).isFalse();
-    assertThat(halving.goesOn(0, 6, 0.55)).isTrue(); // the second of six
+    assertThat(halving.goesOn(0, 6, 0.55)).isTrue(); // second best of six
   }
 
   @Test
@@ -24,7 +24,7 @@ class SuccessiveHalvingTest {
     assertThat(halving.goesOn(0, 1, 0.5)).isTrue();
 
     assertThat(halving.goesOn(0, 1, 0.4)).isTrue();
-    assertThat(halving.goesOn(0, 2, 0.45)).isTrue(); // 0.5 no longer counts
+    assertThat(halving.goesOn(0, 2, 0.45)).isTrue(); // the earlier reward of 0.5 no longer counts
   }
 
   @Test

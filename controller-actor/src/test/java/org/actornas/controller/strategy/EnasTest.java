@@ -77,12 +77,12 @@ class EnasTest {
   }
 
   /**
-   * The expected weighted gradient under the old policy equals the expected unweighted gradient
-   * under the new policy. The test uses a function of the cell instead of the gradient.
+   * Checks the importance weights. A weighted mean over the old policy's samples must match the
+   * plain mean under the new policy. A simple function of the cell stands in for the gradient.
    */
   @Test
   void weighted_cells_of_an_old_policy_have_the_mean_of_the_new_one() {
-    SearchSpace space = RecurrentCell.space(1); // four cells
+    SearchSpace space = RecurrentCell.space(1); // this space has only four cells
     try (Enas enas = enas(space)) {
       List<SampledArchitecture> then = enas.propose(0, 4_000);
       for (int i = 0; i < 20; i++) {

@@ -36,7 +36,10 @@ class SearchStrategyTest {
   private static final int EVALUATIONS = 90;
   private static final int SEEDS = 20;
 
-  /** Decisions that agree with the best ones; pairs of them count, so decisions matter together. */
+  /**
+   * Scores a point for each decision that matches {@code BEST}. Two adjacent matches score an extra
+   * point, so that decisions interact.
+   */
   private static double reward(Architecture architecture) {
     double reward = 0;
     boolean before = false;
@@ -48,7 +51,7 @@ class SearchStrategyTest {
     return reward;
   }
 
-  /** A reward that says nothing about other architectures. */
+  /** A reward that is uncorrelated between architectures. */
   private static double noise(Architecture architecture) {
     return new CounterRandom(7)
         .at(CounterRandom.Purpose.DROPOUT, architecture.hashCode())
@@ -191,7 +194,7 @@ class SearchStrategyTest {
       return new Search(other, space, reward, baseline, evaluated);
     }
 
-    /** The loss with each other choice of each decision. */
+    /** Returns the loss that results from each possible change to a single decision. */
     private List<Double> gradients(Architecture architecture) {
       List<Double> gradients = new ArrayList<>();
       for (int step = 0; step < space.size(); step++) {

@@ -37,7 +37,7 @@ class UniformSamplingTest {
       degreesOfFreedom += space.choices(step) - 1;
     }
     assertThat(degreesOfFreedom).isEqualTo(91);
-    // exceeded by chance once in 10,000 seeds
+    // only about one seed in 10,000 exceeds the upper limit by chance
     assertThat(chiSquared).isLessThan(148).isGreaterThan(50);
   }
 
@@ -53,7 +53,7 @@ class UniformSamplingTest {
     for (int value : observed) {
       chiSquared += (value - 1000.0) * (value - 1000.0) / 1000;
     }
-    // 15 degrees of freedom: exceeded by chance once in 10,000 seeds
+    // with 15 degrees of freedom, only one seed in 10,000 exceeds this limit by chance
     assertThat(chiSquared).isLessThan(44.3);
   }
 
@@ -62,7 +62,7 @@ class UniformSamplingTest {
     try (SearchStrategy random = random(3, 1)) {
       SampledArchitecture sample = random.propose(0, 1).get(0);
 
-      // 4 * 1 * 4 * 2 * 4 cells
+      // the space has 4 * 1 * 4 * 2 * 4 = 128 cells
       assertThat(sample.logProbability()).isCloseTo(-Math.log(128), within(1e-6));
       assertThat(sample.entropy()).isCloseTo(Math.log(128), within(1e-6));
       assertThat(sample.argmaxProbabilities()).containsExactly(0.25f, 1f, 0.25f, 0.5f, 0.25f);

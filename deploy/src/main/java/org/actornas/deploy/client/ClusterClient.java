@@ -27,7 +27,7 @@ public final class ClusterClient {
    */
   private static final Duration ANSWER = Duration.ofSeconds(40);
 
-  /** The name of this program and its user, for the log of the node. */
+  /** Identifies this client and the user in the node's log. */
   private static final String PROGRAM =
       "nas (%s)".formatted(System.getProperty("user.name", "").replaceAll("[^A-Za-z0-9._-]", "_"));
 
@@ -41,8 +41,8 @@ public final class ClusterClient {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT).build();
 
   /**
-   * @param node address of the node's web server, such as {@code http://127.0.0.1:8558}
-   * @param token sent with requests that change something
+   * @param node the address of the node's web server, such as {@code http://127.0.0.1:8558}
+   * @param token the token to send with requests that change something
    */
   public ClusterClient(URI node, Token token) {
     this.node = node;
@@ -55,10 +55,15 @@ public final class ClusterClient {
    * @param run the search to show in detail; if empty, the first one in the queue
    */
   public ClusterStatus status(String run) throws ClusterException, InterruptedException {
-    return read(statusJson(run), ClusterStatus.class);
+    return parseStatus(statusJson(run));
   }
 
-  /** Returns the raw JSON of {@link #status}, including keys that only a newer node knows. */
+  /** Parses the result of {@link #statusJson}. */
+  public ClusterStatus parseStatus(String json) throws ClusterException {
+    return read(json, ClusterStatus.class);
+  }
+
+  /** Returns the raw JSON of {@link #status}, including keys added by newer versions. */
   public String statusJson(String run) throws ClusterException, InterruptedException {
     return send(
         HttpRequest.newBuilder(
@@ -66,8 +71,8 @@ public final class ClusterClient {
   }
 
   /**
-   * Returns the mean perplexity of each finished epoch of a run, or the mean reward if a program
-   * evaluates the architectures. Only core nodes answer this request.
+   * Returns the mean perplexity of each finished epoch of a run. If a program evaluates the
+   * architectures, returns the mean rewards instead. Only core nodes answer this request.
    */
   public List<Double> curve(String run) throws ClusterException, InterruptedException {
     String name = URLEncoder.encode(run, StandardCharsets.UTF_8);
@@ -82,11 +87,11 @@ public final class ClusterClient {
   /**
    * Submits a search.
    *
-   * @param run name of the run; if empty, the node makes a name from the time and the strategy
+   * @param run the name of the run; if empty, the node makes a name from the time and the strategy
    * @param config the configuration of the search, in HOCON
-   * @param priority searches with a higher priority run first
-   * @param weight at least 1; a search with weight 2 gets twice as many devices as one with weight
-   *     1
+   * @param priority the queue priority. Searches with a higher priority run first
+   * @param weight the search's relative share of the devices, at least 1. A search with weight 2
+   *     gets twice as many devices as one with weight 1
    * @return the name of the run
    */
   public String submit(String run, String config, int priority, int weight)
@@ -98,7 +103,7 @@ public final class ClusterClient {
    * Pauses, resumes or stops a search.
    *
    * @param what {@code pause}, {@code resume} or {@code stop}
-   * @param run name of the search; may be empty if only one search is open
+   * @param run the name of the search; may be empty if only one search is open
    * @return the node's answer, as text for the user
    */
   public String command(String what, String run) throws ClusterException, InterruptedException {
@@ -146,6 +151,7 @@ public final class ClusterClient {
               .formatted(node, reason(e)));
     }
 
+    // parse the body even if the status is 200, to detect a server that is not a nas node
     String message = read(response.body(), Answer.class).message();
     switch (response.statusCode()) {
       case OK -> {

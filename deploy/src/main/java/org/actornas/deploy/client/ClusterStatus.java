@@ -25,10 +25,11 @@ import org.actornas.protocol.status.WorkerStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to {@code GET /status}. A node writes this record, and the commands read it.
+ * The answer to {@code GET /status}. Nodes serialize this record, and the client parses it.
  * docs/openapi.yaml describes each key.
  *
- * <p>All components before {@code searches} describe the requested search.
+ * <p>The record components declared before {@code searches} describe the search that the client
+ * asked about.
  */
 @JsonInclude(NON_NULL)
 public record ClusterStatus(
@@ -42,7 +43,7 @@ public record ClusterStatus(
     List<SearchRow> searches,
     List<NodeRow> nodes) {
 
-  /** The progress of a search that has a controller or is paused. */
+  /** The progress of a running or paused search. */
   record Details(
       int epoch,
       int epochs,

@@ -19,7 +19,7 @@ public final class QueueView {
 
   private QueueView() {}
 
-  /** Whether a search with this stage has ended, or was never submitted. */
+  /** Whether the stage means that the search has ended or was never submitted. */
   public static boolean isOver(String stage) {
     return ENDED.contains(stage);
   }

@@ -4,11 +4,11 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The token that a node requires for changes.
+ * The bearer token for requests that change the cluster's state.
  *
  * @param value the token; empty if none was found
- * @param source the file or environment variable that supplied the token, or the file where it was
- *     expected
+ * @param source the file or environment variable that supplied the token. If no token was found,
+ *     this is the file that should contain it
  */
 public record Token(Optional<String> value, String source) {
   /** Explains to the user that the token is wrong or missing. */

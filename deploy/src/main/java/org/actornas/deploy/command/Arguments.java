@@ -12,7 +12,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Converts arguments of the command line. Error messages name the allowed values as users write
+ * Converts command-line arguments. Error messages list the allowed values as the user would type
  * them.
  */
 final class Arguments {

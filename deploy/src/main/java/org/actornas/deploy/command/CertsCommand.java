@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
       "Run it again to add nodes to the same authority. It never overwrites a file."
     })
 final class CertsCommand implements Callable<Integer> {
-  /** A century. A larger value is probably a typo. */
+  /** The longest allowed validity period, 100 years. A larger value is probably a typo. */
   private static final int MOST_DAYS = 36_500;
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -12,7 +12,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 record Check(State state, String name, String detail) {
   enum State {
     OK("ok"),
-    /** A search works, but not well. */
+    /** Searches can run, but may perform poorly. */
     WARNING("warn"),
     /** A search cannot run. */
     BAD("bad");

@@ -55,7 +55,7 @@ final class ClusterOptions {
       return new Token(Optional.of(Files.readString(file).strip()), file.toString());
     } catch (NoSuchFileException missing) {
       if (tokenFile == null) {
-        // a node that needs a token will reject the request
+        // continue without a token; the node rejects the request if a token is required
         return new Token(Optional.empty(), file.toAbsolutePath().toString());
       }
       throw new CommandException(

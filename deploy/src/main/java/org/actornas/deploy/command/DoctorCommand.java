@@ -34,7 +34,8 @@ final class DoctorCommand implements Callable<Integer> {
         Machine.tensorFlow(
             resolved.settings().evaluation().kind().hasCorpus()
                 ? resolved.settings().workers().devices()
-                : List.of()); // a program may use GPUs that this build of TensorFlow can't use
+                // skip the device check: the user's program may use GPUs that TensorFlow cannot
+                : List.of());
     show(tensorFlow);
     checks.addAll(tensorFlow);
     if (json) {

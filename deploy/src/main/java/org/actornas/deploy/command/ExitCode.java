@@ -11,7 +11,7 @@ import org.actornas.deploy.run.SearchFailedException;
 public enum ExitCode {
   /** The command succeeded. */
   OK(0),
-  /** An unexpected error; a file has the details. */
+  /** An unexpected error. The details are written to a file. */
   UNEXPECTED(1),
   /** The command line is wrong. */
   USAGE(2),

@@ -20,7 +20,6 @@ import picocli.CommandLine.Spec;
 
 @Command(description = "Write an architecture in another format.")
 final class ExportCommand implements Callable<Integer> {
-  /** The output format. */
   enum Format {
     INTS,
     FIXED_ARC,

@@ -65,7 +65,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
     return "unexpected error: " + FailureText.of(failure);
   }
 
-  /** Writes the stack trace to a temporary file, because it is not in any run's log. */
+  /** Saves the stack trace to a temporary file, because no run log has recorded it. */
   private static String write(Throwable failure) {
     StringWriter stack = new StringWriter();
     failure.printStackTrace(new PrintWriter(stack));

@@ -37,8 +37,8 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
   }
 
   /**
-   * Reads an architecture from the folder of a run (its best cell), from a file, or from the
-   * argument itself.
+   * Reads the architecture that an argument specifies. The argument is a run folder, a file or the
+   * architecture's text. A run folder stands for the run's best cell.
    */
   static GivenArchitecture read(String given) throws CommandException {
     Optional<Path> path = path(given);
@@ -54,7 +54,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     return text(given, "the text", ExitCode.USAGE);
   }
 
-  /** Whether the user meant a path. A path contains a slash but no brace or parenthesis. */
+  /** Whether the argument looks like a path: it contains a slash but no brace or parenthesis. */
   private static boolean isPath(String given) {
     return given.indexOf('/') >= 0 && given.indexOf('{') < 0 && given.indexOf('(') < 0;
   }

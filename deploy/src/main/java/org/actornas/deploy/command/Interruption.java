@@ -37,8 +37,8 @@ final class Interruption implements AutoCloseable {
   private volatile Consumer<Cause> stop = cause -> {};
 
   /**
-   * @param announce tells the user that the first signal was received
-   * @param halt ends the process at once with an exit code
+   * @param announce a function that tells the user that the first signal was received
+   * @param halt a function that ends the process at once with an exit code
    */
   Interruption(Runnable announce, IntConsumer halt) {
     this.halt = halt;
@@ -61,7 +61,7 @@ final class Interruption implements AutoCloseable {
 
   /**
    * Calls {@code action} on the first signal, or at once if a signal has already arrived. Replaces
-   * the action of an earlier call. If the signal arrives during this call, the action may run
+   * any previously registered action. If the signal arrives during this call, the action may run
    * twice.
    */
   void onInterrupt(Consumer<Cause> action) {

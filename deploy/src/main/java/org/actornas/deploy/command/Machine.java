@@ -87,7 +87,7 @@ final class Machine {
   }
 
   /**
-   * Checks that TensorFlow can be loaded and finds the requested devices. On first use, TensorFlow
+   * Checks that TensorFlow loads and that the requested devices exist. On first use, TensorFlow
    * unpacks its native library.
    */
   static List<Check> tensorFlow(List<Device> wanted) {

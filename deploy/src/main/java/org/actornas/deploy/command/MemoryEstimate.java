@@ -4,8 +4,8 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.weights.WeightsShape;
 
 /**
- * Estimates the memory that a search needs on CPUs. The constants are fitted to the peaks in
- * docs/benchmarks.md.
+ * Estimates the memory that a search needs on CPUs. The constants are fitted to the peak memory
+ * measurements in docs/benchmarks.md.
  */
 final class MemoryEstimate {
   private static final long MIB = 1L << 20;
@@ -14,12 +14,15 @@ final class MemoryEstimate {
   private static final long FIXED = 600 * MIB;
 
   /**
-   * Floats stored per vocabulary word and minibatch position: the logits, their softmax and their
-   * gradient.
+   * The number of floats that each token of a minibatch needs per vocabulary word. They hold the
+   * logits, their softmax and their gradient.
    */
   private static final long VALUES_A_WORD = 3;
 
-  /** Floats stored per hidden unit, cell node and minibatch position: activations and gradients. */
+  /**
+   * The number of floats that each token of a minibatch needs per hidden unit of a cell node. They
+   * hold activations and gradients.
+   */
   private static final long VALUES_A_UNIT = 8;
 
   private MemoryEstimate() {}
@@ -27,8 +30,8 @@ final class MemoryEstimate {
   /**
    * Estimates the process's memory use, in bytes.
    *
-   * @param words size of the vocabulary
-   * @param tokens number of tokens in all splits
+   * @param words the size of the vocabulary
+   * @param tokens the number of tokens in all splits
    */
   static long bytes(SearchConfig settings, int words, long tokens) {
     SearchConfig.Model model = settings.model();
@@ -43,7 +46,8 @@ final class MemoryEstimate {
             * (VALUES_A_WORD * words
                 + VALUES_A_UNIT * model.cells().nodes() * (double) model.hidden());
     int workers = settings.workers().count();
-    // one copy in the store, and two in each worker: the pulled blocks and the model's variables
+    // The store holds one copy of the weights. Each worker holds two: the pulled blocks and the
+    // model's variables.
     double floats = weights * (1 + 2.0 * workers) + step * workers;
     return (long) (FIXED + Float.BYTES * (floats + tokens));
   }

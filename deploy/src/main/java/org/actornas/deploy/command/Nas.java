@@ -61,7 +61,7 @@ public final class Nas {
 
   /** Runs one command and ends the process with its {@link ExitCode}. */
   public static void main(String[] arguments) {
-    // so that names and numbers in files do not depend on the user's language
+    // use a fixed locale, so that names and numbers in files do not depend on the user's language
     Locale.setDefault(Locale.ROOT);
     try {
       System.exit(
@@ -69,15 +69,15 @@ public final class Nas {
     } catch (OutOfMemoryError e) {
       OutOfMemoryEnd.ofThisProcess().outOfMemory("command", e);
     } catch (Error e) {
-      // other threads would keep the process alive
+      // exit explicitly, because other threads would keep the process alive
       System.err.println("nas: " + Failures.unexpected(e));
       System.exit(ExitCode.UNEXPECTED.code());
     }
   }
 
   /**
-   * Runs one command. Creates only the command that the arguments name, because creating all
-   * commands takes longer than running most of them.
+   * Runs one command. Instantiates only that command, because instantiating all of them would
+   * dominate the running time.
    *
    * @param runner starts the searches
    * @return an {@link ExitCode}
@@ -95,7 +95,9 @@ public final class Nas {
     return commandLine(commands, out, err).execute(arguments);
   }
 
-  /** Describes a command for the list of all commands. */
+  /**
+   * Returns a stub that omits the options of a command. The help uses stubs to list the commands.
+   */
   private static CommandSpec withoutOptions(Object command) {
     Command annotation = command.getClass().getAnnotation(Command.class);
     CommandSpec spec = CommandSpec.create().aliases(annotation.aliases());
@@ -103,7 +105,10 @@ public final class Nas {
     return spec;
   }
 
-  /** Returns the command line with all commands, to describe them or to parse arguments. */
+  /**
+   * Returns a command-line parser that knows all commands. Callers use it to generate documentation
+   * or to parse arguments.
+   */
   public static CommandLine commandLine() {
     SearchRunner runner =
         request -> {
@@ -154,7 +159,8 @@ public final class Nas {
         .setUsageHelpAutoWidth(true);
     Arguments.register(nas);
     for (CommandLine command : nas.getSubcommands().values()) {
-      if (command.getCommand() != null) { // null if the command is only listed in the help
+      // skip the stubs, which exist only so that the help can list every command
+      if (command.getCommand() != null) {
         command.getCommandSpec().mixinStandardHelpOptions(true).usageMessage().sortOptions(false);
       }
     }

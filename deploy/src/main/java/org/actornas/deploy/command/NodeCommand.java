@@ -101,7 +101,7 @@ final class NodeCommand implements Callable<Integer> {
     return sources;
   }
 
-  /** Runs the node, and starts it again if the cluster removed it and allows it to rejoin. */
+  /** Runs the node. If the cluster removes a node that is allowed to rejoin, restarts the node. */
   private static int runNode(
       ResolvedConfig resolved, String name, NodeMetrics metrics, Interruption interruption)
       throws SearchFailedException, InterruptedException {

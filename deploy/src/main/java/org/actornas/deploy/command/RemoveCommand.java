@@ -44,7 +44,7 @@ final class RemoveCommand implements Callable<Integer> {
         new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
     for (Path run : runs) {
       if (yes || isConfirmed(run, console, answers)) {
-        requireIdle(run); // a process may have begun to use the run meanwhile
+        requireIdle(run); // another process may have opened the run in the meantime
         delete(run);
         console.println("deleted " + run);
         console.flush();

@@ -48,8 +48,8 @@ final class RunCommand implements Callable<Integer> {
   private static final String STOPPING = "stopping ... (repeat to end at once)";
 
   /**
-   * Log messages that the console leaves out, because the user finds the same facts on the screen
-   * or in history.jsonl.
+   * Events omitted from the console log, because the progress display or history.jsonl already has
+   * the same information.
    */
   private static final Set<String> SHOWN_ELSEWHERE =
       Set.of(
@@ -138,7 +138,7 @@ final class RunCommand implements Callable<Integer> {
    *
    * @param isChanged whether {@code --epochs} replaces the number of epochs in the run's
    *     config.conf
-   * @param started {@link System#nanoTime} when the preparation of the search began
+   * @param started the value of {@link System#nanoTime} when the preparation of the search began
    */
   private record Prepared(
       ResolvedConfig config, boolean isChanged, Optional<Corpus> corpus, long started) {}
@@ -162,7 +162,7 @@ final class RunCommand implements Callable<Integer> {
     ResolvedConfig resolved = prepared.config();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     Style style = probe.style();
-    // Java closes these in reverse order, so the log is complete before the screen ends
+    // resources close in reverse order, so the log is flushed before the screen closes
     try (Screen screen = screen(probe, style);
         Interruption interruption = Interruption.listen(() -> screen.log(STOPPING));
         RunLogging logging =

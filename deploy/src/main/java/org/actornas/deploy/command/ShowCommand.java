@@ -147,7 +147,7 @@ final class ShowCommand implements Callable<Integer> {
     return rows;
   }
 
-  /** Returns the folder with the output of the program. An evaluator in Java has no such folder. */
+  /** Returns the evaluation program's output folder. Java evaluators have none. */
   private static String output(RunRecord record, EvaluatedArchitecture line) {
     return record.config().evaluation().kind() == EvaluationKind.JAVA
         ? "-"

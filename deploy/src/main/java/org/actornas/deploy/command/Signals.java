@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Signals {
   private Signals() {}
 
-  /** Restores the former handler of a signal. */
+  /** Restores the previous signal handler. */
   @FunctionalInterface
   interface Before {
     void restore();
@@ -22,7 +22,7 @@ final class Signals {
    * Runs an action on a new thread each time a signal arrives. Does nothing if the JVM does not
    * handle the signal, as with -Xrs.
    *
-   * @param name name of the signal without SIG, such as {@code INT}
+   * @param name the name of the signal without SIG, such as {@code INT}
    */
   static Before handle(String name, Runnable action) {
     try {

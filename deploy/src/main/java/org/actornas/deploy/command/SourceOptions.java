@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
  * The options shared by all commands that read a configuration. Each option overrides those
  * declared before it.
  *
- * <p>Numbers are read as text first, so that a wrong number is reported together with all other
- * mistakes in the configuration.
+ * <p>Numeric options are strings, so that an invalid number is reported together with the other
+ * configuration errors.
  */
 class SourceOptions {
   @Option(
@@ -42,7 +42,7 @@ class SourceOptions {
       description = "Folder with train.txt, valid.txt and test.txt; or glosses.")
   private @Nullable String data;
 
-  /** Whether the user gave any of these options except {@code --epochs}. */
+  /** Whether any option other than {@code --epochs} was given. */
   boolean changeMoreThanEpochs() {
     return !assignments.isEmpty() || Stream.of(preset, file, data).anyMatch(Objects::nonNull);
   }
@@ -58,14 +58,14 @@ class SourceOptions {
   }
 
   /**
-   * The configuration sources for an existing run: its config.conf (or the file that the user gave
-   * instead) and the options.
+   * Returns the configuration sources for an existing run: its config.conf and the command-line
+   * options. If the user names a configuration file, that file replaces config.conf.
    */
   final ConfigSources sourcesOver(Path run) {
     return over(file == null ? new ConfigSources().run(run) : new ConfigSources().file(file));
   }
 
-  /** Adds the options that override a file. */
+  /** Adds the command-line overrides to the sources. */
   ConfigSources over(ConfigSources sources) {
     assignments.forEach(sources::assignment);
     set(sources, "--data", "corpus.path", data);

@@ -176,8 +176,8 @@ final class StudyCommand implements Callable<Integer> {
   }
 
   /**
-   * Reads an earlier study's configuration for comparison with the current one. The folder, name,
-   * seed and strategy are allowed to differ, so they are copied from {@code run}.
+   * Reads an earlier study's configuration for comparison with the current one. Copies the folder,
+   * name, seed and strategy from {@code run}, so that the comparison ignores them.
    */
   private static SearchConfig earlier(Path file, SearchConfig.Run run)
       throws InvalidConfigException {

@@ -8,7 +8,7 @@ import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.study.StudyRun;
 import picocli.CommandLine.Option;
 
-/** The strategies and seeds of several searches that are to be compared. */
+/** The options that select the strategies and seeds to compare. */
 final class StudyOptions {
   @Option(
       names = "--seeds",
@@ -31,8 +31,8 @@ final class StudyOptions {
   /**
    * Lists the searches.
    *
-   * @param usualStrategies the strategies if the user names none
-   * @param usualSeed the seed if the user names none
+   * @param usualStrategies the default strategies
+   * @param usualSeed the default seed
    */
   List<StudyRun> plan(List<StrategyName> usualStrategies, long usualSeed) throws CommandException {
     List<StrategyName> names = new ArrayList<>();

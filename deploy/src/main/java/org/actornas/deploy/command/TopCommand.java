@@ -1,6 +1,5 @@
 package org.actornas.deploy.command;
 
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.actornas.deploy.client.ClusterException;
 import org.actornas.deploy.client.ClusterStatus;
 import org.actornas.deploy.client.QueueView;
 import org.actornas.deploy.client.StatusView;
-import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.terminal.Sparkline;
 import org.actornas.deploy.terminal.Style;
 import org.actornas.deploy.terminal.Terminal;
@@ -63,7 +61,7 @@ final class TopCommand implements Callable<Integer> {
       do {
         if (probe.live() && !json) {
           terminal.show(read(client, search.run(), probe.style()));
-        } else if (isLast(print(client.statusJson(search.run())))) {
+        } else if (isLast(print(client))) {
           break;
         }
       } while (!end.await(interval, TimeUnit.SECONDS));
@@ -72,8 +70,9 @@ final class TopCommand implements Callable<Integer> {
   }
 
   /** Prints the state of the cluster for a script or a file. */
-  private ClusterStatus print(String answer) throws IOException {
-    ClusterStatus status = JsonText.read(answer, ClusterStatus.class);
+  private ClusterStatus print(ClusterClient client) throws ClusterException, InterruptedException {
+    String answer = client.statusJson(search.run());
+    ClusterStatus status = client.parseStatus(answer);
     if (json) {
       out.println(answer);
     } else {
@@ -83,7 +82,7 @@ final class TopCommand implements Callable<Integer> {
     return status;
   }
 
-  /** Whether the search that the user has named is over. */
+  /** Whether the user named a search and that search has ended. */
   private boolean isLast(ClusterStatus status) {
     return !search.run().isEmpty() && QueueView.isOver(status.stage());
   }
@@ -110,8 +109,8 @@ final class TopCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the lines for a terminal. If no node answers, the lines say so, and the command tries
-   * again at the next update.
+   * Returns the lines for a terminal. If no node answers, returns an error message; the next
+   * refresh tries again.
    */
   private static List<String> read(ClusterClient client, String run, Style terminal)
       throws InterruptedException {

@@ -87,7 +87,7 @@ final class TrainCommand implements Callable<Integer> {
 
   private final TerminalProbe probe = TerminalProbe.ofThisProcess();
 
-  /** Volatile, because other threads write log lines to the screen. */
+  /** This field is volatile, because other threads write log lines to the screen. */
   private volatile @Nullable TrainingScreen screen;
 
   TrainCommand(PrintStream out, PrintStream err) {
@@ -95,7 +95,7 @@ final class TrainCommand implements Callable<Integer> {
     this.err = err;
   }
 
-  /** An architecture to train and the folder of its files. */
+  /** An architecture to train and its output folder. */
   private record Assignment(
       Path directory, String id, ArchitectureJson cell, SearchConfig config, Corpus corpus) {}
 
@@ -120,9 +120,9 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /**
-   * Locks the folder. With {@code --json}, this command usually runs as a search's evaluation
-   * program. A process started by a lost worker may still be training this cell. This method waits
-   * until that process exits.
+   * Locks the folder. With {@code --json}, first waits for the lock to become free. A search passes
+   * {@code --json} when it runs this command. The wait is needed because a lost worker's process
+   * may still be training the same cell.
    */
   private FolderLock lock(Path folder) throws SearchFailedException, InterruptedException {
     while (json && FolderLock.isTaken(folder)) {

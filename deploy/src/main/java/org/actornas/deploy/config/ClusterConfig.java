@@ -31,17 +31,17 @@ public record ClusterConfig(
   /** The node's access control settings. */
   public record Access(Http http, Tls tls, boolean trustedNetwork, boolean allowPrograms) {}
 
-  /** What a node does. The labels are also the roles in Akka's cluster. */
+  /** A node's role. The labels double as Akka cluster roles. */
   public enum Role implements Labelled {
     /** Can lead searches. */
     CORE,
-    /** Offers devices. */
+    /** Runs workers on its devices. */
     WORKER
   }
 
   /** How a node finds the cluster. */
   public enum Discovery {
-    /** Asks the nodes that its configuration names. */
+    /** Contacts the configured seed nodes. */
     SEEDS,
     /** Asks Kubernetes for the pods of the core nodes. */
     KUBERNETES

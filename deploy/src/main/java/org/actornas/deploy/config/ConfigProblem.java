@@ -11,10 +11,7 @@ import com.typesafe.config.ConfigOrigin;
  * @param expected what is wrong or what was expected
  */
 public record ConfigProblem(String key, String value, String where, String expected) {
-  /**
-   * The length of the longest value that a message shows. A longer value, such as a list of
-   * decisions, would hide what is wrong.
-   */
+  /** The maximum length of a value in an error message. Longer values would obscure the error. */
   private static final int LONGEST = 100;
 
   /**
@@ -33,7 +30,7 @@ public record ConfigProblem(String key, String value, String where, String expec
    * such as {@code --epochs 0}.
    */
   static String place(ConfigOrigin origin) {
-    // Typesafe Config writes my.conf: 12, or preset/paper.conf @ jar:file:...: 3
+    // Typesafe Config describes origins as "my.conf: 12" or "preset/paper.conf @ jar:file:...: 3"
     String source = origin.description().replaceFirst(": \\d+$", "").replaceFirst(" @ .*$", "");
     return source.startsWith("--") || origin.lineNumber() < 1
         ? source

@@ -43,7 +43,7 @@ public final class ConfigSources {
               reference(), ConfigParseOptions.defaults().setOriginDescription("reference.conf"))
           .withOnlyPath("nas");
 
-  /** The top-level groups that a file may have: the keys of this program and those of Akka. */
+  /** The top-level groups allowed in a configuration file. */
   private static final Set<String> ROOTS = Set.of("nas", "akka");
 
   private static final Pattern NUMBER =
@@ -58,8 +58,9 @@ public final class ConfigSources {
   private boolean forCluster;
 
   /**
-   * Locates this program's reference.conf relative to a uniquely named resource. This avoids the
-   * slow parsing of Akka's many reference.conf files.
+   * Locates this program's reference.conf. A lookup by name would also find Akka's many
+   * reference.conf files, which are slow to parse. The URL is therefore derived from another
+   * resource, whose name is unique.
    */
   private static URL reference() {
     try {
@@ -94,7 +95,7 @@ public final class ConfigSources {
       report(option, "there is no such file");
     } else {
       try {
-        Utf8.read(path); // the parser would replace bytes that are not UTF-8
+        Utf8.read(path); // rejects invalid UTF-8, which the parser would silently replace
         file =
             ConfigFactory.parseFile(
                 path.toFile(),
@@ -126,7 +127,7 @@ public final class ConfigSources {
    * Adds untrusted HOCON. The text may set only the keys of a search, and it can read neither files
    * nor environment variables of this machine.
    *
-   * @param origin names the text in error messages
+   * @param origin the name of the text in error messages
    */
   public ConfigSources text(String hocon, String origin) {
     resolving = ConfigResolveOptions.noSystem();
@@ -193,9 +194,9 @@ public final class ConfigSources {
   }
 
   /**
-   * Prepares a configuration for a cluster, where each node sets some keys for itself. Setting
-   * these keys on the command line is an error. In a file, these keys have no effect, because the
-   * file may be the config.conf of a run on one machine.
+   * Prepares a configuration for submission to a cluster. Node-specific keys ({@link NodeKeys}) are
+   * rejected on the command line. In a file they are ignored, so that users can submit a local
+   * run's config.conf.
    */
   public ConfigSources forCluster() {
     forCluster = true;
@@ -293,7 +294,7 @@ public final class ConfigSources {
   private void report(String source, ConfigException e) {
     String message =
         String.valueOf(e.getMessage())
-            // Typesafe Config says this about a missing brace
+            // corrects Typesafe Config's misleading message for a missing brace
             .replace("expecting a close parentheses ')' here, not", "expected '}' here, not");
     if (e.origin() == null) {
       report(source, message);

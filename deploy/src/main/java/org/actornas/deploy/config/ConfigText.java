@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigValueType;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes a configuration as HOCON. Comments and order are those of reference.conf. */
+/** Writes a configuration as HOCON. The comments and key order come from reference.conf. */
 final class ConfigText {
   private static final String ROOT = "nas";
 
@@ -34,7 +34,7 @@ final class ConfigText {
     if (isGroup && !text.isEmpty() && !text.toString().endsWith("{\n")) {
       text.append('\n');
     }
-    // omits the comment on the nas group, which describes reference.conf itself
+    // omit the comment above the top-level "nas" group, because it describes reference.conf itself
     List<String> comments = text.isEmpty() ? List.of() : reference.origin().comments();
     for (String comment : comments) {
       text.append(indent).append('#').append(comment).append('\n');

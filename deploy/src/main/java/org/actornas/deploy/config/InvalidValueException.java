@@ -1,6 +1,6 @@
 package org.actornas.deploy.config;
 
-/** Reports an invalid value when the key's default error message would not help. */
+/** Reports an invalid value with a more specific message than the key's default one. */
 final class InvalidValueException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

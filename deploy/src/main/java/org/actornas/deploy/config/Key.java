@@ -19,9 +19,9 @@ import org.actornas.protocol.log.Labelled;
  * One key of the configuration and the values that it allows.
  *
  * @param path the key without {@code nas.}, such as {@code search.epochs}
- * @param expected describes the allowed values in error messages
- * @param labels the allowed words, so that an error message can suggest the nearest one; empty if
- *     the key is not an enumeration
+ * @param expected a description of the allowed values, for error messages
+ * @param labels the allowed values of an enum key; empty for other keys. An error message suggests
+ *     the closest label
  * @param parser converts the value; throws an exception if the value has the wrong type
  */
 record Key<T>(
@@ -42,7 +42,7 @@ record Key<T>(
     static final Range BELOW_ONE =
         new Range("of at least 0 and below 1", value -> value >= 0 && value < 1);
 
-    /** A factor of at most 1. */
+    /** The range for factors that must not exceed 1. */
     static final Range UP_TO_ONE =
         new Range("above 0 and at most 1", value -> value > 0 && value <= 1);
   }
@@ -105,7 +105,7 @@ record Key<T>(
         any -> true);
   }
 
-  /** Whether {@code groups} contains a key itself, or a group that the key is in. */
+  /** Whether {@code groups} contains the key or one of its parent groups. */
   static boolean isIn(List<String> groups, String key) {
     return groups.stream().anyMatch(group -> key.equals(group) || key.startsWith(group + "."));
   }
@@ -142,7 +142,7 @@ record Key<T>(
         values -> !values.isEmpty());
   }
 
-  /** A key whose value is the decisions of a search space; may be empty. */
+  /** A key whose value is a list of decisions; may be empty. */
   static Key<List<Decision>> decisions(String path) {
     return new Key<>(
         path,
@@ -152,8 +152,8 @@ record Key<T>(
   }
 
   /**
-   * A key whose value is a program and its arguments, as a list or a space-separated string; may be
-   * empty.
+   * A key whose value is a program and its arguments. The value is a list or a space-separated
+   * string, and may be empty.
    */
   static Key<List<String>> command(String path) {
     return new Key<>(

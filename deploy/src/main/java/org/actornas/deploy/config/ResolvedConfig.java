@@ -11,16 +11,16 @@ import java.util.ArrayList;
  * A valid configuration.
  *
  * @param settings the typed settings
- * @param merged the keys and values that the settings were read from: everything in {@code nas},
- *     and Akka's keys that the user has set
+ * @param merged the raw configuration behind the settings. It contains all {@code nas} keys and any
+ *     Akka keys that the user has set
  */
 public record ResolvedConfig(SearchConfig settings, Config merged) {
 
   /**
-   * Makes the configuration independent of this machine and of the current folder. Chooses
-   * TensorFlow's thread counts if they are 0, and makes paths {@link #absolute}.
+   * Fills in the values that depend on this machine or the working directory. Chooses TensorFlow's
+   * thread counts if they are 0, and makes paths {@link #absolute}.
    *
-   * @param cores number of cores of this machine
+   * @param cores the number of cores of this machine
    */
   public ResolvedConfig on(int cores) {
     SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
@@ -70,9 +70,9 @@ public record ResolvedConfig(SearchConfig settings, Config merged) {
   }
 
   /**
-   * Returns the text for the config.conf of a run, from which the run can be repeated. The run's
-   * name is empty, because it belongs to one folder. The keys of {@code nas.cluster} are omitted,
-   * because they hold secrets. Akka's keys are omitted, because they can name code to execute.
+   * Returns the config.conf that reproduces a run. The run name is left empty, because the new run
+   * needs its own folder. The keys of {@code nas.cluster} are omitted, because they hold secrets.
+   * Akka's keys are omitted, because they can name code to execute.
    */
   public String runText() {
     return text(withoutName().withoutPath("nas.cluster").withoutPath("akka"));

@@ -48,7 +48,7 @@ public record SearchConfig(
     Log log,
     ClusterConfig cluster,
     Map<String, String> values) {
-  /** The keys that determine the course of a search. */
+  /** The keys that affect a search's results. */
   private static final List<String> SEARCH =
       List.of(
           "nas.run.seed",
@@ -64,11 +64,11 @@ public record SearchConfig(
           "nas.evaluation",
           "nas.weights");
 
-  /** The keys of a training run. */
+  /** The keys that affect a training run's results. */
   private static final List<String> TRAINING =
       List.of("nas.run.seed", "nas.corpus.vocabulary", "nas.from-scratch");
 
-  /** Further keys that determine the course of a search if it trains candidates from scratch. */
+  /** Additional keys that affect the results when a search trains candidates from scratch. */
   private static final List<String> RETRAINING =
       List.of("nas.from-scratch", "nas.study.retrain-epochs");
 
@@ -89,7 +89,7 @@ public record SearchConfig(
       List.of(
           "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
 
-  /** The settings for briefly training a study's candidates from scratch to compare them. */
+  /** The settings for the short training runs that compare a study's candidates. */
   public ScratchSettings retraining() {
     return scratch.within(new ScratchSettings.Limits(study.retrainEpochs(), 0, Optional.empty()));
   }
@@ -109,8 +109,8 @@ public record SearchConfig(
   /**
    * Identifies a run.
    *
-   * @param id the name of the run and of its folder; empty if the program chooses the name
-   * @param warmStart folder of an earlier run that the search learns from first; may be empty
+   * @param id the name of the run and of its folder; empty to generate a name
+   * @param warmStart the folder of an earlier run to warm-start from; may be empty
    */
   public record Run(Path directory, String id, long seed, StrategyName strategy, Path warmStart) {
     /** Describes the allowed ids in error messages. */
@@ -130,10 +130,10 @@ public record SearchConfig(
    * The corpus of a search.
    *
    * @param path {@link #GLOSSES} or a folder
-   * @param maxVocabulary largest size of the vocabulary; 0 for all words
+   * @param maxVocabulary the largest size of the vocabulary; 0 for all words
    */
   public record Corpus(String path, int maxVocabulary) {
-    /** The path that stands for the corpus that ships with the program. */
+    /** The special path that selects the bundled corpus. */
     public static final String GLOSSES = "glosses";
 
     public boolean isGlosses() {
@@ -141,12 +141,14 @@ public record SearchConfig(
     }
   }
 
-  /** The form of all cells of the search. Formulas call the number of cell nodes N. */
+  /**
+   * The structure common to all cells of the search. In formulas, N is the number of cell nodes.
+   */
   public record Cells(int nodes, NodeForm nodeForm, CellOutput output) {}
 
   /**
-   * The language model with the shared weights. Formulas call its sizes H ({@code hidden}), E
-   * ({@code embedding}), B ({@code batch}) and T ({@code bpttSteps}).
+   * The settings of the language model that uses the shared weights. In formulas, its sizes are H
+   * ({@code hidden}), E ({@code embedding}), B ({@code batch}) and T ({@code bpttSteps}).
    */
   public record Model(
       int hidden, int embedding, Cells cells, int batch, int bpttSteps, float initialRange) {
@@ -176,12 +178,12 @@ public record SearchConfig(
   /**
    * How architectures are evaluated.
    *
-   * @param batch number of parallel streams in the minibatch from which a reward is computed
-   * @param splitStreams number of parallel streams used to score a whole split
+   * @param batch the number of parallel streams in the minibatch from which a reward is computed
+   * @param splitStreams the number of parallel streams used to score a whole split
    * @param program how the user's program runs. The command is empty unless the kind is {@link
    *     EvaluationKind#COMMAND}
-   * @param compareFromStep the first reported step at which bad architectures can be stopped; 0 for
-   *     never
+   * @param compareFromStep the step at which early stopping first compares an architecture with the
+   *     others. A value of 0 disables early stopping
    */
   public record Evaluation(
       EvaluationKind kind,
@@ -200,10 +202,13 @@ public record SearchConfig(
     }
   }
 
-  /** The settings of a study's training from scratch and of its permutation tests. */
+  /** A study's settings for training from scratch and for permutation tests. */
   public record Study(int retrainedCells, int retrainEpochs, int permutations) {}
 
-  /** The workers of this process, and the rules for all workers of the search. */
+  /**
+   * The worker settings. {@code count} and {@code devices} apply only to this process. The other
+   * settings apply to all workers of the search.
+   */
   public record Workers(
       int count, List<Device> devices, int trainAtOnce, Duration leaseTimeout, Recovery recovery) {
     public Workers {
@@ -215,7 +220,7 @@ public record SearchConfig(
       return trainAtOnce == 0 ? Integer.MAX_VALUE : trainAtOnce;
     }
 
-    /** Returns the device of a worker. The first worker has the number 0. */
+    /** Returns the device for a zero-based worker index. */
     public Device device(int worker) {
       return devices.get(worker % devices.size());
     }
@@ -244,7 +249,7 @@ public record SearchConfig(
   /** The logging settings. File sizes are in bytes. */
   public record Log(Level console, Level file, long maxFileSize, int maxFiles) {}
 
-  /** Replaces the folders, devices, threads and log of this search by those of a node. */
+  /** Returns a copy that uses the node's folders, devices, thread counts and log settings. */
   public SearchConfig onNode(SearchConfig node, String id, int cores) {
     String text = node.cluster().storage().corpusPath();
     return new SearchConfig(
@@ -273,8 +278,8 @@ public record SearchConfig(
   }
 
   /**
-   * Returns the identity of a search with these settings. A run can be resumed only if the identity
-   * matches.
+   * Returns the search's identity: the corpus hash and the settings that affect its results. A run
+   * can be resumed only if its identity is unchanged.
    */
   public Identity searchOf(String corpusHash) {
     Map<String, String> settings = searchSettings();
@@ -287,14 +292,16 @@ public record SearchConfig(
     return new Identity(corpusHash, settings);
   }
 
-  /** Returns the identity of a training run with these settings. */
+  /**
+   * Returns a training run's identity: the corpus hash and the settings that affect its results.
+   */
   public Identity trainingOf(String corpusHash) {
     Map<String, String> settings = trainingSettings();
     settings.keySet().removeAll(TRAINING_LIMITS);
     return new Identity(corpusHash, settings);
   }
 
-  /** The settings that determine the course and the end of a search, by key. */
+  /** The settings that determine a search's results and its length, keyed by name. */
   public Map<String, String> searchSettings() {
     Map<String, String> settings = settings(SEARCH);
     if (evaluation.kind() == EvaluationKind.SCRATCH) {
@@ -303,7 +310,7 @@ public record SearchConfig(
     return settings;
   }
 
-  /** The settings that determine the course and the end of a training run, by key. */
+  /** The settings that determine a training run's results and its length, keyed by name. */
   public Map<String, String> trainingSettings() {
     return settings(TRAINING);
   }
@@ -314,12 +321,12 @@ public record SearchConfig(
     return settings;
   }
 
-  /** The settings that determine which reward a program gives to an architecture, by key. */
+  /** The settings that affect the evaluation program's rewards, keyed by name. */
   public Map<String, String> rewardSettings() {
     return settings(evaluation.kind() == EvaluationKind.SCRATCH ? SCRATCH_REWARD : PROGRAM_REWARD);
   }
 
-  /** The hidden size H of the model that the workers of a search train. */
+  /** The hidden size H of the model that is trained during the search. */
   int trainedHidden() {
     return evaluation.kind() == EvaluationKind.SCRATCH ? scratch.sizes().hidden() : model.hidden();
   }

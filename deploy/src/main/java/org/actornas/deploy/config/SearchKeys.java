@@ -50,13 +50,16 @@ import org.actornas.worker.scratch.ScratchSettings;
 import org.slf4j.event.Level;
 
 /**
- * Every key of a search: its type, its allowed values, and the component of {@link SearchConfig}
- * that it sets. {@link SearchRules} has the rules that involve two keys.
+ * Defines each configuration key of a search: its type, its allowed values, and the component of
+ * {@link SearchConfig} that it sets. {@link SearchRules} has the rules that involve two keys.
  */
 final class SearchKeys {
   private static final int MAX_SIZE = 65_536;
 
-  /** The largest number of units H for which the LSTM's matrix [2H, 4H] fits into an array. */
+  /**
+   * The maximum hidden size H of the policy's LSTM. Its weight matrix has the shape [2H, 4H] and
+   * must fit into a Java array.
+   */
   private static final int MAX_POLICY = 16_000;
 
   /** The maximum number of rotated log files. Each rotation renames all of them. */

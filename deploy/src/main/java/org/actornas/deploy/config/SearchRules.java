@@ -17,7 +17,7 @@ import org.actornas.worker.corpus.Vocabulary;
 final class SearchRules {
   private SearchRules() {}
 
-  /** Reports each broken rule to the reader. */
+  /** Reports each broken rule to the {@link SettingsReader}. */
   static void check(SettingsReader keys) {
     NodeForm form =
         keys.has("search-space.node", NodeForm.PLAIN) ? NodeForm.PLAIN : NodeForm.HIGHWAY;

@@ -24,12 +24,12 @@ interface Setting<T> {
     return reader -> read(reader).map(conversion);
   }
 
-  /** A constant, for a component of a record that no key sets. */
+  /** Returns a constant setting, for a record component that is not configurable. */
   static <T> Setting<T> constant(T value) {
     return reader -> Optional.of(value);
   }
 
-  /** Replaces 0 by the value of another setting. */
+  /** Falls back to {@code other} if the setting is 0. */
   static Setting<Integer> orWhereZero(Setting<Integer> setting, Setting<Integer> other) {
     return reader ->
         setting.read(reader).flatMap(value -> value == 0 ? other.read(reader) : Optional.of(value));
@@ -46,7 +46,7 @@ interface Setting<T> {
       boolean complete = true;
       for (int i = 0; i < components.length; i++) {
         Optional<?> value =
-            components[i].read(reader); // continues after a mistake, to report them all
+            components[i].read(reader); // continues after an error, so that all errors are reported
         if (value.isPresent()) {
           values[i] = value.get();
         } else {

@@ -78,7 +78,7 @@ final class SettingsReader {
       report(name, String.valueOf(e.getMessage()));
       return Optional.empty();
     } catch (RuntimeException otherType) {
-      // reported below as a value that is not allowed
+      // reported below as an invalid value
     }
     report(
         name,
@@ -88,7 +88,7 @@ final class SettingsReader {
     return Optional.empty();
   }
 
-  /** Whether a key that was read has this value. */
+  /** Whether a previously read key has the given value. */
   boolean has(String path, Object value) {
     return value.equals(values.get(name(path)));
   }
@@ -100,7 +100,8 @@ final class SettingsReader {
    * @param <A> the type of the first key
    * @param <B> the type of the other key
    * @param fits whether the two values are allowed together
-   * @param mistake the message if they are not; {@code %s} stands for the value of the other key
+   * @param mistake the error message for incompatible values. In it, {@code %s} stands for the
+   *     value of the other key
    */
   @SuppressWarnings("unchecked") // SearchKeys and ClusterKeys define the types
   <A, B> void compare(String path, String otherPath, BiPredicate<A, B> fits, String mistake) {
@@ -199,7 +200,7 @@ final class SettingsReader {
   }
 
   private void report(String name, String mistake) {
-    if (faulty.add(name)) { // a wrong key that is read twice is reported once
+    if (faulty.add(name)) { // reports an invalid key only once, even if it is read twice
       values.remove(name);
       ConfigValue value = value(name);
       problems.add(new ConfigProblem(name, asWritten(name, value), place(value), mistake));
@@ -207,8 +208,8 @@ final class SettingsReader {
   }
 
   /**
-   * Returns where a value was set. For a group that an option created, returns where the first key
-   * was set.
+   * Returns where a value was set. A group that a command-line option created has no line number,
+   * so this method returns where the group's first key was set.
    */
   private static String place(ConfigValue value) {
     ConfigValue first = value;

@@ -11,9 +11,9 @@ public final class Spelling {
   private Spelling() {}
 
   /**
-   * Finds the candidate that differs least from a word. Up to a third of the letters may differ, or
-   * one letter in a short word. If no candidate is that close, falls back to a unique candidate
-   * that begins with the word and a hyphen. Case, hyphens and underscores do not matter.
+   * Returns the candidate closest to a word, ignoring case, hyphens and underscores. The maximum
+   * edit distance is a third of the word's length, but at least 1. If no candidate is that close
+   * and exactly one starts with {@code word + "-"}, returns that one.
    */
   public static Optional<String> nearest(String word, Collection<String> candidates) {
     String wanted = plain(word);

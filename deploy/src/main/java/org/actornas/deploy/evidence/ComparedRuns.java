@@ -24,7 +24,7 @@ final class ComparedRuns {
   private ComparedRuns() {}
 
   /**
-   * Finds the runs in the given folders. The folder of a study stands for all finished runs in it.
+   * Finds the runs in the given folders. A study folder expands to its finished runs.
    *
    * @throws IncomparableRunsException if a run is given twice
    */
@@ -44,7 +44,7 @@ final class ComparedRuns {
   }
 
   /**
-   * Whether a program has evaluated the architectures of the runs.
+   * Whether the runs used an evaluation program.
    *
    * @throws IncomparableRunsException if only some of the runs used a program
    */
@@ -130,8 +130,8 @@ final class ComparedRuns {
   }
 
   /**
-   * Returns the finished runs in the folder of a study. If there are none, or if the folder is not
-   * a study, returns the folder itself.
+   * Returns the finished runs in the folder of a study. Returns the folder itself if it is not a
+   * study or has no finished runs.
    */
   private static List<Path> runsIn(Path folder) throws UnreadableRunException {
     if (RunFacts.exist(folder) || !Files.isRegularFile(folder.resolve("config.conf"))) {

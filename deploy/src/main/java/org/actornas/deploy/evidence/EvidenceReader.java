@@ -49,15 +49,15 @@ import org.actornas.tensorflow.Device;
 
 /**
  * Reads the folder of a finished run for the analysis. If the run searched for cells, the reader
- * also restores the policy network and computes the network's states and probabilities for the
- * candidates.
+ * also restores the policy network. It replays each candidate through the network to obtain the
+ * hidden states and the probabilities of the choices.
  */
 public final class EvidenceReader {
   private final Consumer<String> warnings;
 
   /**
-   * @param warnings receives a sentence about each non-fatal problem, such as an incomplete last
-   *     line
+   * @param warnings a function that receives a sentence about each non-fatal problem, such as an
+   *     incomplete last line
    */
   public EvidenceReader(Consumer<String> warnings) {
     this.warnings = warnings;
@@ -152,21 +152,13 @@ public final class EvidenceReader {
   private ProgramEvidence byProgram(Path directory, RunFacts facts, SearchConfig config)
       throws IOException {
     List<EvaluatedArchitecture> history = history(directory, config);
+    String evaluatedBy =
+        facts
+            .corpus()
+            .map(text -> "training from scratch on " + corpusText(text))
+            .orElse("program " + config.evaluation().programText());
     return new ProgramEvidence(
-        new SearchEvidence.Run(
-            facts.id(),
-            facts.strategy(),
-            reconstruction(config),
-            facts.seed(),
-            epochs(directory),
-            provenance(
-                facts
-                    .corpus()
-                    .map(text -> "training from scratch on " + corpusText(text))
-                    .orElse("program " + config.evaluation().programText()),
-                Map.of(),
-                directory,
-                facts)),
+        run(directory, facts, config, evaluatedBy, Map.of()),
         config.space(),
         history.stream()
             .flatMap(
@@ -202,19 +194,13 @@ public final class EvidenceReader {
             config.session(Device.CPU),
             strategy.auxiliaryTask())) {
       untrained = trace(policy.sample(0, config.search().candidates().count()));
-      if (strategy.hasPolicy()) { // for other strategies, the network stays untrained
+      if (strategy.hasPolicy()) { // strategies without a policy leave the network untrained
         policy.restore(new PolicyFile(directory).read());
       }
       trained = trace(policy.trace(cells));
     }
     return new RunEvidence(
-        new SearchEvidence.Run(
-            facts.id(),
-            facts.strategy(),
-            reconstruction(config),
-            facts.seed(),
-            epochs(directory),
-            provenance(corpusText(corpus), cellFacts(corpus, config), directory, facts)),
+        run(directory, facts, config, corpusText(corpus), cellFacts(corpus, config)),
         new CorpusEvidence(corpus.vocabulary(), corpus.unigramPerplexity(), corpus.unknownWords()),
         config.model().cells().output(),
         candidates,
@@ -333,14 +319,18 @@ public final class EvidenceReader {
   }
 
   /**
-   * Describes how a run was made.
+   * Collects a run's settings, epochs and provenance.
    *
    * @param evaluatedBy the corpus on which the cells were evaluated, or the program that evaluated
    *     the architectures
-   * @param more facts to show, by name
+   * @param more additional facts to show, by name
    */
-  private static Provenance provenance(
-      String evaluatedBy, Map<String, String> more, Path directory, RunFacts facts)
+  private SearchEvidence.Run run(
+      Path directory,
+      RunFacts facts,
+      SearchConfig config,
+      String evaluatedBy,
+      Map<String, String> more)
       throws IOException {
     Map<String, String> shown = new LinkedHashMap<>();
     shown.put("run", facts.id());
@@ -358,7 +348,13 @@ public final class EvidenceReader {
         facts.seconds().entrySet().stream()
             .map(phase -> phase.getKey() + " " + Math.round(phase.getValue()))
             .collect(Collectors.joining(", ")));
-    return new Provenance(evaluatedBy, shown, Files.readString(directory.resolve("config.conf")));
+    return new SearchEvidence.Run(
+        facts.id(),
+        facts.strategy(),
+        reconstruction(config),
+        facts.seed(),
+        epochs(directory),
+        new Provenance(evaluatedBy, shown, Files.readString(directory.resolve("config.conf"))));
   }
 
   private static Map<String, String> cellFacts(CorpusFacts corpus, SearchConfig config) {

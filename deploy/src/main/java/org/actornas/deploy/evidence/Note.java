@@ -20,7 +20,7 @@ import org.actornas.protocol.work.Report;
  * @param kind {@code good}, {@code bad} or {@code info}
  */
 public record Note(String kind, String text) {
-  /** Returns what the files of a run show about its results, the most important sentence first. */
+  /** Returns notes on a run's results, most important first. */
   public static List<Note> about(RunRecord record) {
     List<Note> notes = new ArrayList<>();
     record.sharedCorpus().ifPresent(text -> quality(record, text).ifPresent(notes::add));

@@ -25,7 +25,7 @@ import org.actornas.deploy.run.RunFacts;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.jspecify.annotations.Nullable;
 
-/** A run in a folder of runs. It can be read while its search is running. Thread-safe. */
+/** A run on disk, which can be read while its search is running. Thread-safe. */
 public final class RecordedRun {
   static final String HISTORY = "history.jsonl";
   private static final String EPOCHS = "epochs.csv";
@@ -36,8 +36,8 @@ public final class RecordedRun {
   private FileTime configWritten = FileTime.fromMillis(0);
 
   /**
-   * The rows of history.jsonl that have been read. There can be many thousands, so the JVM may
-   * discard them when it needs the memory.
+   * A cache of the rows read from history.jsonl. The reference is soft because there can be many
+   * thousands of rows.
    */
   private SoftReference<GrowingLines<EvaluatedArchitecture>> history = new SoftReference<>(null);
 

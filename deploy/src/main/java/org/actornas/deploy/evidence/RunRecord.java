@@ -17,7 +17,7 @@ import org.actornas.deploy.run.CorpusFacts;
 /**
  * A snapshot of a run's files.
  *
- * @param corpus facts about the corpus; empty until the search has read it
+ * @param corpus the facts about the corpus; empty until the search has read it
  * @param epochs the finished epochs
  * @param history all evaluated architectures
  * @param epochEnded when the last finished epoch ended; if none has finished, when the search
@@ -53,7 +53,9 @@ public record RunRecord(
     return isByProgram() ? Optional.empty() : corpus;
   }
 
-  /** The metric that shows whether the search finds better architectures. */
+  /**
+   * The metric that shows whether the search is improving: the mean reward or the mean perplexity.
+   */
   public Metric quality() {
     return isByProgram() ? Metric.MEAN_REWARD : Metric.MEAN_PERPLEXITY;
   }
@@ -65,7 +67,8 @@ public record RunRecord(
 
   /**
    * The candidates that were scored on the whole validation split after the last epoch. If a
-   * finished search was extended, its earlier candidates are omitted.
+   * finished search was resumed with more epochs, the candidates from before the resume are
+   * omitted.
    */
   public Stream<EvaluatedArchitecture> candidates() {
     return history.stream()
@@ -109,8 +112,8 @@ public record RunRecord(
 
   /**
    * Returns the best candidate. If there are no candidates yet, returns the best cell of the latest
-   * epoch. If a program evaluates the architectures, considers all epochs instead. Empty before the
-   * first evaluation.
+   * epoch. If a program evaluates the architectures, this fallback considers all epochs, not just
+   * the latest. Empty before the first evaluation.
    */
   public Optional<EvaluatedArchitecture> best() {
     Comparator<EvaluatedArchitecture> order = EvaluatedArchitecture.BEST_FIRST;
@@ -150,8 +153,8 @@ public record RunRecord(
   }
 
   /**
-   * The remaining work on candidates, in tokens. Training tokens count in full. Scoring tokens
-   * count one third, because scoring is faster.
+   * The remaining work on candidates, in tokens. A token to be scored counts as a third of a
+   * training token, because scoring is faster.
    */
   private double tokensAfterEpochs(CorpusFacts text) {
     SearchSettings.Candidates planned = config.search().candidates();

@@ -13,7 +13,7 @@ import org.actornas.analysis.report.ReportFiles;
 /**
  * The report on finished runs.
  *
- * @param page path of the HTML page
+ * @param page the path of the HTML page
  * @param summary the result in one sentence
  * @param verdict further sentences about the result, the most important first
  */
@@ -24,7 +24,7 @@ public record RunReport(Path page, String summary, List<String> verdict) {
    *
    * @param given folders of runs or studies
    * @param settings the permutation test settings
-   * @param warnings receives a sentence about each non-fatal problem
+   * @param warnings a function that receives a sentence about each non-fatal problem
    * @throws IOException if a file of the report can't be written
    */
   public static RunReport write(

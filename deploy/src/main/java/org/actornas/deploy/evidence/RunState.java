@@ -17,9 +17,9 @@ public enum RunState implements Labelled {
   RUNNING,
   /** A user has paused the search on a cluster. */
   PAUSED,
-  /** The search has come to its end. */
+  /** The search ran to completion. */
   FINISHED,
-  /** No process works on the search. {@code nas run --resume} continues it. */
+  /** The search was interrupted. {@code nas run --resume} continues it. */
   UNFINISHED,
   /** A user has stopped the search on a cluster. */
   STOPPED,

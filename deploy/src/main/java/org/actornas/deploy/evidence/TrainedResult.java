@@ -22,7 +22,7 @@ final class TrainedResult {
 
   private TrainedResult() {}
 
-  /** Reads the file of a run. Empty if the best cell was not trained from scratch. */
+  /** Reads a run's result file. Empty if the best cell was not trained from scratch. */
   static Optional<TrainedBest> read(Path directory) throws IOException {
     Path file = directory.resolve("best").resolve("result.json");
     if (!Files.exists(file)) {

@@ -1,6 +1,4 @@
-/**
- * Reads the folders of runs. Lists and the web page show all runs; the analysis uses finished runs.
- */
+/** Reads run folders for listings, the web page and reports. Reports use only finished runs. */
 @NullMarked
 package org.actornas.deploy.evidence;
 

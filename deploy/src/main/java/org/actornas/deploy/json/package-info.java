@@ -1,6 +1,6 @@
 /**
- * The JSON conventions that the commands and the web servers share. Each record stays in the
- * package that uses it.
+ * The JSON conventions that the commands and the web servers share. The records that are serialized
+ * are declared in the packages that use them.
  */
 @NullMarked
 package org.actornas.deploy.json;

@@ -7,9 +7,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Shows the program's events at or above a given level. For libraries, shows only errors. Akka's
- * warnings, for example about an unreachable node, are not needed: the program logs its own event
- * about each such problem.
+ * Prints application events at or above a given level, and errors from libraries. Akka's warnings
+ * are omitted, because the application logs its own events for the same problems.
  */
 final class ConsoleAppender extends AppenderBase<ILoggingEvent> {
   private final ConsoleLine form;
@@ -36,8 +35,9 @@ final class ConsoleAppender extends AppenderBase<ILoggingEvent> {
   }
 
   /**
-   * Whether Akka logged the failure of an actor with that actor's logger. The console leaves this
-   * line out, because the program's own event explains the failure.
+   * Whether the event is Akka's report of an actor failure. Akka logs such reports through the
+   * actor's logger, so they look like application events. The console omits them, because a
+   * separate event explains the failure.
    */
   private static boolean isFailureOfActor(ILoggingEvent event) {
     return RunLogging.isOwn(event)

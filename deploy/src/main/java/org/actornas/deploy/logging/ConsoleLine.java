@@ -54,7 +54,7 @@ public final class ConsoleLine {
     return line.toString();
   }
 
-  /** Formats a line of a log file. The keys that all lines have are left out. */
+  /** Formats a log file line, omitting the keys common to all lines. */
   public String of(JsonNode event) {
     StringBuilder line =
         begun(

@@ -11,9 +11,9 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import org.slf4j.Logger;
 
 /**
- * Makes Logback log only warnings and errors, to standard error. These settings apply to commands
- * without a run, and until a run opens its own {@link RunLogging}. Logback loads this class as a
- * service. An XML file with the same settings would delay each command by a third of a second.
+ * Makes Logback log only warnings and errors, to standard error. These settings apply until a
+ * command opens a {@link RunLogging}. Commands without a run keep them. Logback loads this class as
+ * a service. An XML file with the same settings would delay each command by a third of a second.
  *
  * <p>Programs that use {@code org.actornas.api} keep their own logging.
  */
@@ -41,7 +41,7 @@ public final class FirstLogging extends ContextAwareBase implements Configurator
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
     root.addAppender(console);
-    // the command itself reports that it can't use a port
+    // the command reports bind failures itself
     context.getLogger("akka.io.TcpListener").setLevel(Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }

@@ -23,7 +23,7 @@ import org.slf4j.event.KeyValuePair;
  * a {@link LogEvent}. Other lines have their text in {@code message}.
  *
  * <p>Logback's own JsonEncoder is not used, because it writes the values of an event as an array.
- * Queries could not address the values by name.
+ * Log queries would then be unable to select a value by name.
  */
 final class JsonLines extends EncoderBase<ILoggingEvent> {
   /** Keys that no event may use for its own values. */
@@ -32,7 +32,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
           "time", "level", "event", "message", "node", "role", "run", "actor", "thread", "logger",
           "error");
 
-  /** The entry with the path of the actor, which Akka adds to the logging context. */
+  /** The logging context key under which Akka stores the actor path. */
   private static final String AKKA_SOURCE = "akkaSource";
 
   /**
@@ -51,7 +51,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
 
   private static final Pattern WHOLE_NUMBER = Pattern.compile("0|[1-9][0-9]{0,17}");
 
-  /** Whether {@link LogEvent}, the catalogue of events, contains an event. */
+  /** Whether the event is defined in {@link LogEvent}. */
   static boolean isInCatalogue(ILoggingEvent event) {
     return LogEvent.named(event.getFormattedMessage()).isPresent();
   }

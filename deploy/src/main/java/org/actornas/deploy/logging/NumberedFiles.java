@@ -21,7 +21,7 @@ final class NumberedFiles implements RollingPolicy {
 
   /**
    * @param file the log, which ends with {@code .jsonl}
-   * @param most number of full files to keep
+   * @param most the number of full files to keep
    */
   NumberedFiles(Path file, int most) {
     this.file = file;

@@ -21,7 +21,7 @@ import org.slf4j.event.Level;
 /**
  * The log files in a folder: those of one process, or of several nodes of a cluster.
  *
- * @param files in no particular order
+ * @param files the log files, in no particular order
  */
 public record RecordedLog(List<Path> files) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -30,10 +30,10 @@ public record RecordedLog(List<Path> files) {
   public record Line(Instant time, JsonNode event) {}
 
   /**
-   * Selects lines. An empty value selects all lines.
+   * Selects lines. An empty string matches everything.
    *
    * @param least the lowest level of the selected lines
-   * @param event name of the event
+   * @param event the name of the event
    * @param run the search that the line belongs to
    * @param text a substring to match
    */
@@ -69,7 +69,7 @@ public record RecordedLog(List<Path> files) {
   }
 
   /**
-   * Returns the newest lines that a filter selects, the oldest of them first.
+   * Returns the most recent matching lines, in chronological order.
    *
    * @param after the exclusive lower bound on the time
    */

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Logs to the console and to {@code logs/<node>.jsonl} in the run's folder (on a cluster, the
- * node's folder).
+ * Logs to the console and to {@code logs/<node>.jsonl} in the run's folder. On a cluster, the file
+ * is in the node's folder instead.
  *
  * <p>A separate thread writes the file. No event is lost: logging blocks while the queue is full,
  * and {@link #close} flushes the queue.
@@ -35,10 +35,10 @@ import org.slf4j.event.KeyValuePair;
 public final class RunLogging implements AutoCloseable {
   private static final String OWN = "org.actornas";
 
-  /** The key under which a log line contains the name of its run. */
+  /** The key under which a log line stores the name of its run. */
   public static final String RUN = "run";
 
-  /** The key under which an event can name the search that it is about. */
+  /** The key under which an event stores the name of its search. */
   private static final String SEARCH = "search";
 
   /**
@@ -59,7 +59,7 @@ public final class RunLogging implements AutoCloseable {
   }
 
   /**
-   * Replaces the logging of the process.
+   * Reconfigures logging for the whole process.
    *
    * @param directory the folder of the run or of the node
    * @param shownElsewhere messages that the console leaves out, because the command shows the same
@@ -146,22 +146,21 @@ public final class RunLogging implements AutoCloseable {
     }
   }
 
-  /** The log file. */
   public Path file() {
     return file;
   }
 
   /**
-   * Sets the search that this process works on. From now on, each log line names this search,
-   * unless the line belongs to another one.
+   * Sets the default run name for subsequent log lines. Lines from another search keep that
+   * search's name.
    */
   public static void workOn(String run) {
     ((LoggerContext) LoggerFactory.getILoggerFactory()).putProperty(RUN, run);
   }
 
   /**
-   * Whether an event belongs to a search that neither the event's values nor the process's logging
-   * context names.
+   * Whether the event needs to be labelled with the name of its search. No label is needed if the
+   * event's values contain the name, or if the process has a default run name.
    */
   static boolean isOfOneSearch(ILoggingEvent event) {
     return isOwn(event)
@@ -174,14 +173,14 @@ public final class RunLogging implements AutoCloseable {
     return event.getLoggerContextVO().getPropertyMap().getOrDefault(RUN, "");
   }
 
-  /** The search that an event names in its values; none if it names no search. */
+  /** Returns the search name from the event's key-value pairs, if present. */
   private static Stream<String> searches(ILoggingEvent event) {
     return Objects.requireNonNullElse(event.getKeyValuePairs(), List.<KeyValuePair>of()).stream()
         .filter(pair -> pair.key.equals(SEARCH))
         .map(pair -> String.valueOf(pair.value));
   }
 
-  /** The run that an event names or belongs to; empty if none. */
+  /** Returns the name of the event's run, or an empty string. */
   public static String runOf(ILoggingEvent event) {
     Map<String, String> context = event.getMDCPropertyMap();
     return searches(event)
@@ -189,7 +188,7 @@ public final class RunLogging implements AutoCloseable {
         .orElse(context.getOrDefault(RUN, context.getOrDefault(AKKA_TAGS, ofProcess(event))));
   }
 
-  /** Whether the program itself logged an event, not a library. */
+  /** Whether the event comes from this application rather than a library. */
   static boolean isOwn(ILoggingEvent event) {
     return event.getLoggerName().startsWith(OWN);
   }

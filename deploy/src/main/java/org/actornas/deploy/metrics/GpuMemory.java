@@ -18,10 +18,7 @@ import java.util.regex.Pattern;
  * not report it. There are no metrics if that tool is missing, fails or hangs.
  */
 final class GpuMemory implements MultiCollector {
-  /**
-   * A line of the program's output: the number of a GPU, its used memory and its total memory, in
-   * MiB.
-   */
+  /** Matches a line of {@code nvidia-smi} output: GPU index, used MiB and total MiB. */
   private static final Pattern LINE = Pattern.compile("(\\d+), *(\\d+), *(\\d+)");
 
   private static final double MEBIBYTE = 1 << 20;
@@ -30,7 +27,7 @@ final class GpuMemory implements MultiCollector {
   private final Duration limit;
 
   /**
-   * @param program {@code nvidia-smi}
+   * @param program the name or path of {@code nvidia-smi}
    * @param limit the time after which the program is killed
    */
   GpuMemory(String program, Duration limit) {

@@ -141,7 +141,7 @@ final class SearchMetrics {
   }
 
   /**
-   * @param labels the name of each label, followed by its value
+   * @param labels alternating label names and values
    */
   private static GaugeDataPointSnapshot point(double value, String... labels) {
     return GaugeDataPointSnapshot.builder().value(value).labels(Labels.of(labels)).build();

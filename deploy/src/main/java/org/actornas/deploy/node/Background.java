@@ -32,7 +32,7 @@ final class Background<C> {
   /**
    * Runs a call and sends the actor its result.
    *
-   * @param failed turns the reason for a failure into a message to the actor
+   * @param failed a function that turns the reason for a failure into a message to the actor
    */
   void run(Callable<? extends C> call, Function<String, ? extends C> failed) {
     CompletableFuture<C> done = new CompletableFuture<>();
@@ -58,10 +58,7 @@ final class Background<C> {
         : cause.toString();
   }
 
-  /**
-   * Closes native resources in the background, and logs those that are still open after a time
-   * limit.
-   */
+  /** Closes native resources in the background. Logs any that are still open after a timeout. */
   void close(NativeResources natives) {
     Logger log = actor.getSystem().log(); // the actor's own logger is not thread-safe
     blocking.execute(

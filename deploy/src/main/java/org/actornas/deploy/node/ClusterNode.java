@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 /** Runs a node of a cluster in this process. */
 public final class ClusterNode {
   /**
-   * How long workers have to give their leases back. A short time is enough, because workers
+   * The time allowed for workers to give their leases back. A short time is enough, because workers
    * abandon their computations.
    */
   private static final Duration END_PATIENCE = Duration.ofSeconds(5);
@@ -67,8 +67,8 @@ public final class ClusterNode {
     /** The cluster removed the node: it was unreachable or on the smaller side of a partition. */
     REMOVED,
     /**
-     * The cluster removed the node, but this process can restart it. This applies only to a
-     * non-core node whose actors have all ended.
+     * The cluster removed the node, but this process can restart it. Only non-core nodes can
+     * rejoin, and only after all their actors have stopped.
      */
     MAY_REJOIN
   }
@@ -93,9 +93,10 @@ public final class ClusterNode {
    *
    * @param name the name that users see
    * @param akka the user's Akka settings
-   * @param code version and commit of the program
+   * @param code the version and commit of the program
    * @param metrics the metrics of this process, for the web server
-   * @param pages creates the routes that a core node's web server has besides {@link HttpApi}
+   * @param pages a function that creates the routes that a core node serves in addition to {@link
+   *     HttpApi}
    * @throws SearchFailedException if an address or a port cannot be used
    */
   public static ClusterNode start(

@@ -30,8 +30,8 @@ record ClusterView(String self, List<Member> members) {
   record Member(String name, String address, List<String> roles, String state, boolean reachable) {}
 
   /**
-   * The prefix of the role that carries the node's name. Akka sends a joining node's roles to all
-   * members, which thereby learn the name.
+   * The prefix of a pseudo-role that carries the node's name. Akka shares roles across the cluster,
+   * so every member learns the name.
    */
   private static final String NAME = "name-is-";
 

@@ -8,7 +8,7 @@ import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.cluster.SearchStage;
 
 /**
- * The host's decision about a user's command for a search.
+ * The effect of a user's command on a search.
  *
  * @param search the new state of the search; empty if nothing changes
  * @param forward a message that is passed on to the controller, if the search has one
@@ -29,7 +29,7 @@ record CommandEffect(
   /**
    * Determines the effect of a command on an open search.
    *
-   * @param hasBegun whether the search has ever started, so that it may have results
+   * @param hasBegun whether the search has ever started and may therefore have results
    */
   static CommandEffect of(
       HostProtocol.SearchCommand command, HostedSearch search, Hosting now, boolean hasBegun) {

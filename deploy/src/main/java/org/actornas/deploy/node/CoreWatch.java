@@ -25,7 +25,7 @@ final class CoreWatch {
   /**
    * Creates the actor.
    *
-   * @param gone called when the last core node has left
+   * @param gone a callback that runs when the last core node has left
    */
   static Behavior<ClusterEvent.MemberEvent> create(Runnable gone) {
     return Behaviors.setup(

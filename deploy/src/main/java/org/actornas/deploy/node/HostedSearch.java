@@ -8,14 +8,15 @@ import org.actornas.protocol.cluster.SearchStage;
  *
  * @param version the version of the file's format, {@value #VERSION}
  * @param run the name of the search
- * @param stage {@link SearchStage#RUNNING} or {@link SearchStage#PAUSED} while the search is open,
- *     even without a leader; afterwards, the final stage
- * @param priority searches with a higher priority run first
- * @param weight a search with weight 2 gets twice as many devices as one with weight 1
- * @param accepted time of the submission, UTC, ISO 8601
+ * @param stage the stage of the search. Until the search ends, this is {@link SearchStage#RUNNING}
+ *     or {@link SearchStage#PAUSED}, even if the search has no leader
+ * @param priority the queue priority. Searches with a higher priority run first
+ * @param weight the search's relative share of the devices. A search with weight 2 gets twice as
+ *     many devices as one with weight 1
+ * @param accepted the time of the submission, UTC, ISO 8601
  * @param config the submitted HOCON
  * @param stop why the user stopped the search; empty if not stopped
- * @param message the result in words; empty before the end
+ * @param message a summary of the result; empty until the search ends
  */
 record HostedSearch(
     int version,
@@ -30,8 +31,7 @@ record HostedSearch(
   static final int VERSION = 3;
 
   /**
-   * The order in which open searches get their turn. Paused searches come last. Among searches with
-   * the same priority, the one that was submitted first comes first.
+   * The queue order: highest priority first, then earliest submission. Paused searches come last.
    */
   static final Comparator<HostedSearch> TURN =
       Comparator.comparing((HostedSearch search) -> search.stage() == SearchStage.PAUSED)
@@ -66,7 +66,7 @@ record HostedSearch(
     return new HostedSearch(version, run, how, priority, weight, accepted, config, stop, result);
   }
 
-  /** The host's current activity for the search. */
+  /** What the host is currently doing with the search. */
   enum Hosting {
     /** The search waits for its turn. */
     QUEUED,

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  *  GET  /alive                                  200
  * </pre>
  *
- * {@code run} is optional. Without it, a command applies to the only open search.
+ * {@code run} is optional. A command may omit it if exactly one search is open.
  *
  * <p>POST requests need the token: {@code Authorization: Bearer ...}. The status is 401 for a wrong
  * token, 409 for a rejected command, and 503 if the node is not in a cluster or no node hosts the
@@ -77,8 +77,9 @@ final class HttpApi extends AllDirectives {
   private final NodeMetrics metrics;
 
   /**
-   * @param token required for changes; if empty, all changes are rejected
-   * @param outside returns why this node is not a member of a cluster; empty if it is a member
+   * @param token the token that POST requests must present. If it is empty, they are all rejected
+   * @param outside a supplier of the reason why this node is not a member of a cluster; empty if it
+   *     is a member
    */
   HttpApi(
       ActorSystem<?> system,
@@ -202,8 +203,8 @@ final class HttpApi extends AllDirectives {
   }
 
   /**
-   * Answers with the metrics of this node. Only nodes with a token add the search metrics, so that
-   * Prometheus does not get duplicates from every node.
+   * Serves this node's metrics. The search metrics are the same on every node. To limit duplicates
+   * in Prometheus, only nodes that have an HTTP token (normally the core nodes) include them.
    */
   private Route metrics() {
     CompletionStage<Optional<Overview>> overview =
@@ -287,7 +288,10 @@ final class HttpApi extends AllDirectives {
             }));
   }
 
-  /** The program and address that a request comes from. {@code nas} also names its user. */
+  /**
+   * Returns the client's program name and address. For the {@code nas} client, this includes the
+   * user name.
+   */
   private static String sender(HttpRequest request) {
     String program = request.getHeader("User-Agent").map(HttpHeader::value).orElse("a program");
     return request

@@ -12,7 +12,7 @@ import java.util.HexFormat;
 
 /** The token that authorizes HTTP requests that change state. */
 public final class HttpToken {
-  /** The file of the token, in the folder of a core node. Only the node's user can read it. */
+  /** The token file in a core node's folder. Only the file's owner can read it. */
   public static final String FILE = "http-token";
 
   private static final int BYTES = 24;

@@ -20,7 +20,6 @@ final class JoinWatch {
   private static final Duration FIRST = Duration.ofSeconds(10);
   private static final Duration AGAIN = Duration.ofMinutes(1);
 
-  /** Messages to this actor. */
   sealed interface Command permits Joined, Look {}
 
   private record Joined() implements Command {}

@@ -14,7 +14,7 @@ import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 
-/** An open search of the cluster: its state on disk, and its leader while it has one. */
+/** An open search on the cluster, with its persisted state and its current leader, if any. */
 final class LedSearch {
   private static final String NO_WORKERS =
       "it waits for a worker node; nas node --config conf/worker.conf starts one";
@@ -104,7 +104,7 @@ final class LedSearch {
   Duration onBroken(String reason) {
     onReleased();
     isWaiting = true;
-    paused = Optional.empty(); // the search may have continued after the pause
+    paused = Optional.empty(); // the progress recorded at the last pause may be stale
     return retries.after(reason);
   }
 
@@ -165,7 +165,8 @@ final class LedSearch {
   }
 
   /**
-   * The last known state of a search that has no controller now; empty if it has not been paused.
+   * The status recorded when the search was last paused, if any. Used while the search has no
+   * controller.
    */
   private Optional<ControllerProtocol.Status> last() {
     return paused

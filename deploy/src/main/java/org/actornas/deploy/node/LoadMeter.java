@@ -13,7 +13,10 @@ import org.actornas.protocol.cluster.NodeLoad;
  * last 20 seconds.
  */
 final class LoadMeter {
-  /** The number of intervals in the mean. A node reads its counters every 2 seconds. */
+  /**
+   * The number of intervals between readings that the mean covers. A node reads its counters every
+   * 2 seconds.
+   */
   private static final int INTERVALS = 10;
 
   /**
@@ -44,7 +47,8 @@ final class LoadMeter {
             new NodeLoad(
                 IntStream.range(0, now.busyNanos().size())
                     .mapToObj(i -> (now.busyNanos().get(i) - then.busyNanos().get(i)) / nanos)
-                    .map(share -> Math.min(1, Math.max(0, share))) // the readings are not exact
+                    // clamp the busy fraction to [0, 1], because readings are inexact
+                    .map(share -> Math.min(1, Math.max(0, share)))
                     .toList(),
                 (now.bytes() - then.bytes()) * TimeUnit.SECONDS.toNanos(1) / nanos));
   }

@@ -89,7 +89,7 @@ final class NodeAkka {
     }
   }
 
-  /** Whether only this machine can reach a host. False if the name cannot be resolved. */
+  /** Whether the host name resolves to a loopback address. False if it cannot be resolved. */
   private static boolean isLoopback(String host) {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();
@@ -108,8 +108,8 @@ final class NodeAkka {
   }
 
   /**
-   * The seed nodes. They are not in Akka's configuration, because Akka would then join the cluster
-   * before the node has started.
+   * Returns the seed nodes. They are kept out of Akka's configuration, so that Akka does not join
+   * the cluster before startup is complete.
    */
   static List<Address> seeds(ClusterConfig cluster) {
     return cluster.joining().seeds().stream()

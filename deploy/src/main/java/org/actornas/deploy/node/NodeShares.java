@@ -39,13 +39,13 @@ final class NodeShares {
   /**
    * Assigns a search to each node, moving as few nodes as possible.
    *
-   * @param devices number of devices of each node
+   * @param devices the number of devices of each node
    * @param now the search that each node works on now
    * @param searches the searches, in order of precedence. If there are fewer nodes than searches,
    *     the first searches get the nodes
    * @param weights the weight of each search. A search that is missing here has weight 1
-   * @param fits whether a node can work on a search. A node that cannot work on any search is still
-   *     assigned one
+   * @param fits whether a node can work on a search. A node that cannot work on any search is
+   *     assigned to a search anyway
    */
   static Map<String, String> of(
       Map<String, Integer> devices,
@@ -64,7 +64,7 @@ final class NodeShares {
       }
     }
     while (shares.move()) {
-      // until no move helps
+      // keep moving nodes until no move improves the balance
     }
     return shares.searchOf;
   }
@@ -87,9 +87,10 @@ final class NodeShares {
   }
 
   /**
-   * Whether a node should move to a search. If the search has no node yet, the node moves unless a
-   * search with higher precedence would lose its only node. Otherwise the node moves if this brings
-   * the shares closer to the weights.
+   * Whether a node should move to the given search. A search without nodes may take any node,
+   * unless that would leave a search of higher precedence with none. A search that already has
+   * nodes takes one more only if the device counts become more nearly proportional to the search
+   * weights.
    */
   private boolean isSurplus(String node, String search) {
     String owner = searchOf.getOrDefault(node, search);
@@ -116,8 +117,9 @@ final class NodeShares {
   }
 
   /**
-   * Returns the cost of giving a search this many devices. Each additional device costs more, and a
-   * higher weight lowers the cost. Rebalancing terminates because its moves lower the total cost.
+   * Returns one search's term of the cost function that rebalancing minimizes, given its number of
+   * devices. Each additional device costs more, and a higher weight lowers the cost. Rebalancing
+   * terminates because its moves lower the total cost.
    */
   private double cost(String search, int share) {
     return share * (share - 1.0) / 2 / weight(search);

@@ -27,13 +27,17 @@ import org.slf4j.LoggerFactory;
  * Saves the state of each search in {@value #FILE} in the folder of its run. If a user deletes this
  * folder, the cluster forgets the search.
  *
- * <p>Only the host that most recently opened the book can write to it; see {@link Fence}.
+ * <p>Only the host that most recently called {@link #open} can write these files; see {@link
+ * Fence}.
  */
 public final class SearchBook {
   /** The file in the folder of each run of a cluster. */
   public static final String FILE = RunDirectory.CLUSTER_SEARCH;
 
-  /** The folder of the host's fence. No run can have this name. */
+  /**
+   * The folder for the host's {@link Fence}. This is not a valid run name, so it cannot clash with
+   * a run.
+   */
   private static final String HOST = ".host";
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchBook.class);

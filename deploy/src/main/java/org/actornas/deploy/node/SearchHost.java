@@ -49,9 +49,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(20);
 
   /**
-   * The objects and settings that the host needs.
+   * The host's dependencies and settings.
    *
-   * @param atOnce number of searches that run at the same time
+   * @param atOnce the number of searches that run at the same time
    * @param nanoTime a monotonic clock
    */
   record Partners(
@@ -61,7 +61,6 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       Clock clock,
       LongSupplier nanoTime) {}
 
-  /** Messages to this actor. */
   sealed interface Command {}
 
   private record Received(HostProtocol message) implements Command {}
@@ -88,7 +87,10 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private final SearchQueue searches;
   private long leaders;
 
-  /** The number of leaders that have not ended. A leader uses its port until it has ended. */
+  /**
+   * The number of leader actors still alive. Until it terminates, each leader occupies a port for
+   * weight transfers.
+   */
   private int live;
 
   private SearchHost(
@@ -406,8 +408,8 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   }
 
   /**
-   * Stops the leader of a search after a failure and tries again later. By then, the disk may have
-   * space again, or the corpus may be mounted.
+   * Stops the leader of a search after a failure and tries again later. The cause, such as a full
+   * disk or an unmounted corpus, may be temporary.
    */
   private void tryLater(LedSearch search, String reason) {
     letGo(search);

@@ -39,14 +39,13 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.transfer.WeightsServer;
 
 /**
- * Leads a search on this node: opens its files, starts its actors, offers it to nodes with devices,
- * and writes its final files. The actor blocks on disk I/O, so it needs a dispatcher for blocking
- * calls. If the search cannot continue, the actor fails with the reason, and the host starts
- * another leader later.
+ * Leads a search on this node: opens its files, starts its actors, offers the search to worker
+ * nodes, and writes its final files. The actor blocks on disk I/O, so it needs a dispatcher for
+ * blocking calls. If the search cannot continue, the actor fails with the reason, and the host
+ * starts another leader later.
  */
 final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
-  /** Messages to this actor. */
   sealed interface Command {}
 
   /** Begins or resumes the search. This is the first message from the host. */
@@ -56,7 +55,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   record Forward(ControllerProtocol message) implements Command {}
 
   /**
-   * The host's answer to {@link Over}: no node works on the search any more.
+   * The host's answer to {@link Over}. It confirms that no node works on the search any more.
    *
    * @param devices the devices that worked on the search
    */
@@ -73,7 +72,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
     ActorRef<Command> leader();
   }
 
-  /** Nodes can work on the search. */
+  /** The search is ready for worker nodes. */
   record Offered(ActorRef<Command> leader, NodeProtocol.Assigned search, RemainingTime remaining)
       implements News {}
 
@@ -89,7 +88,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   /** The search's final files have been written. */
   record Ended(ActorRef<Command> leader, SearchStage stage, String message) implements News {}
 
-  /** How long a node that shuts down waits for the last checkpoint. */
+  /** How long shutdown waits for the final checkpoint. */
   private static final Duration SAVING_LIMIT = Duration.ofSeconds(20);
 
   private final HostedSearch search;
@@ -185,7 +184,8 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         new Offered(
             getContext().getSelf(),
             new NodeProtocol.Assigned(
-                // the session id, which changes whenever the search is resumed
+                // the controller's reference serves as the session id, since it changes on every
+                // resume
                 ActorRefResolver.get(getContext().getSystem())
                     .toSerializationFormat(core.controller()),
                 search.run(),

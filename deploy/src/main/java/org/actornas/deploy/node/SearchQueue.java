@@ -21,7 +21,7 @@ import org.actornas.protocol.cluster.SearchStage;
  * The open and recently ended searches of a cluster. The queue decides which searches get a leader.
  */
 final class SearchQueue {
-  /** The number of ended searches that users see. */
+  /** The maximum number of ended searches shown in the status. */
   private static final int SHOWN_ENDS = 20;
 
   private final int atOnce;
@@ -34,8 +34,8 @@ final class SearchQueue {
   private final Deque<HostedSearch> ended = new ArrayDeque<>();
 
   /**
-   * @param atOnce number of searches that run at the same time
-   * @param opening creates the {@link LedSearch} of an open search
+   * @param atOnce the number of searches that run at the same time
+   * @param opening a function that creates the {@link LedSearch} of an open search
    */
   SearchQueue(int atOnce, Function<HostedSearch, LedSearch> opening) {
     this.atOnce = atOnce;
@@ -58,7 +58,7 @@ final class SearchQueue {
   /**
    * Returns an open search.
    *
-   * @param run name of the search; may be empty if only one search is open
+   * @param run the name of the search; may be empty if only one search is open
    */
   Optional<LedSearch> search(String run) {
     return run.isEmpty() && open.size() == 1
@@ -96,7 +96,7 @@ final class SearchQueue {
   }
 
   /**
-   * The open searches that no user has stopped, in queue order. Stopped searches need no turn,
+   * The open searches that no user has stopped, in queue order. Stopped searches bypass the queue,
    * because they only save their results.
    */
   private Stream<LedSearch> running() {
@@ -107,7 +107,7 @@ final class SearchQueue {
     return open.values().stream().filter(search -> !search.saved().stop().isEmpty());
   }
 
-  /** The searches that must make room for others. */
+  /** The searches to preempt. */
   List<LedSearch> displaced() {
     return running()
         .skip(atOnce)
@@ -119,7 +119,7 @@ final class SearchQueue {
    * The searches that need a leader now. A search that is waiting for a retry keeps its turn, so no
    * other search takes its place.
    *
-   * @param live number of leaders that have not ended
+   * @param live the number of leaders that have not ended
    */
   List<LedSearch> next(int live) {
     long room = atOnce - live + stopped().filter(search -> search.leader().isPresent()).count();
@@ -148,7 +148,7 @@ final class SearchQueue {
   }
 
   /**
-   * Returns what users see.
+   * Returns the status of each search.
    *
    * @param running the controllers' answers, keyed by search name
    */

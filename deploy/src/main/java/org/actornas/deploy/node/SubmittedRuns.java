@@ -49,8 +49,8 @@ final class SubmittedRuns {
   private static final int KEY_BYTES = 24;
 
   /**
-   * The minimum size of the buffer for pushes that wait for the weights store. The buffer always
-   * has room for two maximum-size pushes.
+   * The minimum size of the buffer in which workers' pushes wait for the weights store. The buffer
+   * is enlarged if necessary to hold two maximum-size pushes.
    */
   private static final long LEAST_TRANSFER_MEMORY = 256L << 20;
 
@@ -58,8 +58,8 @@ final class SubmittedRuns {
   private static final Duration TRANSFER_RETRY = Duration.ofMillis(500);
 
   /**
-   * The maximum size of the hidden state and cells in a lease. Akka limits messages to 256 KiB, of
-   * which 4 KiB are reserved for the rest of the lease.
+   * The maximum number of bytes that a lease can use for the hidden state and the cells to train.
+   * Akka limits messages to 256 KiB, of which 4 KiB are reserved for the rest of the lease.
    */
   private static final long MAX_LEASE_BYTES = (256L << 10) - 4096;
 
@@ -85,8 +85,8 @@ final class SubmittedRuns {
   /**
    * @param node this node's own configuration
    * @param name the name of this node, which users see
-   * @param code version and commit of the program
-   * @param cores number of CPU cores of this machine
+   * @param code the version and commit of the program
+   * @param cores the number of CPU cores of this machine
    * @param clock supplies the local time for run names
    */
   SubmittedRuns(SearchConfig node, String name, String code, int cores, Clock clock) {
@@ -106,7 +106,6 @@ final class SubmittedRuns {
     return node.run().directory().toAbsolutePath().normalize();
   }
 
-  /** The folder of a run. */
   Path directory(String run) {
     return runs().resolve(run);
   }
@@ -139,8 +138,8 @@ final class SubmittedRuns {
   }
 
   /**
-   * Creates the parts on a core node. Corpus errors mention the node, because the user may have the
-   * corpus on another machine.
+   * Creates a search's parts on a core node. An error message about the corpus includes the node's
+   * name, because the corpus may be present on the user's machine but missing on the node.
    */
   private SearchParts partsOfCore(String run, String config) throws SearchFailedException {
     try {
@@ -188,8 +187,8 @@ final class SubmittedRuns {
   }
 
   /**
-   * Checks that a lease of shared training is small enough to be sent. The lease contains the
-   * hidden state and the cells.
+   * Checks that a training lease, which carries the hidden state and the cells, fits in one
+   * message.
    */
   private static void requireLeaseSize(SearchParts parts) throws SearchFailedException {
     SearchConfig config = parts.config();
@@ -220,7 +219,8 @@ final class SubmittedRuns {
    */
   Ready open(String run, String config) throws SearchFailedException {
     Path folder = directory(run);
-    if (Files.notExists(folder.resolve(RunDirectory.CONFIG))) { // a lost run must not start afresh
+    // a run whose folder is missing must not silently start over
+    if (Files.notExists(folder.resolve(RunDirectory.CONFIG))) {
       throw new SearchFailedException(
           Reason.FILES,
           "on the core node %s: the run's folder %s is gone. Put it back".formatted(name, folder));
@@ -271,7 +271,8 @@ final class SubmittedRuns {
   /**
    * Prepares the workers of this node for a search.
    *
-   * @param transferred returns the number of bytes of weights that workers have pulled and pushed
+   * @param transferred a function that returns the number of bytes of weights that workers have
+   *     pulled and pushed
    * @throws SearchFailedException if the configuration or the corpus is invalid
    */
   WorkerHost.PreparedCrew crew(NodeProtocol.Assigned search, DoubleSupplier transferred)

@@ -17,7 +17,7 @@ import org.actornas.protocol.cluster.NodeStatus;
 
 /** The nodes that offer devices to the search host, and the searches that they work on. */
 final class WorkerNodes {
-  /** How long a live node may be silent. After a longer silence, the node has probably ended. */
+  /** A node that is silent for longer than this is presumed dead. */
   private static final long MAX_SILENCE = WorkerHost.ENLIST_INTERVAL.multipliedBy(3).toNanos();
 
   private final Supplier<ClusterView> cluster;
@@ -25,20 +25,19 @@ final class WorkerNodes {
   private final Map<String, Entry> byAddress = new LinkedHashMap<>();
 
   /**
-   * The searches by session, in the order in which they get nodes. A search has a new session each
-   * time that it is started.
+   * The searches by session id, in order of precedence. Each start or resume begins a new session.
    */
   private final Map<String, NodeProtocol.Assigned> searches = new LinkedHashMap<>();
 
-  /** The number of searches, from the start of {@link #searches}, that share the nodes. */
+  /** The number of searches that get nodes, counted from the start of {@link #searches}. */
   private int sharing;
 
   private Map<String, Integer> weights = Map.of();
 
-  /** The tokens that nodes have trained on or evaluated for each search, by session. */
+  /** The number of training and evaluation tokens processed, by session. */
   private final Map<String, Long> tokens = new HashMap<>();
 
-  /** The last message of a node, and the search that is assigned to the node. */
+  /** A node's latest message and its assigned search. */
   private static final class Entry {
     private Enlist last;
     private long nanos;
@@ -46,7 +45,7 @@ final class WorkerNodes {
     private boolean draining;
     private Optional<NodeProtocol.Assigned> search = Optional.empty();
 
-    /** Why the node could not work on some searches, by session. */
+    /** For each search that the node could not work on, the reason. The keys are session ids. */
     private final Map<String, String> failures = new HashMap<>();
 
     private Entry(Enlist first, long nanos) {
@@ -55,8 +54,8 @@ final class WorkerNodes {
     }
 
     /**
-     * Stores a new message. Returns the number of tokens that the node has trained on or evaluated
-     * since its previous message.
+     * Records a message. Returns the number of tokens the node has processed since its previous
+     * message.
      */
     private long update(Enlist enlist, long now) {
       long more = Math.max(0, enlist.tokens() - last.tokens());
@@ -84,8 +83,8 @@ final class WorkerNodes {
   }
 
   /**
-   * Adds or updates a node. If the node does not work on its assigned search yet, tells it to do
-   * so.
+   * Adds or updates a node. If the node is not yet working on its assigned search, sends it the
+   * assignment.
    */
   void enlist(Enlist enlist) {
     removeThoseThatLeft();
@@ -109,7 +108,7 @@ final class WorkerNodes {
 
   /**
    * Returns the address of a live node that registered earlier under the same name. Only the
-   * earlier node gets work, because a worker's id contains the name of its node.
+   * earlier node gets work, because the two nodes' worker ids would collide.
    */
   private Optional<String> namesake(NodeDescription node) {
     return byAddress.entrySet().stream()
@@ -128,13 +127,12 @@ final class WorkerNodes {
   }
 
   /**
-   * Divides the nodes among searches. A node that has to change its search finishes its leases
-   * first.
+   * Divides the nodes among searches. A reassigned node finishes its leases first.
    *
    * @param next the searches, in order of precedence. If there are fewer nodes than searches, the
    *     first searches get the nodes
    * @param weights the search weights, by session
-   * @param most the number of searches, from the start of {@code next}, that get nodes
+   * @param most the number of searches that get nodes, counted from the start of {@code next}
    */
   void assign(List<NodeProtocol.Assigned> next, Map<String, Integer> weights, int most) {
     this.weights = weights;
@@ -232,7 +230,7 @@ final class WorkerNodes {
         .toList();
   }
 
-  /** Tokens that the nodes have trained on or evaluated for a search. */
+  /** The number of training and evaluation tokens processed for a search. */
   long tokens(String session) {
     return tokens.getOrDefault(session, 0L);
   }

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 
 /** Reads the configured corpus and checks that it is compatible with the other settings. */
 public final class ConfiguredCorpus {
-  private static final Logger LOG = LoggerFactory.getLogger(ConfiguredCorpus.class);
 
   private ConfiguredCorpus() {}
 
@@ -68,8 +67,8 @@ public final class ConfiguredCorpus {
   /**
    * Checks that a corpus is usable for a search.
    *
-   * @throws SearchFailedException if a size is too large for the vocabulary, or if a split is too
-   *     short
+   * @throws SearchFailedException if the model's weights would be too large with this vocabulary,
+   *     or if a split is too short
    */
   public static void requireForSearch(SearchConfig config, Corpus corpus)
       throws SearchFailedException {
@@ -92,8 +91,8 @@ public final class ConfiguredCorpus {
   /**
    * Checks that a corpus is usable for training from scratch.
    *
-   * @throws SearchFailedException if a size is too large for the vocabulary, or if a split is too
-   *     short
+   * @throws SearchFailedException if the model's weights would be too large with this vocabulary,
+   *     or if a split is too short
    */
   public static void requireForTraining(SearchConfig config, Corpus corpus)
       throws SearchFailedException {
@@ -130,9 +129,12 @@ public final class ConfiguredCorpus {
 
   /** Logs the sizes of a corpus, and a warning if its vocabulary lacks many words. */
   public static void log(Corpus corpus) {
+    // The logger is not static, so that the corpus can be read while TensorFlow is being loaded.
+    // Starting Logback would block until TensorFlow is loaded.
+    Logger log = LoggerFactory.getLogger(ConfiguredCorpus.class);
     UnknownWords unknown = corpus.unknownWords();
     LogEvent.CORPUS_LOADED.log(
-        LOG,
+        log,
         corpus.name(),
         corpus.tokens(Split.TRAIN).length,
         corpus.tokens(Split.VALID).length,
@@ -143,6 +145,6 @@ public final class ConfiguredCorpus {
         unknown.train(),
         unknown.valid(),
         unknown.test());
-    unknown.warning().ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(LOG, corpus.name(), warning));
+    unknown.warning().ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(log, corpus.name(), warning));
   }
 }

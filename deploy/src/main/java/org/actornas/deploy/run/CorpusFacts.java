@@ -20,11 +20,11 @@ import org.actornas.worker.corpus.Split;
  * starts, and to {@code run.json} when it ends.
  *
  * @param name {@code glosses}, or the name of the folder
- * @param hash SHA-256 of the tokens and the words
- * @param trainTokens number of tokens in the training split, including {@code <eos>}
- * @param vocabulary number of words
- * @param unigramPerplexity perplexity that word frequencies alone reach on the validation split
- * @param unknownWords fraction of each split's words that the vocabulary lacks
+ * @param hash the SHA-256 of the tokens and the words
+ * @param trainTokens the number of tokens in the training split, including {@code <eos>}
+ * @param vocabulary the number of words
+ * @param unigramPerplexity the perplexity of a unigram model on the validation split
+ * @param unknownWords the fraction of each split's words that the vocabulary lacks
  */
 public record CorpusFacts(
     String name,
@@ -74,8 +74,7 @@ public record CorpusFacts(
   }
 
   /**
-   * Reads the file of a run's folder. Empty if the search has not started yet, or if it needs no
-   * corpus.
+   * Reads a run's corpus.json. Empty if the search has not started yet, or if it needs no corpus.
    */
   public static Optional<CorpusFacts> read(Path run) throws IOException {
     Path file = run.resolve(FILE);

@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tensorflow.TensorFlow;
 
-/** Writes the files that a search leaves when it has ended: the folder best/ and run.json. */
+/** Writes a search's final output: the best/ folder and run.json. */
 public final class FinishedRun {
   /** Number of best architectures in the summary. */
   private static final int RANKED = 10;
@@ -49,7 +49,7 @@ public final class FinishedRun {
   private final SearchParts parts;
 
   /**
-   * @param code version and commit of the program
+   * @param code the version and commit of the program
    * @param fence writes the files, unless another leader has taken over the run
    */
   public FinishedRun(String id, String code, Fence fence, SearchParts parts) {
@@ -63,8 +63,8 @@ public final class FinishedRun {
    * Writes the files, unless another leader has taken over the run.
    *
    * @param started when this process began to work on the run
-   * @param preparing time from {@code started} to the start of the controller
-   * @param workers number of workers
+   * @param preparing the time from {@code started} to the start of the controller
+   * @param workers the number of workers
    * @param devices the devices that the workers used
    * @throws SearchFailedException if the search failed, or a file can't be written
    */
@@ -162,7 +162,7 @@ public final class FinishedRun {
     return new Summary.Ranked(parts.config().space().choicesOf(line.architecture()), report);
   }
 
-  /** The number of tokens that were trained on or evaluated. */
+  /** The number of training and evaluation tokens processed. */
   private long tokens(Effort effort) {
     SearchConfig.Model model = parts.config().model();
     return effort.minibatches() * model.batch() * model.bpttSteps() + effort.evaluatedTokens();

@@ -51,8 +51,8 @@ public final class FolderLock implements AutoCloseable {
   }
 
   /**
-   * Whether a command is using a folder. Synchronized, because two threads that ask at the same
-   * time would see each other's lock.
+   * Whether a command is using a folder. Synchronized, because the check briefly takes the lock,
+   * which would mislead a concurrent caller.
    */
   public static synchronized boolean isTaken(Path folder) {
     try (FileChannel channel = FileChannel.open(folder.resolve(FILE), StandardOpenOption.READ);

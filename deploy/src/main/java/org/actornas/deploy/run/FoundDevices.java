@@ -28,7 +28,7 @@ public final class FoundDevices {
     List<Device> used = config.workers().devices();
     LogEvent.DEVICES_FOUND.log(LOG, found, used, config.threads().intraOp(), TensorFlow.version());
     for (Device device : used) {
-      // a program may use GPUs that this build of TensorFlow can't use
+      // skip the check for the user's program, which may use GPUs that TensorFlow cannot
       if (config.evaluation().kind().hasCorpus() && !found.contains(device)) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,

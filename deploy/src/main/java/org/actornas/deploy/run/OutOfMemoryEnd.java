@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a process that has no memory left. The process ends at once, because cleaning up would need
- * memory too. Other workers take over its tasks, or the search is resumed from its last checkpoint.
+ * Halts the process when it runs out of memory. Skips cleanup, which would itself need memory.
+ * Other workers take over the process's tasks, or the search is resumed from its last checkpoint.
  */
 public final class OutOfMemoryEnd implements ProcessEnd {
   /**
@@ -24,15 +24,15 @@ public final class OutOfMemoryEnd implements ProcessEnd {
   private final IntConsumer halt;
 
   /**
-   * @param writeLog writes pending log lines; must not throw
-   * @param halt ends the process at once with an exit code
+   * @param writeLog a function that writes pending log lines; must not throw
+   * @param halt a function that ends the process at once with an exit code
    */
   OutOfMemoryEnd(Runnable writeLog, IntConsumer halt) {
     this.writeLog = writeLog;
     this.halt = halt;
   }
 
-  /** Returns an object that can end this process. */
+  /** Returns an instance that halts this JVM. */
   public static OutOfMemoryEnd ofThisProcess() {
     return new OutOfMemoryEnd(RunLogging::writeOut, Runtime.getRuntime()::halt);
   }

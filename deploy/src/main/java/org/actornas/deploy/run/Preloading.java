@@ -14,7 +14,7 @@ public final class Preloading implements AutoCloseable {
       CompletableFuture.runAsync(() -> TensorFlow.version());
 
   public Preloading() {
-    // Typesafe Config caches the result for the class loader
+    // load with the caller's class loader, because Typesafe Config caches the defaults per loader
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     var unused = tensorFlow.thenRunAsync(() -> ConfigFactory.defaultReference(loader));
   }

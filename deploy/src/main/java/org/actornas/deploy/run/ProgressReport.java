@@ -11,8 +11,8 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 
 /**
- * Adds times, the number of workers and the speed to the reports of the controller. Called by one
- * thread at a time.
+ * Adds timing, worker counts and throughput to the controller's reports. Called by one thread at a
+ * time.
  */
 final class ProgressReport {
   private final ProgressListener listener;
@@ -23,7 +23,7 @@ final class ProgressReport {
   private int busyWorkers;
 
   /**
-   * @param started {@link System#nanoTime} when the search started
+   * @param started the value of {@link System#nanoTime} when the search started
    */
   ProgressReport(ProgressListener listener, SearchParts parts, long started) {
     this.listener = listener;

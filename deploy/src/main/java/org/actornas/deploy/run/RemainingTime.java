@@ -9,11 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates when a search ends. The estimate assumes that each remaining epoch takes as long as the
- * last one. It also assumes that candidates are trained from scratch at the average speed so far,
- * and scored three times as fast. Not thread-safe.
+ * last one. For training candidates from scratch, it assumes the average speed of the search so
+ * far. For scoring them, it assumes three times that speed. Not thread-safe.
  */
 public final class RemainingTime {
-  /** Scoring has no backward pass, which takes about twice as long as the forward pass. */
+  /**
+   * How many times faster scoring is than training. Scoring has no backward pass, which takes about
+   * twice as long as the forward pass.
+   */
   private static final int SCORING_SPEEDUP = 3;
 
   private final long scoringTokens;
@@ -21,10 +24,10 @@ public final class RemainingTime {
   private @Nullable Duration lastEpoch;
   private Duration epochBegan = Duration.ZERO;
 
-  /** The current phase, once all epochs have ended; empty until then. */
+  /** The name of the phase that is being timed; empty until the last epoch has ended. */
   private String counted = "";
 
-  /** Number of tasks in this phase that were done before its first estimate. */
+  /** The number of tasks already done when timing of this phase began. */
   private int doneBefore;
 
   private Duration countingBegan = Duration.ZERO;
@@ -35,8 +38,8 @@ public final class RemainingTime {
   private Duration doneSince = Duration.ZERO;
 
   /**
-   * @param scoringTokens tokens that are evaluated to score all candidates
-   * @param retrainingTokens tokens on which candidates are trained from scratch
+   * @param scoringTokens the number of tokens needed to score all candidates
+   * @param retrainingTokens the number of tokens needed to train candidates from scratch
    */
   RemainingTime(long scoringTokens, long retrainingTokens) {
     this.scoringTokens = scoringTokens;
@@ -60,7 +63,7 @@ public final class RemainingTime {
   /**
    * Records that an epoch has ended.
    *
-   * @param elapsed time since the search began or was resumed
+   * @param elapsed the time since the search began or was resumed
    */
   public void epochEnded(Duration took, Duration elapsed) {
     lastEpoch = took;
@@ -69,10 +72,11 @@ public final class RemainingTime {
 
   /**
    * Returns the remaining time, or null if there is no estimate yet. The first estimate needs a
-   * finished epoch. In each phase after the last epoch, an estimate needs a finished task.
+   * finished epoch. After the last epoch, each phase has an estimate only once one of its tasks has
+   * finished.
    *
-   * @param elapsed time since the search began or was resumed
-   * @param tokens number of tokens that were trained on or evaluated in this time
+   * @param elapsed the time since the search began or was resumed
+   * @param tokens the number of tokens processed in that time
    */
   public @Nullable Duration estimate(Standing now, Duration elapsed, long tokens) {
     Duration inEpoch = elapsed.minus(epochBegan);

@@ -30,7 +30,7 @@ public record RunDirectory(String id, Path path) {
   /** The whole configuration of the run. */
   public static final String CONFIG = "config.conf";
 
-  /** A file that only the runs of a cluster have. */
+  /** The search's state file, present only in cluster runs. */
   public static final String CLUSTER_SEARCH = "search.json";
 
   /** The files of a run whose search has not started. */
@@ -76,7 +76,6 @@ public record RunDirectory(String id, Path path) {
     }
   }
 
-  /** Writes config.conf. */
   public void write(ResolvedConfig config) throws IOException {
     write(Version.current(), config.settings().run().seed(), config.runText());
   }
@@ -84,7 +83,7 @@ public record RunDirectory(String id, Path path) {
   /**
    * Writes config.conf and waits until it is on disk.
    *
-   * @param code version and commit of the program
+   * @param code the version and commit of the program
    * @param config HOCON that reproduces the run
    */
   public void write(String code, long seed, String config) throws IOException {
@@ -148,7 +147,7 @@ public record RunDirectory(String id, Path path) {
     }
   }
 
-  /** Whether a folder has a search that ran to its end. */
+  /** Whether the folder contains a completed search. */
   public static boolean isComplete(Path run) throws SearchFailedException {
     return RunFacts.exist(run) && facts(run).complete();
   }
@@ -157,9 +156,9 @@ public record RunDirectory(String id, Path path) {
    * Checks that the search can continue. The caller must hold the {@link FolderLock}.
    *
    * @param epochs the number of epochs that the search should have
-   * @throws SearchFailedException if the search is complete and has at least this many epochs, if
-   *     nas train has trained its best cell, or if the run has a file where a folder is expected,
-   *     or vice versa
+   * @throws SearchFailedException if the search is already complete with at least this many epochs,
+   *     or if {@code nas train} has trained its best cell. Also thrown if the run has a file where
+   *     a folder belongs, or vice versa
    */
   public void requireUnfinished(int epochs) throws SearchFailedException {
     requireKind(FOLDERS, Files::isRegularFile, "a file. It should be a folder");
@@ -206,7 +205,7 @@ public record RunDirectory(String id, Path path) {
   }
 
   /**
-   * Creates the folder of a run if necessary. It may exist, but must be empty.
+   * Creates a run's folder, or reuses an existing empty one.
    *
    * @param runs the folder of all runs
    * @throws SearchFailedException if a run of that name exists

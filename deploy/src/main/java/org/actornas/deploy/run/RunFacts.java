@@ -27,12 +27,12 @@ import org.actornas.protocol.status.UnknownWords;
  * @param id the run's name
  * @param strategy a name such as {@code enas-memory}
  * @param seed the seed of all random numbers
- * @param code version and commit of the program
+ * @param code the version and commit of the program
  * @param complete true if the search ran to its end; false if it was stopped
- * @param epochs number of finished epochs
+ * @param epochs the number of finished epochs
  * @param started when the search was started or resumed, in UTC and ISO 8601
- * @param corpus empty if a program has evaluated the architectures
- * @param seconds wall time of each phase, in seconds
+ * @param corpus the facts about the corpus; empty if a program has evaluated the architectures
+ * @param seconds the wall time of each phase, in seconds
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record RunFacts(
@@ -64,11 +64,11 @@ public record RunFacts(
   /**
    * The machine of a run.
    *
-   * @param system operating system and processor architecture
-   * @param cores number of cores that the process could use
-   * @param java version of the JVM
-   * @param tensorflow version of the native library
-   * @param workers number of workers
+   * @param system the operating system and processor architecture
+   * @param cores the number of cores that the process could use
+   * @param java the version of the JVM
+   * @param tensorflow the version of the native library
+   * @param workers the number of workers
    * @param devices the devices that the workers used
    */
   public record MachineFacts(
@@ -95,7 +95,7 @@ public record RunFacts(
   }
 
   /**
-   * Reads the file of a run's folder.
+   * Reads a run's run.json.
    *
    * @throws DamagedFileException if the file has a different version, or lacks a key
    */
@@ -104,10 +104,10 @@ public record RunFacts(
     try {
       JsonNode json = JSON.readTree(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
       if (json.path("corpus") instanceof ObjectNode corpus && !corpus.has(UNKNOWN_WORDS)) {
-        corpus.putPOJO(UNKNOWN_WORDS, UnknownWords.NOT_RECORDED); // a run of an earlier version
+        corpus.putPOJO(UNKNOWN_WORDS, UnknownWords.NOT_RECORDED); // written by an older version
       }
       if (json instanceof ObjectNode object && !object.has("corpus")) {
-        object.putNull("corpus"); // a program has evaluated the architectures
+        object.putNull("corpus"); // runs with an evaluation program omit the corpus
       }
       RunFacts facts = JSON.treeToValue(json, RunFacts.class);
       if (facts == null || facts.version != VERSION) {

@@ -107,7 +107,7 @@ final class RunningLocalSearch implements RunningSearch {
         Reason.SEARCH, "the search broke off: " + cause.getMessage(), cause);
   }
 
-  /** Ends all actors and waits until their files and native memory are closed. */
+  /** Stops all actors and waits until they have released their files and native memory. */
   private void terminate() throws InterruptedException {
     system.terminate();
     try {

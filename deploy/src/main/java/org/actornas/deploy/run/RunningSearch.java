@@ -2,7 +2,6 @@ package org.actornas.deploy.run;
 
 import org.actornas.deploy.terminal.Summary;
 
-/** A running search. */
 public interface RunningSearch {
   /**
    * Waits until the search has ended, all files are written and all resources are released.

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The actors that lead a search: controller, store of weights, memory buffer and recorder. If one
- * of them fails, the actor that started them must end too.
+ * The actors that lead a search: controller, weights store, memory buffer and recorder. If one of
+ * them fails, the actor that started them must end too.
  *
  * @param controller leases the tasks
  * @param store stores the shared weights
@@ -46,10 +46,10 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
    *
    * @param storage the files of the run; the recorder closes them
    * @param saved the last checkpoint without its weights; empty for a new search
-   * @param policy what the strategy has learned, from the checkpoint or from an earlier run; empty
-   *     if the strategy starts untrained
-   * @param buffer content of the memory buffer, from the checkpoint or from an earlier run
-   * @param weights the shared weights, from the checkpoint or new
+   * @param policy the strategy's learned state, restored from the checkpoint or an earlier run. It
+   *     is empty if the strategy starts untrained
+   * @param buffer the content of the memory buffer, from the checkpoint or from an earlier run
+   * @param weights the shared weights, either restored or freshly initialized
    * @param natives the models in native memory, such as the policy network. The actor that uses a
    *     model closes it
    */
@@ -65,7 +65,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
      * Opens a run and reads its last checkpoint.
      *
      * @param run the run's folder
-     * @param host name of this machine
+     * @param host the name of this machine
      * @throws UnfitFilesException if the files of the run are damaged or belong to another search,
      *     or if the search has begun more epochs than the configuration allows
      */
@@ -124,7 +124,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
   }
 
   /**
-   * Starts the actors as children of the caller, which watches them.
+   * Spawns the actors as watched children of {@code parent}.
    *
    * @param listener receives the controller's messages about the progress
    */

@@ -4,15 +4,15 @@ package org.actornas.deploy.run;
 public final class SearchFailedException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** The part that caused the failure. */
+  /** The source of the failure. */
   public enum Reason {
-    /** The configuration, such as a device that does not exist. */
+    /** A configuration error, such as a nonexistent device. */
     CONFIGURATION,
-    /** The corpus, such as a missing file. */
+    /** A corpus error, such as a missing file. */
     CORPUS,
-    /** The files of the run, such as a damaged checkpoint. */
+    /** A problem with the run's files, such as a damaged checkpoint. */
     FILES,
-    /** The search itself. */
+    /** A failure during the search itself. */
     SEARCH
   }
 

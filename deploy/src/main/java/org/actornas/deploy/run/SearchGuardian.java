@@ -22,7 +22,6 @@ import org.actornas.protocol.ControllerProtocol;
 final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
   private static final Duration STATUS_INTERVAL = Duration.ofMillis(200);
 
-  /** Messages to this actor. */
   sealed interface Command {}
 
   /** The user stops the search. */
@@ -78,7 +77,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
    *
    * @param progress receives the controller's notifications
    * @param result completes when the search is over and all its files are on disk; fails if an
-   *     irreplaceable actor ends
+   *     essential actor terminates
    */
   static Behavior<Command> create(
       SearchParts parts,

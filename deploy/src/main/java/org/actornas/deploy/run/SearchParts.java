@@ -43,7 +43,7 @@ import org.actornas.worker.program.ProgramEngine;
 
 /**
  * Creates the parts of a search from its configuration and corpus. If a program evaluates the
- * architectures, the shared weights have no blocks.
+ * architectures, the pool of shared weights is empty.
  */
 public final class SearchParts {
   private final SearchConfig config;
@@ -55,11 +55,11 @@ public final class SearchParts {
   private final Map<Integer, BusyTime> busy = new ConcurrentHashMap<>();
   private final AtomicLong actors = new AtomicLong();
 
-  /** Gives each worker a method that evaluates architectures in this process. */
+  /** Creates an in-process {@link EvaluationMethod} for each worker. */
   @FunctionalInterface
   public interface EvaluatorSource {
     /**
-     * Returns the method for a worker.
+     * Creates the evaluation method for one worker.
      *
      * @param progress a callback to invoke at least once a second during an evaluation
      */
@@ -69,7 +69,7 @@ public final class SearchParts {
   /**
    * The evaluator and the strategy that the user supplies through the Java API.
    *
-   * @param explorer the program's own strategy; empty unless the configuration has {@link
+   * @param explorer the user's strategy; empty unless the configured strategy is {@link
    *     StrategyName#JAVA}
    */
   public record JavaParts(EvaluatorSource evaluators, Optional<Explorer> explorer) {}
@@ -77,15 +77,15 @@ public final class SearchParts {
   /**
    * @param folder the folder of the run. Programs that evaluate architectures write their files
    *     there
-   * @param corpus the text of the search; empty if it needs none
+   * @param corpus the corpus; empty if the search needs no corpus
    */
   public SearchParts(SearchConfig config, Path folder, Optional<Corpus> corpus) {
     this(config, folder, corpus, Optional.empty(), Optional.empty());
   }
 
   /**
-   * @param java the evaluator and the strategy of a Java program; empty for a search started by the
-   *     {@code nas} command
+   * @param java the evaluator and strategy supplied through the Java API; empty for a search
+   *     started by the {@code nas} command
    */
   SearchParts(SearchConfig config, Path folder, Optional<Corpus> corpus, Optional<JavaParts> java) {
     this(config, folder, corpus, java, Optional.empty());
@@ -105,8 +105,8 @@ public final class SearchParts {
   }
 
   /**
-   * Returns the parts of the same search for a node whose folders the leader cannot read. While a
-   * program runs, its folder is copied to the leader.
+   * Returns a variant that copies each evaluation program's folder to the leader while the program
+   * runs. Use it on nodes that share no storage with the leader.
    */
   public SearchParts copying(FolderCopier toLeader) {
     return new SearchParts(config, folder, corpus, java, Optional.of(toLeader));
@@ -116,14 +116,12 @@ public final class SearchParts {
     return config;
   }
 
-  /** The text of the search; empty if it needs none. */
+  /** The corpus; empty if the search needs none. */
   public Optional<Corpus> corpus() {
     return corpus;
   }
 
-  /**
-   * The text that the shared weights learn from; empty if a program evaluates the architectures.
-   */
+  /** The corpus for training the shared weights; empty if a program evaluates the architectures. */
   Optional<Corpus> sharedCorpus() {
     return config.evaluation().isByProgram() ? Optional.empty() : corpus;
   }
@@ -162,12 +160,18 @@ public final class SearchParts {
     return shape().map(WeightsShape::bytes).orElse(0L);
   }
 
-  /** The size of the hidden state of the training streams, [B, H], in bytes. */
+  /**
+   * The size in bytes of the hidden state that training carries between minibatches. Its shape is
+   * [batch size, hidden size].
+   */
   public long hiddenStateBytes() {
     return (long) Float.BYTES * config.model().batch() * config.model().hidden();
   }
 
-  /** Returns the identity of the search. A search can be resumed only with the same identity. */
+  /**
+   * Returns the search's identity: the corpus hash and the settings that affect its results. A
+   * search can be resumed only if its identity is unchanged.
+   */
   Identity identity() {
     return config.searchOf(corpusHash());
   }
@@ -186,7 +190,6 @@ public final class SearchParts {
             blocks(), new InitialWeights(random(), config.model().initialRange()), scaling);
   }
 
-  /** The settings of the controller. */
   public ControllerSettings controllerSettings() {
     return new ControllerSettings(
         config.evaluation().isByProgram() ? config.search().byProgram() : config.search(),
@@ -238,7 +241,7 @@ public final class SearchParts {
   /**
    * Opens an engine on a device.
    *
-   * @param progress a number that increases while the engine works
+   * @param progress a counter that the engine increments as it works
    */
   public Engine engine(Device device, AtomicLong progress) {
     if (config.evaluation().isByProgram()) {
@@ -285,14 +288,13 @@ public final class SearchParts {
   }
 
   /**
-   * Returns the object that ends this process if it has no memory left. The object does nothing if
-   * the search is embedded in a Java program.
+   * Returns the out-of-memory handler. It halts the process, unless the search is embedded in a
+   * Java program.
    */
   ProcessEnd processEnd() {
     return java.isPresent() ? (resource, failure) -> {} : OutOfMemoryEnd.ofThisProcess();
   }
 
-  /** The settings of all workers. */
   public WorkerSettings workerSettings() {
     SearchConfig.Recovery recovery = config.workers().recovery();
     return new WorkerSettings(
@@ -312,10 +314,7 @@ public final class SearchParts {
     return progress.computeIfAbsent(worker, number -> new AtomicLong());
   }
 
-  /**
-   * Returns the clock that measures how long a worker has computed. A restarted worker continues
-   * with the same clock.
-   */
+  /** Returns a worker's busy-time counter, which survives worker restarts. */
   BusyTime busyOf(int worker) {
     return busy.computeIfAbsent(worker, number -> new BusyTime());
   }

@@ -7,16 +7,16 @@ import org.actornas.deploy.terminal.ProgressListener;
 import org.actornas.worker.corpus.Corpus;
 
 /**
- * Describes the search that is to be started.
+ * A request to start a search.
  *
- * @param run folder of the run; contains config.conf and logs/
+ * @param run the folder of the run; contains config.conf and logs/
  * @param settings the settings with all defaults resolved
- * @param corpus the text that the settings name; empty if the search needs none
- * @param started {@link System#nanoTime} when the preparation of the search began
+ * @param corpus the loaded corpus; empty if the search needs none
+ * @param started the value of {@link System#nanoTime} when the preparation of the search began
  * @param akka the user's Akka settings, which override Akka's defaults
  * @param listener receives the progress
- * @param java the evaluator and the strategy of a Java program; empty for a search started by the
- *     {@code nas} command
+ * @param java the evaluator and strategy supplied through the Java API; empty for a search started
+ *     by the {@code nas} command
  */
 public record SearchRequest(
     RunDirectory run,

@@ -4,7 +4,7 @@ package org.actornas.deploy.run;
 @FunctionalInterface
 public interface SearchRunner {
   /**
-   * Starts a search. Returns as soon as the search runs.
+   * Starts a search without waiting for it to finish.
    *
    * @throws SearchFailedException if the search cannot begin
    */

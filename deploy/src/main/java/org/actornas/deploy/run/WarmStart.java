@@ -28,9 +28,9 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
- * Lets a new search begin with what an earlier one has learned. A policy network starts from the
- * earlier search's final weights and memory buffer. In that case, both searches must use the same
- * strategy. Other strategies learn from the results of any search with the same program.
+ * Initializes a new search from an earlier one. A strategy with a policy network inherits the
+ * earlier search's policy weights and memory buffer, so both searches must use the same strategy.
+ * Other strategies can learn from the results of any search that used the same evaluation program.
  */
 public final class WarmStart {
   private WarmStart() {}
@@ -52,10 +52,7 @@ public final class WarmStart {
     }
   }
 
-  /**
-   * Returns what the strategy learns from the earlier search; empty if the configuration names no
-   * earlier search.
-   */
+  /** Returns the strategy's initial state; empty if no warm start is configured. */
   static Optional<PolicySnapshot> policy(SearchConfig config) throws IOException {
     Path earlier = config.run().warmStart();
     StrategyName strategy = config.run().strategy();
@@ -121,7 +118,11 @@ public final class WarmStart {
       return BufferSnapshot.EMPTY; // another version of this program wrote the checkpoint
     }
     int size = Math.min(entries.size(), config.search().memory().capacity());
-    return new BufferSnapshot(0, entries.subList(0, size)); // 0: no epoch has stored cells yet
+    return new BufferSnapshot(
+        0,
+        entries.subList(
+            0,
+            size)); // the snapshot's epoch is 0, because the new search has not added any cells yet
   }
 
   private static PolicySnapshot policyOf(Path run) throws IOException {

@@ -36,7 +36,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   /**
    * The actors and resources that the workers use.
    *
-   * @param name prefix of the workers' names: {@code name-1}, {@code name-2} ...
+   * @param name the prefix of the workers' names: {@code name-1}, {@code name-2} ...
    * @param natives the models of the workers. Each worker closes its own model
    * @param rejections receives a message when the controller has rejected all workers
    */
@@ -116,7 +116,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     }
   }
 
-  /** Creates the actor. The configuration has the number of workers and their devices. */
+  /** Creates the actor. The configuration specifies the number of workers and their devices. */
   public static Behavior<Command> create(SearchParts parts, Partners partners) {
     return Behaviors.withTimers(
         timers -> Behaviors.setup(context -> new WorkerCrew(context, timers, parts, partners)));
@@ -181,7 +181,8 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   private Behavior<Command> onTerminated(Terminated terminated) {
     Integer number = workers.remove(terminated.getRef().<WorkerProtocol>unsafeUpcast());
     if (number != null && !ending && !rejected.contains(number)) {
-      // if the worker ended because the search is over, SearchOver arrives during the delay
+      // Restart the worker after a delay. If it ended because the search is over, SearchOver
+      // arrives in the meantime and prevents the restart.
       timers.startSingleTimer(
           name(number), new Start(number), settings().recovery().restartDelay());
     }
@@ -194,7 +195,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     for (int number = 1; number <= settings().count(); number++) {
       if (worker.workerId().equals(name(number))) {
         rejected.add(number);
-        // if the worker's end was noticed before this message, its restart is already scheduled
+        // cancel any scheduled restart; the worker may have terminated before this message arrived
         timers.cancel(name(number));
       }
     }

@@ -37,9 +37,9 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /**
  * Signs the certificates of one cluster's nodes (RFC 5280, RSA).
  *
- * <p>Akka connects two nodes if one authority signed both certificates and both contain the same
- * name. Each certificate therefore has the cluster's name as its only name. The node's own name is
- * in the subject's organizational unit, for people to read.
+ * <p>Akka connects two nodes if the same authority signed both certificates and both contain the
+ * same name. Each certificate therefore has the cluster's name as its only name. The node's name
+ * appears in the subject's organizational unit, for information only.
  *
  * @param identity the authority's certificate and key
  */
@@ -47,7 +47,7 @@ record CertificateAuthority(CertifiedKey identity) {
   private static final String ALGORITHM = "SHA256withRSA";
   private static final int KEY_BITS = 3072;
 
-  /** Clocks differ, so a certificate is valid from an hour before it is created. */
+  /** How far certificates are backdated to allow for clock skew. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
 
   /** A serial number is positive and has at most 20 octets (RFC 5280). */
@@ -81,7 +81,7 @@ record CertificateAuthority(CertifiedKey identity) {
     }
   }
 
-  /** The name of the cluster; empty if another program created the authority without a name. */
+  /** The cluster name; empty for an externally created authority that has no name. */
   Optional<String> cluster() {
     try {
       RDN[] organizations =

@@ -26,10 +26,7 @@ public final class CertificateFolder {
 
   private static final String AUTHORITY = "ca";
 
-  /**
-   * The form of a name. It must be a valid DNS name for the certificate, and a valid name for a
-   * file.
-   */
+  /** Matches names that are valid both as DNS names and as file names. */
   private static final Pattern NAME =
       Pattern.compile(
           "(?=.{1,63}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*");
@@ -49,7 +46,7 @@ public final class CertificateFolder {
     this.clock = clock;
   }
 
-  /** The validity periods of new authority and node certificates. */
+  /** How long new certificates are valid, for the authority and for the nodes. */
   public record Validity(Duration authority, Duration nodes) {}
 
   /**
@@ -77,11 +74,11 @@ public final class CertificateFolder {
   }
 
   /**
-   * Creates the authority and the certificates of nodes, unless they exist. Checks the files that
-   * exist.
+   * Creates the certificates of the authority and the nodes if they are missing. Validates those
+   * that already exist.
    *
-   * @param cluster the name of the cluster. If empty, the name comes from the existing authority,
-   *     or is the default for a new authority
+   * @param cluster the name of the cluster. If it is empty, the name is taken from the existing
+   *     authority. Without an authority, the default name is used
    * @throws IllegalArgumentException if a name is not a lower-case DNS name, or is {@code ca}
    * @throws UnusableCertificateException if an existing file can't be used; in this case, nothing
    *     was written
@@ -137,7 +134,7 @@ public final class CertificateFolder {
     }
   }
 
-  /** Explains which rule a wrong name breaks. */
+  /** Explains which rule an invalid name breaks. */
   private static String mistake(String name) {
     Matcher other = OTHER_CHARACTER.matcher(name);
     if (other.find()) {

@@ -20,7 +20,7 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
       signature.update(TEXT);
       return signature.verify(signed);
     } catch (GeneralSecurityException e) {
-      return false; // another kind of key
+      return false; // not an RSA key
     }
   }
 }

@@ -15,8 +15,8 @@ import java.util.Map;
  * certificate that the cluster's authority signed.
  *
  * @param akka settings that must override all other settings of Akka
- * @param warnings one sentence for each certificate that expires soon, and for a key that all users
- *     of the machine can read
+ * @param warnings one sentence for each certificate that expires soon, and one if the key is
+ *     world-readable
  */
 public record ClusterTls(Config akka, List<String> warnings) {
   private static final Duration SOON = Duration.ofDays(30);

@@ -13,10 +13,10 @@ import org.actornas.protocol.transfer.TlsContexts;
 
 /**
  * The three PEM files by which a node authenticates itself and others. Each new connection for
- * weight transfers rereads the files, so replacements need no restart.
+ * weight transfers rereads the files, so they can be replaced without a restart.
  *
  * @param key the node's private key: RSA, PKCS#8 or PKCS#1, not encrypted
- * @param certificate the node's certificate, signed by the authority itself
+ * @param certificate the node's certificate, signed directly by the authority
  * @param authority a file with only the certificate of the authority
  */
 public record NodeCertificates(Path key, Path certificate, Path authority) implements TlsContexts {
@@ -48,8 +48,8 @@ public record NodeCertificates(Path key, Path certificate, Path authority) imple
   }
 
   /**
-   * Returns an empty key store in memory. The default type of key store would encrypt the key,
-   * which takes 0.1 s for each connection.
+   * Returns an empty key store in memory. Avoids the default type of key store, because that type
+   * encrypts the key, which takes 0.1 s for each connection.
    */
   private static KeyStore empty() throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("JKS");

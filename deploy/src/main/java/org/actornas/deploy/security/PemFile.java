@@ -29,14 +29,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PEM file with a key or a certificate. Akka's own code reads the keys, so Akka accepts every key
- * that this class accepts.
+ * A PEM file with a key or a certificate. Keys are parsed with Akka's own loader, so Akka accepts
+ * every key that this class accepts.
  */
 record PemFile(Path path, TlsFile part) {
   private static final String KEY_MODE = "rw-------";
   private static final String CERTIFICATE_MODE = "rw-r--r--";
 
-  /** The private key in the file. */
   PrivateKey key() throws UnusableCertificateException {
     String text = new String(bytes(), StandardCharsets.UTF_8);
     PEMDecoder.DERData pem;

@@ -14,7 +14,7 @@ public final class UnusableCertificateException extends Exception {
     this.part = part;
   }
 
-  /** The role of the file. It determines the configuration key that names the file. */
+  /** Which of the TLS files is unusable. */
   public TlsFile part() {
     return part;
   }

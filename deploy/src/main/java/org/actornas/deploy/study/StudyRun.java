@@ -16,7 +16,7 @@ public record StudyRun(StrategyName strategy, long seed) {
 
   /**
    * Lists the runs of a study: all strategies with the first seed, then all with the next seed.
-   * This order lets even an interrupted study compare strategies.
+   * With this order, the strategies can be compared even if the study is interrupted.
    */
   public static List<StudyRun> plan(List<StrategyName> strategies, List<Long> seeds) {
     List<StudyRun> runs = new ArrayList<>();
@@ -36,10 +36,11 @@ public record StudyRun(StrategyName strategy, long seed) {
     Map<String, String> settings = new HashMap<>();
     settings.put("run.strategy", strategy.label());
     settings.put("run.seed", Long.toString(seed));
-    settings.put("search.race-size", "1"); // the report compares all candidates
+    // do not drop bad candidates early, because the report needs full scores for all of them
+    settings.put("search.race-size", "1");
     settings.put("search.retrained-cells", Integer.toString(study.retrainedCells()));
     if (strategy == StrategyName.RANDOM) {
-      settings.put("run.warm-start", ""); // random search learns nothing
+      settings.put("run.warm-start", ""); // random search cannot use a warm start
     }
     return settings;
   }

@@ -1,4 +1,7 @@
-/** Compares searches with several strategies and seeds, as in the paper by Adam and Lorraine. */
+/**
+ * Runs one search for each combination of strategy and seed, so that the strategies can be compared
+ * as in the paper by Adam and Lorraine.
+ */
 @NullMarked
 package org.actornas.deploy.study;
 

@@ -13,7 +13,7 @@ public final class Countdown {
   /**
    * Starts to measure.
    *
-   * @param doneBefore number of pieces that are done already
+   * @param doneBefore the number of pieces that are done already
    * @param nanoTime a monotonic clock
    */
   public Countdown(double doneBefore, double total, LongSupplier nanoTime) {

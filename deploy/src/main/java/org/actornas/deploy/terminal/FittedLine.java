@@ -28,7 +28,7 @@ final class FittedLine {
   }
 
   /**
-   * Appends a dim name and a value.
+   * Appends a name in a dimmed colour, followed by its value.
    *
    * @param width the fixed width of name and value together, so that the next field does not move
    *     when the value gets longer

@@ -46,7 +46,7 @@ final class JsonView {
 
   private record Search(String run, String strategy, long seed, int epochs, boolean complete) {}
 
-  /** The keys of a summary that depend on the kind of evaluation. */
+  /** The summary fields that depend on the evaluation kind. */
   private sealed interface Found {}
 
   private record Rewards(

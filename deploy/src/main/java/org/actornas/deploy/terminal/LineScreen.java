@@ -35,7 +35,7 @@ public final class LineScreen implements Screen {
 
   @Override
   public void progress(Progress now) {
-    // a line for each epoch is enough
+    // progress within an epoch is not printed; a line for each epoch is enough
   }
 
   @Override

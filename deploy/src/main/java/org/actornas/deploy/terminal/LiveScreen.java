@@ -7,7 +7,8 @@ import org.actornas.controller.search.Metric;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes to a terminal: a table with a row for each epoch and, below it, a block that is redrawn.
+ * Shows a table with one row per epoch on a terminal, above a status block that is redrawn in
+ * place.
  */
 public final class LiveScreen implements Screen {
   private static final int REDRAW_MILLIS = 200;
@@ -33,8 +34,8 @@ public final class LiveScreen implements Screen {
   /**
    * Starts to draw.
    *
-   * @param width measures the columns of the terminal. Called every few seconds, because the user
-   *     may resize the window
+   * @param width a function that measures the columns of the terminal. Called every few seconds,
+   *     because the user may resize the window
    */
   public LiveScreen(Terminal terminal, Style style, IntSupplier width) {
     this.terminal = terminal;

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * The progress of a search.
  *
  * @param standing the status that the controller reports
- * @param elapsed time since the search started
- * @param remaining estimated time until the search ends; null while there is no estimate
- * @param workers number of workers that have joined
- * @param busyWorkers number of workers that have a lease
- * @param tokensPerSecond speed of training and evaluation together
+ * @param elapsed the time since the search started
+ * @param remaining the estimated time until the search ends; null while there is no estimate
+ * @param workers the number of workers that have joined
+ * @param busyWorkers the number of workers that have a lease
+ * @param tokensPerSecond the speed of training and evaluation together
  */
 public record Progress(
     Standing standing,

@@ -37,8 +37,8 @@ public final class ProgressView {
   /**
    * Returns a block of four lines. No line is wider than the terminal.
    *
-   * @param last the previous epoch; null in the first one. Its means are shown dimmed until the
-   *     current epoch's means are available
+   * @param last the previous epoch; null during the first epoch. Its averages appear dimmed until
+   *     the current epoch has its own
    */
   public static List<String> block(Progress now, @Nullable Progress last, Style style) {
     boolean byProgram = now.standing().isByProgram();
@@ -161,7 +161,7 @@ public final class ProgressView {
     return columns;
   }
 
-  /** Explains the numbers of the table. */
+  /** Returns the table's legend. */
   static String caption(Progress end) {
     return end.standing().isByProgram()
         ? "Reward of the architectures of each epoch, as the program reports it"

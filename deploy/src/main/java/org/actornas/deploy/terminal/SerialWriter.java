@@ -33,7 +33,7 @@ final class SerialWriter {
   }
 
   /** Runs a task periodically until the writer is closed. */
-  @SuppressWarnings("FutureReturnValueIgnored") // ends with the thread
+  @SuppressWarnings("FutureReturnValueIgnored") // the task stops when the executor shuts down
   void repeat(Runnable write, long periodMillis) {
     thread.scheduleWithFixedDelay(write, periodMillis, periodMillis, TimeUnit.MILLISECONDS);
   }

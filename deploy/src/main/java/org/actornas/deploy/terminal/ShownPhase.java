@@ -3,7 +3,7 @@ package org.actornas.deploy.terminal;
 import java.util.Locale;
 import org.actornas.controller.search.Phase;
 
-/** A phase of a search, as people see it. */
+/** A search phase as displayed to users. */
 public enum ShownPhase {
   /** Reading the corpus and building the models. */
   PREPARING("preparing"),
@@ -26,7 +26,7 @@ public enum ShownPhase {
     this.label = label;
   }
 
-  /** Converts a phase of the controller to the phase that people see. */
+  /** Maps a controller phase to its display phase. */
   public static ShownPhase of(Phase phase) {
     return switch (phase) {
       case SHARED -> SHARED;

@@ -3,7 +3,7 @@ package org.actornas.deploy.terminal;
 /**
  * The capabilities of a terminal.
  *
- * @param width number of columns
+ * @param width the number of columns
  * @param colour whether to write ANSI colours
  * @param unicode whether the encoding has more characters than ASCII
  */

@@ -29,8 +29,8 @@ public final class SuggestedCommand {
   }
 
   /**
-   * Returns the name by which the user can call a program. Omits the folder if the shell finds the
-   * program on its search path.
+   * Returns the command name to suggest. Omits the folder if the program is on the shell's search
+   * path.
    *
    * @param called the path by which the program was started
    * @param searchPath the folders in which the shell looks for programs, separated by colons
@@ -43,7 +43,7 @@ public final class SuggestedCommand {
     return isOnPath ? String.valueOf(program.getFileName()) : called;
   }
 
-  /** Quotes a string that a shell would not take as one word. */
+  /** Quotes a string for the shell, if necessary. */
   private static String quoted(String text) {
     return text.matches("[\\w./+:@%,=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

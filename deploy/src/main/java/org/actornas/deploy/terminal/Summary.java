@@ -23,12 +23,12 @@ import org.actornas.protocol.work.Report;
  * The result of a search. A perplexity that was not measured is NaN.
  *
  * @param best the best architecture; empty if none was evaluated
- * @param ranked the best distinct architectures, the best first; empty unless a program evaluates
- *     the architectures
- * @param samples statistics of the cells that were sampled at the end. If a program evaluates the
- *     architectures, statistics of all architectures
- * @param corpus the text of the search; empty if a program evaluates the architectures
- * @param files the files that are worth opening, by description, in display order
+ * @param ranked the top architectures without duplicates, best first. The list is empty unless a
+ *     program evaluates the architectures
+ * @param samples the statistics of the cells that were sampled at the end. If a program evaluates
+ *     the architectures, the statistics cover all of them
+ * @param corpus the corpus details; empty if a program evaluates the architectures
+ * @param files the main output files, keyed by label, in display order
  */
 public record Summary(
     Run run,
@@ -42,8 +42,8 @@ public record Summary(
   /**
    * The work and the time that a search took.
    *
-   * @param tokens number of tokens that were trained on or evaluated
-   * @param phases time of each phase, in display order. The sum is the duration of the search
+   * @param tokens the number of training and evaluation tokens processed
+   * @param phases the time of each phase, in display order. The sum is the duration of the search
    */
   public record Cost(long tokens, Map<ShownPhase, Duration> phases) {
     public Cost {
@@ -51,14 +51,17 @@ public record Summary(
     }
   }
 
-  /** The label of the best cell's picture. Only cell searches produce this file. */
+  /**
+   * The key in {@code files} for the drawing of the best cell. Only searches for cells produce this
+   * file.
+   */
   public static final String CELL_PICTURE = "best cell";
 
   /**
-   * A search.
+   * The identity and completion state of a run.
    *
-   * @param strategy name of the strategy, as in the configuration
-   * @param epochs number of finished epochs
+   * @param strategy the name of the strategy, as in the configuration
+   * @param epochs the number of finished epochs
    * @param complete true if the search ran to its end; false if it was stopped
    */
   public record Run(
@@ -79,10 +82,10 @@ public record Summary(
    * Statistics of evaluated architectures. Their results are perplexities on the whole validation
    * split, or rewards.
    *
-   * @param scored number of architectures that were evaluated
-   * @param planned number of architectures that should have been evaluated
-   * @param distinct number of distinct architectures evaluated
-   * @param infinite number of distinct architectures without a finite result
+   * @param scored the number of architectures that were evaluated
+   * @param planned the number of architectures that should have been evaluated
+   * @param distinct the number of distinct architectures evaluated
+   * @param infinite the number of distinct architectures without a finite result
    */
   public record Samples(int scored, int planned, int distinct, int infinite, Results results) {
 
@@ -114,7 +117,10 @@ public record Summary(
     }
   }
 
-  /** Statistics of the finite results of distinct architectures; NaN if there are none. */
+  /**
+   * Statistics of the results. Each architecture counts once, and non-finite results are ignored.
+   * All values are NaN if no result is finite.
+   */
   public record Results(double mean, double median, double min, double max) {
     static Results of(double[] sorted) {
       int count = sorted.length;
@@ -133,7 +139,7 @@ public record Summary(
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
   }
 
-  /** Judges the language model of the best cell by its perplexity; empty if there is no cell. */
+  /** Rates the best cell by its perplexity; empty if there is no cell. */
   public Optional<Quality> quality() {
     return corpus.flatMap(
         text ->
@@ -190,7 +196,6 @@ public record Summary(
         .orElse("none");
   }
 
-  /** The time from start to end. */
   public Duration elapsed() {
     return cost.phases().values().stream().reduce(Duration.ZERO, Duration::plus);
   }

@@ -30,8 +30,8 @@ final class SummaryView {
   }
 
   /**
-   * Returns the lines of the page: the best architecture, its results, reasons to doubt them, time
-   * and files.
+   * Returns the lines of the page: the best architecture, its results, any warnings, the time taken
+   * and the output files.
    */
   static List<String> lines(Summary summary, Style style) {
     SummaryView view = new SummaryView(summary, style);

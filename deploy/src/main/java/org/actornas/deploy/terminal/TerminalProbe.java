@@ -31,7 +31,7 @@ public record TerminalProbe(Map<String, String> environment, boolean terminal, C
     return new TerminalProbe(System.getenv(), terminal, Charset.forName(encoding));
   }
 
-  /** Returns whether a block can be rewritten in place. */
+  /** Returns whether the terminal supports redrawing in place. */
   public boolean live() {
     return terminal && !"dumb".equals(environment.get("TERM"));
   }
@@ -42,10 +42,7 @@ public record TerminalProbe(Map<String, String> environment, boolean terminal, C
     return new Style(width(), colour, charset.equals(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Breaks long sentences between words if standard output is a terminal. Otherwise the terminal
-   * would break them within words.
-   */
+  /** Wraps sentences at word boundaries if standard output is a terminal. */
   public List<String> wrapped(List<String> sentences) {
     if (!terminal) {
       return sentences;
@@ -56,7 +53,7 @@ public record TerminalProbe(Map<String, String> environment, boolean terminal, C
         .toList();
   }
 
-  /** Returns the value of COLUMNS, or else the number of columns that the terminal has now. */
+  /** Returns COLUMNS if it is set, or else the terminal's current width. */
   public int width() {
     int configured = columns(environment.getOrDefault("COLUMNS", ""));
     if (configured > 0) {

@@ -9,8 +9,8 @@ import org.actornas.worker.scratch.TrainedCell;
 import org.actornas.worker.scratch.TrainingListener;
 
 /**
- * Prints the epochs of a training run as JSON. A search whose program is {@code nas train}
- * understands these lines: {@code loss} is the loss on the validation split, in nats per token.
+ * Prints the epochs of a training run as JSON lines, in the format that a search expects from an
+ * evaluation program. {@code loss} is the validation loss, in nats per token.
  */
 public final class TrainingJson implements TrainingListener {
   private final PrintStream out;
@@ -32,7 +32,8 @@ public final class TrainingJson implements TrainingListener {
   }
 
   /**
-   * Prints the epoch after its checkpoint is saved, so that a reader can rely on the checkpoint.
+   * Prints the epoch after its checkpoint is saved, so that every printed epoch is known to be on
+   * disk.
    */
   @Override
   public void checkpoint(Path manifest, Duration took) {

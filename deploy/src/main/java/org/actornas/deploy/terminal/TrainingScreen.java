@@ -11,9 +11,8 @@ import org.actornas.worker.scratch.TrainingListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a training run from scratch: a row for each epoch and, on a terminal, the progress of the
- * current epoch. The estimated time assumes that all epochs are trained, but a run that no longer
- * improves ends earlier.
+ * Displays a training run: a row for each epoch and, on a terminal, the current epoch's progress.
+ * The time estimate ignores early stopping.
  */
 public final class TrainingScreen implements TrainingListener {
   private static final long REDRAW_NANOS = 200_000_000;
@@ -45,7 +44,7 @@ public final class TrainingScreen implements TrainingListener {
     this.nanoTime = nanoTime;
   }
 
-  /** Writes a line of the log above the progress. May be called only for a terminal. */
+  /** Prints a log line above the progress display. Call this only if the output is a terminal. */
   public void log(String line) {
     terminal.print(WordWrap.lines(line, style.width(), LiveScreen.LOG_INDENT));
   }
@@ -90,7 +89,7 @@ public final class TrainingScreen implements TrainingListener {
         "epoch", List.of("train ppl", "valid ppl", "best ppl"), "rate", "tokens/s", "time", "eta");
   }
 
-  /** Returns the row of an epoch. It ends with {@code avg} if averaged weights were validated. */
+  /** Returns the row of an epoch. It ends with {@code avg} if validation used averaged weights. */
   private String row(Epoch epoch, String eta) {
     return row(
             Integer.toString(epoch.epoch()),
@@ -105,7 +104,7 @@ public final class TrainingScreen implements TrainingListener {
         + (epoch.averaging() ? "  avg" : "");
   }
 
-  /** On a narrow terminal, the row leaves out the learning rate and the speed. */
+  /** Formats a row. On a narrow terminal, the row leaves out the learning rate and the speed. */
   private String row(
       String epoch, List<String> perplexities, String rate, String speed, String time, String eta) {
     StringBuilder row = new StringBuilder("%5s".formatted(epoch));

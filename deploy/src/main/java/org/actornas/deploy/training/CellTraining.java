@@ -39,7 +39,10 @@ import org.slf4j.LoggerFactory;
 public final class CellTraining {
   private static final Logger LOG = LoggerFactory.getLogger(CellTraining.class);
 
-  /** The maximum time charged to the time budget for one step, in case the process is suspended. */
+  /**
+   * The maximum time that one step is charged to the time budget. Without this cap, suspending the
+   * process would use up the budget.
+   */
   private static final Duration MAX_STEP = Duration.ofMinutes(5);
 
   private final TrainingPlan plan;
@@ -73,7 +76,7 @@ public final class CellTraining {
   public Optional<TrainedCell> run() throws IOException {
     TrainingCheckpoints checkpoints =
         new TrainingCheckpoints(checkpoints(plan.directory()), plan.identity());
-    // loaded first, so that nothing is written if this fails
+    // load the checkpoint first, so that nothing is written if loading fails
     Optional<Restored<Checkpoint>> restored = checkpoints.load();
     ScratchSettings settings = plan.config().scratch();
     try (ScratchTrainer trainer =
@@ -119,7 +122,10 @@ public final class CellTraining {
     }
   }
 
-  /** Creates a new file for the curves, even if another training run started in the same second. */
+  /**
+   * Creates a TensorBoard event file. Its name is unique even if another training run started in
+   * the same second.
+   */
   private static EventFile curves(Path folder) throws IOException {
     for (int number = 1; ; number++) {
       String name = number == 1 ? "from-scratch" : "from-scratch-" + number;
@@ -147,7 +153,7 @@ public final class CellTraining {
     Files.createDirectories(best);
     Files.writeString(best.resolve("cell.svg"), CellSvg.draw(plan.cell()));
     Files.writeString(best.resolve("cell.dot"), CellDot.draw(plan.cell()));
-    // written last, because result.json marks the export as complete
+    // write this folder last, because result.json marks the export as complete
     BestCellFolder.write(best, trained, plan.corpus().vocabulary());
   }
 

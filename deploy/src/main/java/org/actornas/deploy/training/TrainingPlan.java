@@ -12,7 +12,7 @@ import org.actornas.worker.corpus.Corpus;
 /**
  * A cell to train from scratch.
  *
- * @param directory folder for the files of the training: checkpoints/, tensorboard/ and best/
+ * @param directory the folder for the files of the training: checkpoints/, tensorboard/ and best/
  * @param cell the cell to train
  * @param nodeForm what the nodes of the cell compute
  * @param config the settings of the training, and the device on which it runs

@@ -19,8 +19,8 @@ import org.actornas.protocol.architecture.SearchSpace;
  * @param order the sort key; empty for file order. The sort is stable. Rows with a missing key come
  *     last.
  * @param descending whether the order is reversed
- * @param offset number of rows to skip
- * @param limit maximum number of rows to return
+ * @param offset the number of rows to skip
+ * @param limit the maximum number of rows to return
  */
 record CellQuery(
     Predicate<EvaluatedArchitecture> selected,
@@ -47,8 +47,8 @@ record CellQuery(
   /**
    * One page of the selected rows.
    *
-   * @param total number of selected rows
-   * @param recorded number of all rows in the history
+   * @param total the number of selected rows
+   * @param recorded the number of all rows in the history
    */
   record Result(int total, int recorded, List<CellRow> cells) {}
 
@@ -109,13 +109,14 @@ record CellQuery(
                   pair[0] >= 0
                       && pair[0] < space.size()
                       && cell.architecture().decision(pair[0]) == pair[1]
-                      && space.made(cell.architecture().decisions())[pair[0]]);
+                      && space.active(cell.architecture().decisions())[pair[0]]);
     }
     return all;
   }
 
   /**
-   * Selects the rows whose value is within the given bounds. A missing value satisfies no bound.
+   * Selects the rows whose value is within the given bounds. If a bound is given, rows without a
+   * value are excluded.
    */
   private static Predicate<EvaluatedArchitecture> within(
       Parameters parameters, String name, ToDoubleFunction<EvaluatedArchitecture> value) {

@@ -27,7 +27,7 @@ record CellView(
    *
    * @param node what a node computes: {@code highway} or {@code plain}
    * @param output the nodes whose mean is the output: {@code leaves} or {@code all}
-   * @param parents for each node from 1 to N-1, the earlier node that it reads
+   * @param parents the index of each node's input node. Node 0 has no entry
    */
   record Cell(
       int nodes, String node, String output, List<String> activations, List<Integer> parents) {

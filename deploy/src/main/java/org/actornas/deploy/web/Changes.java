@@ -31,8 +31,9 @@ final class Changes {
   private Changes() {}
 
   /**
-   * Returns events with the name {@code runs}. Each event contains the names of the runs that were
-   * added, changed or deleted since the previous event. This call blocks while it reads the folder.
+   * Returns a stream of server-sent events named {@code runs}. Each event contains the names of the
+   * runs that were added, changed or deleted since the previous event. This call blocks while it
+   * reads the folder.
    */
   static Source<ServerSentEvent, NotUsed> of(RunsFolder runs, Executor blocking) {
     Map<String, String> first = states(runs);
@@ -56,7 +57,7 @@ final class Changes {
         states.put(run.name(), run.state() + " " + run.changed());
       }
     } catch (IOException e) {
-      // a file is being replaced or deleted, so the next call reads the rest
+      // a file is being replaced or deleted; the next poll picks up the remaining runs
     }
     return states;
   }

@@ -11,7 +11,7 @@ import org.actornas.protocol.architecture.SearchSpace;
  * Shows how the controller's decisions change during a search.
  *
  * @param names the decision names, such as {@code prev_1}
- * @param choices number of choices of each decision
+ * @param choices the number of choices of each decision
  */
 record ControllerView(List<String> names, List<Integer> choices, List<Epoch> epochs) {
 

@@ -14,10 +14,10 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * The effects of choices on the perplexity, or on the reward if a program evaluates the
- * architectures.
+ * Shows how each choice affects the perplexity. If a program evaluates the architectures, the
+ * reward takes the place of the perplexity.
  *
- * @param cells number of distinct architectures
+ * @param cells the number of distinct architectures
  */
 record EffectsView(long cells, List<Effect> effects) {
 
@@ -59,8 +59,8 @@ record EffectsView(long cells, List<Effect> effects) {
   }
 
   private static List<List<Candidate>> perplexities(RunRecord record) {
-    // grouped by stage too, because candidates are evaluated on more text than the cells of an
-    // epoch
+    // Group by stage as well as by epoch. The final candidates are scored on more text than the
+    // other cells, so their perplexities are not comparable.
     return List.copyOf(
         record.history().stream()
             .filter(cell -> cell.stage() != Phase.RETRAINING)

@@ -5,9 +5,8 @@ import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 
 /**
- * Rejects requests for foreign host names if only this machine can reach the server. Otherwise a
- * page on the internet could read the runs: the owner of the page can make the page's host name
- * resolve to this machine (DNS rebinding).
+ * Rejects unknown host names when the server listens only on loopback. This prevents DNS rebinding,
+ * in which a malicious site points its own host name at this machine to read the runs.
  */
 public final class KnownHosts extends AllDirectives {
   private static final String IP_ADDRESS = "[0-9.]+|.*:.*";
@@ -21,10 +20,10 @@ public final class KnownHosts extends AllDirectives {
     this.own = own;
   }
 
-  /** Answers only requests that name this machine. */
+  /** Wraps a route with the host name check. */
   public Route only(Route inner) {
     if (!own.equals("localhost") && !own.startsWith("127.") && !own.equals("::1")) {
-      return inner; // other machines may know this one by any name
+      return inner; // remote clients may use any host name
     }
     return extractHost(
         host ->

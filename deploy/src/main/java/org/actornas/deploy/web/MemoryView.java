@@ -10,9 +10,9 @@ import org.actornas.deploy.evidence.UnreadableRunException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows whether the policy network remembers its choices, before and after training. Both states
- * are null if the search has not finished, has no policy network, or uses a program to evaluate
- * architectures.
+ * Shows how much the policy network's hidden state retains of its earlier choices, before and after
+ * training. Both components are null for unfinished searches, searches without a policy network,
+ * and searches with an evaluation program.
  */
 record MemoryView(@Nullable State untrained, @Nullable State trained) {
 

@@ -42,7 +42,6 @@ final class Requests extends AllDirectives {
     blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
   }
 
-  /** The executor for blocking calls. */
   Executor blocking() {
     return blocking;
   }

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param columns the columns of epochs.csv
  * @param unigramPerplexity the perplexity of a model that knows only the word frequencies; NaN
  *     until the corpus has been read
- * @param maxEntropy the entropy of random choices, in nats per cell
- * @param numbers names of the numbers that the program reports besides the reward
+ * @param maxEntropy the entropy of a policy that chooses uniformly at random, in nats per cell
+ * @param numbers the names of the metrics that the evaluation program reports besides the reward
  * @param best the best architecture; null before the first evaluation
  * @param trained the best cell after training from scratch; null if it has not been trained
  * @param notes sentences about the results so far
@@ -56,9 +56,9 @@ record RunDetails(
   /**
    * The progress of a search.
    *
-   * @param phase {@code controller}, {@code derivation} or {@code retraining}; empty while an epoch
-   *     has no controller step yet
-   * @param done number of controller steps or candidates that are done in the phase
+   * @param phase {@code controller}, {@code derivation} or {@code retraining}; empty until the
+   *     first controller step of the current epoch
+   * @param done the number of controller steps or candidates that are done in the phase
    * @param fraction the elapsed share of the estimated total time, 0 to 1; NaN if unknown
    */
   record Progress(String phase, int done, int total, double fraction) {

@@ -33,8 +33,8 @@ import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 import org.actornas.protocol.transfer.DaemonThreads;
 
 /**
- * Serves the web page at {@code /}, its files in {@code /assets/} and its data in {@code /api/}. No
- * request changes anything. docs/openapi.yaml describes the requests.
+ * Serves the web page at {@code /}, its files in {@code /assets/} and its data in {@code /api/}.
+ * All endpoints are read-only. docs/openapi.yaml describes the requests.
  */
 public final class RunPages extends AllDirectives {
   /**
@@ -70,8 +70,8 @@ public final class RunPages extends AllDirectives {
 
   /**
    * @param folder the runs folder
-   * @param nodeLogs the log folder of this node. Cluster runs log here, because they have no log
-   *     folder of their own
+   * @param nodeLogs the log folder of this node. It also holds the log lines of runs on a cluster,
+   *     which have no log folder of their own
    */
   public RunPages(
       ActorSystem<?> system, Path folder, Path nodeLogs, Place place, InstantSource clock) {
@@ -115,8 +115,8 @@ public final class RunPages extends AllDirectives {
         requests.json("log", this::log),
         path("drawing", () -> requests.response(this::drawing)),
         path("export", () -> requests.response(this::export)),
-        // a report takes longer than other requests. Only one is created at a time, because it
-        // needs a lot of memory.
+        // reports are slow, so they have no timeout. They are generated one at a time to limit
+        // memory use.
         path("report", () -> withoutRequestTimeout(() -> requests.response(this::report, reports))),
         path(
             "changes",
@@ -144,8 +144,8 @@ public final class RunPages extends AllDirectives {
   }
 
   /**
-   * Reads a run's log, or this node's log if the request names no run. Cluster runs write to the
-   * nodes' logs.
+   * Reads a run's log, or this node's log if the request names no run. A run on a cluster has no
+   * log of its own, so its lines come from this node's log.
    */
   private LogView log(Parameters parameters) throws IOException, MissingException {
     String name = parameters.text("run").orElse("");

@@ -15,17 +15,16 @@ import org.actornas.deploy.run.CorpusFacts;
  * A run in the page's list.
  *
  * @param problem why the run can't be read; empty if it can
- * @param epochs number of finished epochs
- * @param meanPerplexity the mean over the cells of the last finished epoch
+ * @param epochs the number of finished epochs
+ * @param meanPerplexity the mean perplexity of the cells in the last finished epoch
  * @param bestPerplexity the lowest perplexity of a candidate on the whole validation split
- * @param seconds total duration of the finished epochs
- * @param remainingSeconds estimated time to the end; NaN if unknown
- * @param curve mean perplexity of each epoch, or mean reward if a program evaluates the
+ * @param seconds the total duration of the finished epochs
+ * @param remainingSeconds the estimated time to the end; NaN if unknown
+ * @param curve the mean perplexity of each epoch, or mean reward if a program evaluates the
  *     architectures
- * @param meanReward the mean reward of the last finished epoch, if a program evaluates the
- *     architectures; otherwise NaN
- * @param bestReward the highest reward of all architectures, if a program evaluates them; otherwise
- *     NaN
+ * @param meanReward the mean reward of the last finished epoch; NaN unless {@code byProgram} is
+ *     true
+ * @param bestReward the highest reward so far; NaN unless {@code byProgram} is true
  * @param byProgram whether a program evaluates the architectures
  */
 record RunSummary(

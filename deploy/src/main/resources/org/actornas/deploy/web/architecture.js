@@ -19,16 +19,16 @@ export function quality(detail) {
   return detail.by_program ? REWARD : PERPLEXITY;
 }
 
-/* Whether the decision is made in this architecture. Some decisions are made only after certain choices. */
-export function isMade(detail, decision, decisions) {
+/* Whether the decision is active in this architecture. Some decisions are active only after certain choices. */
+export function isActive(detail, decision, decisions) {
   return detail.decisions[decision].conditions.every(({ step, values }) =>
-    values.includes(decisions[step]) && isMade(detail, step, decisions));
+    values.includes(decisions[step]) && isActive(detail, step, decisions));
 }
 
-/* The decisions that are made in an architecture, as [[name, choice]]. */
+/* The decisions that are active in an architecture, as [[name, choice]]. */
 function choices(detail, decisions) {
   return detail.decisions.flatMap(({ name, choices }, i) =>
-    isMade(detail, i, decisions) ? [[name, choices[decisions[i]]]] : []);
+    isActive(detail, i, decisions) ? [[name, choices[decisions[i]]]] : []);
 }
 
 /* The columns of a table of evaluations: [{name, label, first, text, value}]. name: the server's name for

@@ -3,7 +3,7 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { changed, choose } from './route.js';
 import { count } from './format.js';
-import { isMade, quality, resultColumns } from './architecture.js';
+import { isActive, quality, resultColumns } from './architecture.js';
 import { ArchitectureDialog } from './architecture-dialog.js';
 import { Choice, Empty, Filter, Heading, Waiting } from './parts.js';
 
@@ -74,7 +74,7 @@ function columns(detail) {
   const decisions = detail.by_program
     ? detail.decisions.map(({ name, choices }, i) => ({
       label: name, text: choices.some(choice => typeof choice !== 'number'),
-      value: one => isMade(detail, i, one.decisions) ? String(choices[one.decisions[i]]) : ''
+      value: one => isActive(detail, i, one.decisions) ? String(choices[one.decisions[i]]) : ''
     }))
     : [{ label: 'decisions', text: true, value: one => html`<code>${one.decisions.join(' ')}</code>` }];
   const [best, ...others] = resultColumns(detail);

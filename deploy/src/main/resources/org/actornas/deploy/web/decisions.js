@@ -4,7 +4,7 @@ import { url, useAnswer } from './server.js';
 import { address } from './route.js';
 import { count, counted, percent, short } from './format.js';
 import { axis, Chart, colour, Figure } from './chart.js';
-import { isMade, quality } from './architecture.js';
+import { isActive, quality } from './architecture.js';
 import { Empty, Headings, Waiting } from './parts.js';
 
 const FIRST = 20; // effects shown at first
@@ -90,8 +90,8 @@ function Parallel({ detail }) {
   const limits = [fromBest(0.02), fromBest(0.9)];
   const colours = [colour('blue'), colour('fog')];
   const spread = i => 0.5 * ((i * 0.618) % 1 - 0.5); // so that lines with the same choice do not hide each other
-  // if a decision is not made, the line crosses its axis below all choices
-  const place = (one, i, line) => isMade(detail, i, one.decisions) ? one.decisions[i] + spread(line) : -1;
+  // if a decision is inactive, the line crosses its axis below all choices
+  const place = (one, i, line) => isActive(detail, i, one.decisions) ? one.decisions[i] + spread(line) : -1;
   const labels = formatter => ({
     color: colour('ink'), textBorderColor: colour('paper'), textBorderWidth: 3, fontSize: 11, margin: 4, formatter
   });
@@ -117,7 +117,7 @@ function Parallel({ detail }) {
     }]
   });
   const rows = () => [[...space.map(decision => decision.name), name],
-    ...lines.map(one => [...space.map((_, i) => isMade(detail, i, one.decisions) ? one.decisions[i] : ''), one[name]])];
+    ...lines.map(one => [...space.map((_, i) => isActive(detail, i, one.decisions) ? one.decisions[i] : ''), one[name]])];
   return html`
     <${Chart} title="Architectures as lines" wide canvas height=${380} draw=${draw} rows=${rows}
       minWidth=${Math.min(1100, 90 * (space.length + 1))}

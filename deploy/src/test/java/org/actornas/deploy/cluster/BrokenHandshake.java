@@ -24,7 +24,7 @@ final class BrokenHandshake {
   /** Breaks the handshake with a server on this machine. */
   void with(int port) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoLinger(true, 0); // closing it resets the connection
+      socket.setSoLinger(true, 0); // makes close() reset the connection
       socket.getOutputStream().write(greeting);
       if (socket.getInputStream().read() < 0) {
         throw new IOException("the server on port %d did not answer".formatted(port));

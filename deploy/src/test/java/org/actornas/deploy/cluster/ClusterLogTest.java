@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.actornas.deploy.Machine;
+import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.command.SmallSearch;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The logs of a cluster say who did what, when, how fast and in which search. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClusterLogTest {
-  /** Surefire runs in the module's folder. */
+  /** The path is relative to the module's folder, where Surefire runs the tests. */
   private static final Path DOCUMENT = Path.of("..", "docs", "logs.md");
 
   private static final ClusterSearch SEARCH = new ClusterSearch(2);
@@ -36,7 +36,7 @@ class ClusterLogTest {
 
   @Test
   void the_queries_of_the_documentation_answer_from_the_logs_of_two_searches() throws Exception {
-    assumeTrue(Machine.program("jq").isPresent(), "jq is not on the PATH");
+    assumeTrue(TestMachine.program("jq").isPresent(), "jq is not on the PATH");
     NodeProcess core = cluster.start(2);
     ClusterClient client = TestCluster.client(core);
     for (String run : SEARCHES) {
@@ -113,7 +113,10 @@ class ClusterLogTest {
     }
   }
 
-  /** Each event of a search names it, and context has the same types as in events. */
+  /**
+   * Checks that the log events of a search name their run, and that the fields {@code epoch} and
+   * {@code task} are always integers.
+   */
   private void requireContext() throws IOException {
     Set<String> without = new TreeSet<>();
     for (JsonNode line : lines()) {
@@ -149,7 +152,7 @@ class ClusterLogTest {
     return Files.readAllLines(DOCUMENT).stream().filter(line -> line.startsWith("jq ")).toList();
   }
 
-  /** Runs a line of the documentation in a shell. Returns the columns of each row. */
+  /** Runs a documented query in a shell. Returns the output rows, split into columns. */
   private List<List<String>> answer(String query) throws Exception {
     Path errors = cluster.folder().resolve("jq.txt");
     Process shell =

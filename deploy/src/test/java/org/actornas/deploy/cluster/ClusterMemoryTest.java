@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One worker process has too little memory for the search, another one has enough. */
+/** Tests a search in which one of two worker processes has too little memory. */
 @Tag("slow")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ClusterMemoryTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster keeps the promises of docs/cluster.md when its users make mistakes. */
+/** Checks that the guarantees in docs/cluster.md hold when users make mistakes. */
 @Tag("slow")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ClusterMishapsTest {
@@ -83,8 +83,7 @@ class ClusterMishapsTest {
     cluster.awaitWorkerNodes(1);
     cluster.submit(first, SEARCH);
     cluster.awaitEpoch(2);
-    TestCluster.client(first)
-        .command("pause", ""); // otherwise it would end before the second begins
+    TestCluster.client(first).command("pause", ""); // keeps the search from finishing too early
 
     NodeProcess second = cluster.core(2, seedOf(2)).start().awaitStarted();
     cluster.worker(2, seedOf(2)).start();

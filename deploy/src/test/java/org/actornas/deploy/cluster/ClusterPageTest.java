@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
-/** The page of a core node controls the search of its cluster. */
+/** Checks that a user can control a cluster's search from the web page of a core node. */
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @EnabledIf(value = "org.actornas.deploy.web.Browser#isInstalled", disabledReason = Browser.MISSING)

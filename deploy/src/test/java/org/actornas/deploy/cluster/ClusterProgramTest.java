@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A search by program on a cluster of processes. */
+/** Tests a search that evaluates architectures with a user's program on a cluster. */
 @Tag("slow")
 class ClusterProgramTest {
   private static final SearchSpace SPACE =

@@ -27,7 +27,6 @@ record ClusterSearch(int epochs, List<String> settings) {
     settings = List.copyOf(settings);
   }
 
-  /** A search with the default settings. */
   ClusterSearch(int epochs) {
     this(epochs, List.of());
   }
@@ -43,7 +42,7 @@ record ClusterSearch(int epochs, List<String> settings) {
   /**
    * Returns the configuration for {@code nas submit}.
    *
-   * @param folder receives the text
+   * @param folder where the corpus is written
    */
   String config(Path folder) throws IOException {
     return """

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Compares strategies by searches that share a cluster, while nodes come and go. */
+/** Runs the searches of a study on one cluster while nodes join and leave. */
 @Tag("slow")
 class ClusterStudyTest {
   private static final int EPOCHS = 60;
@@ -72,8 +72,8 @@ class ClusterStudyTest {
   }
 
   /**
-   * Makes the report of all searches in a folder. Returns the numbers of its tables and figures, by
-   * file.
+   * Generates the report for all searches in a folder. Returns the data of its tables and figures,
+   * keyed by file.
    */
   private Map<String, String> report(Path runs) throws IOException {
     Path report = Files.createTempDirectory(cluster.folder(), "report");

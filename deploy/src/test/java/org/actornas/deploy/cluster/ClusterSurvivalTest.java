@@ -65,7 +65,8 @@ class ClusterSurvivalTest {
     cluster.startWorkers(2, 3);
     cluster.awaitWorkerNodes(3);
     client.command("resume", "");
-    cluster.holdInLease(drained); // the node finishes this lease first
+    // ensures that the node holds a lease, which it must finish before it leaves
+    cluster.holdInLease(drained);
     Instant drain = Instant.now();
     client.drain(drained.name());
     drained.goOn();

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.actornas.deploy.Machine;
+import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.command.SmallSearch;
 import org.awaitility.Awaitility;
@@ -27,7 +27,10 @@ class ClusterTroubleTest {
   private static final ClusterSearch SEARCH = new ClusterSearch(8);
   private static final ClusterSearch LONG_SEARCH = new ClusterSearch(16);
 
-  /** Longer than any test stops a node, so that the node only loses its lease. */
+  /**
+   * Settings that tolerate longer pauses than any test causes. A suspended node loses its lease but
+   * stays in the cluster.
+   */
   private static final String PATIENT =
       "akka.cluster.failure-detector.acceptable-heartbeat-pause = 10 minutes";
 
@@ -77,7 +80,7 @@ class ClusterTroubleTest {
     SEARCH.requireWhole(cluster.run());
   }
 
-  /** As if the laptop that runs all nodes had slept, or somebody had paused their containers. */
+  /** Suspends all nodes at once, as happens when a laptop sleeps or containers are paused. */
   @Test
   void a_cluster_that_was_suspended_for_longer_than_its_limits_goes_on() throws Exception {
     NodeProcess core = cluster.start(0);
@@ -122,7 +125,7 @@ class ClusterTroubleTest {
     SEARCH.requireWhole(cluster.run());
   }
 
-  /** The time itself is the failure. */
+  /** Sleeps, because the delay itself is the fault under test. */
   private static void pass(int seconds) {
     Awaitility.await()
         .pollDelay(seconds, TimeUnit.SECONDS)
@@ -187,7 +190,7 @@ class ClusterTroubleTest {
   @Test
   void a_thousand_connections_that_break_in_the_handshake_leave_nothing_behind() throws Exception {
     Path ours = certificates("ours", "core-1", "worker-1");
-    int weightsPort = Machine.freePort();
+    int weightsPort = TestMachine.freePort();
     NodeProcess core =
         cluster
             .cores(1)
@@ -223,7 +226,7 @@ class ClusterTroubleTest {
     SEARCH.requireWhole(cluster.run());
   }
 
-  /** Waits until a node computes less than a tenth of the time. */
+  /** Waits until a node's CPU usage is below 10 %. */
   private static void awaitIdle(NodeProcess node) {
     AtomicReference<Duration> before = new AtomicReference<>(node.cpuTime());
     Awaitility.await(node.name() + " is idle")

@@ -71,7 +71,7 @@ final class KubernetesApi implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param folder for the files of service accounts
+   * @param folder where the service account files are written
    * @param host address to listen on
    * @param mayListPods whether a service account is allowed to list pods
    */
@@ -124,12 +124,12 @@ final class KubernetesApi implements AutoCloseable {
     return secrets(account, token, authority);
   }
 
-  /** Creates the folder with a token of no service account. */
+  /** Creates a secrets folder with a token that belongs to no service account. */
   Path secretsWithToken(String token) throws IOException {
     return secrets("token", token, authority);
   }
 
-  /** Creates the folder with the certificate of another authority. */
+  /** Creates a secrets folder with the wrong CA certificate. */
   Path secretsOfAnotherAuthority() throws Exception {
     String host = server.getAddress().getAddress().getHostAddress();
     return secrets("authority", "unseen", pem(identity(host)));
@@ -146,7 +146,6 @@ final class KubernetesApi implements AutoCloseable {
   /**
    * Adds a pod, or replaces one with the same name.
    *
-   * @param template the pod's template
    * @param address the pod's address; empty before the pod is scheduled
    */
   void put(String name, KubernetesManifest.Template template, Optional<String> address) {
@@ -188,12 +187,12 @@ final class KubernetesApi implements AutoCloseable {
   }
 
   /** Accepts requests without answering them. */
-  void fallSilent() {
+  void stopAnswering() {
     silence.set(new CountDownLatch(1));
   }
 
-  /** Answers again, also the requests that wait. */
-  void speakAgain() {
+  /** Resumes answering requests, including pending ones. */
+  void resumeAnswering() {
     silence.get().countDown();
   }
 

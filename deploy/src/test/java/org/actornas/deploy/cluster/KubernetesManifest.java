@@ -15,24 +15,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The objects of an example manifest for Kubernetes. Tests check them and start nodes as they say.
+ * An example Kubernetes manifest. Tests validate it and start nodes from it.
  *
- * @param objects in the order of the file
+ * @param objects the manifest's objects, in file order
  */
 record KubernetesManifest(List<JsonNode> objects) {
   private static final YAMLMapper YAML = new YAMLMapper();
 
-  /** The folder of the examples. */
   static final Path EXAMPLES = Path.of("..", "conf").toAbsolutePath().normalize();
 
   static final String ONE_CORE = "kubernetes.yaml";
   static final String THREE_CORES = "kubernetes-three-cores.yaml";
 
-  /**
-   * Reads a manifest.
-   *
-   * @param name of the file
-   */
+  /** Reads the example manifest with the given file name. */
   static KubernetesManifest read(String name) throws IOException {
     List<JsonNode> objects = new ArrayList<>();
     try (MappingIterator<JsonNode> documents =
@@ -107,7 +102,6 @@ record KubernetesManifest(List<JsonNode> objects) {
     return elements(array).map(JsonNode::asText);
   }
 
-  /** Converts an object to a map. */
   static Map<String, String> map(JsonNode object) {
     Map<String, String> fields = new HashMap<>();
     object.properties().forEach(field -> fields.put(field.getKey(), field.getValue().asText()));
@@ -141,7 +135,6 @@ record KubernetesManifest(List<JsonNode> objects) {
       return texts(container().path("args")).toList();
     }
 
-    /** Returns the port with a name. */
     Optional<Integer> port(String name) {
       return elements(container().path("ports"))
           .filter(port -> port.path("name").asText().equals(name))

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The example manifests are consistent, also with the configuration of nodes. */
+/** Checks that the example manifests are self-consistent and match the node configuration. */
 class KubernetesManifestTest {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\?(NAS_[A-Z_]+)}");
   private static final Path RESOURCES = Path.of("src", "main", "resources");
@@ -224,7 +224,7 @@ class KubernetesManifestTest {
       assertThat(port(pods, "NAS_CORE_NODES", node(pods).joining().coreNodes())).isEqualTo(cores);
     }
     if (cores > 1) {
-      // a core pod is not ready before the others exist, so they must start in parallel
+      // core pods must start in parallel, because none becomes ready until the others exist
       assertThat(manifest.core().workload().path("spec").path("podManagementPolicy").asText())
           .isEqualTo("Parallel");
     }

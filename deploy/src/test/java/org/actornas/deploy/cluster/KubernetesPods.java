@@ -17,17 +17,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.actornas.deploy.client.ClusterClient;
 
 /**
- * Starts nodes like the pods of an example manifest, with the same arguments, environment, ports
- * and volumes, and registers them with a {@link KubernetesApi}. Each pod has its own loopback
- * address, and a folder instead of a container.
+ * Simulates the pods of an example manifest and registers them with a {@link KubernetesApi}. Each
+ * pod runs a node with the manifest's arguments, environment, ports and volumes. A pod has its own
+ * loopback address, and a folder stands in for its container.
  */
 final class KubernetesPods implements AutoCloseable {
   private static final int API = 250;
   private static final int NOBODY = 249;
 
   /**
-   * Listens on all addresses of a container. Here these are the addresses of all pods, so it must
-   * not be used.
+   * The option that binds to all addresses. Tests must omit it, because their pods share one
+   * machine.
    */
   private static final String ALL_ADDRESSES = "--set=cluster.http.host=0.0.0.0";
 
@@ -40,12 +40,9 @@ final class KubernetesPods implements AutoCloseable {
   private int addresses;
 
   /**
-   * A pod with its node.
+   * A pod and the node that runs in it.
    *
-   * @param name of the pod
-   * @param address of the pod
-   * @param node that runs in the pod
-   * @param volumes by mount path
+   * @param volumes the folder for each mount path
    */
   record Pod(String name, String address, NodeProcess node, Map<String, Path> volumes) {}
 
@@ -102,7 +99,7 @@ final class KubernetesPods implements AutoCloseable {
   }
 
   /** Adds a core pod that is not scheduled yet, and one that is terminating. */
-  void addThatAreNotThere() {
+  void addPodsWithoutNodes() {
     api.put("actor-nas-core-waits", manifest.core(), Optional.empty());
     api.put("actor-nas-core-ends", manifest.core(), Optional.of(network + NOBODY));
     api.ending("actor-nas-core-ends");
@@ -114,9 +111,9 @@ final class KubernetesPods implements AutoCloseable {
   }
 
   /**
-   * Starts a core pod, each time at another address.
+   * Starts a core pod at a new address.
    *
-   * @param ordinal from 0; part of the pod's name
+   * @param ordinal the zero-based index in the pod's name
    */
   Pod core(int ordinal) throws IOException {
     KubernetesManifest.Template template = manifest.core();
@@ -179,8 +176,8 @@ final class KubernetesPods implements AutoCloseable {
   }
 
   /**
-   * Creates the volumes of a pod. Claims of the stateful set belong to one pod; all others are
-   * shared.
+   * Creates the volumes of a pod. Each pod gets its own volume for a claim of the stateful set. All
+   * other volumes are shared between pods.
    */
   private Map<String, Path> volumes(String pod, KubernetesManifest.Template template)
       throws IOException {

@@ -36,7 +36,7 @@ class KubernetesTest {
   @Test
   void a_core_pod_and_a_worker_pod_form_a_cluster() throws Exception {
     try (KubernetesPods pods = pods()) {
-      pods.addThatAreNotThere();
+      pods.addPodsWithoutNodes();
       Instant start = Instant.now();
       KubernetesPods.Pod worker = pods.worker();
       KubernetesPods.Pod core = pods.core(0);
@@ -97,11 +97,11 @@ class KubernetesTest {
   @Tag("slow")
   void a_node_that_gets_no_answer_says_so_and_retries() throws Exception {
     try (KubernetesPods pods = pods()) {
-      pods.api().fallSilent();
+      pods.api().stopAnswering();
       KubernetesPods.Pod core = pods.core(0);
 
       awaitAlone(core);
-      pods.api().speakAgain();
+      pods.api().resumeAnswering();
       Instant mended = Instant.now();
       awaitProbe(core, pods.manifest().core(), "readinessProbe");
       TestCluster.report("a node whose API answers at last", mended, Instant.now());

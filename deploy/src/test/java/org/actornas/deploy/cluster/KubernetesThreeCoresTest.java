@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes like the pods of conf/kubernetes-three-cores.yaml. */
+/** Tests nodes that are configured as in conf/kubernetes-three-cores.yaml. */
 @Tag("slow")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class KubernetesThreeCoresTest {

@@ -26,8 +26,8 @@ final class NodeProcess {
   /**
    * How the JVM is started.
    *
-   * @param prefix of the command, such as one that enters a network namespace
-   * @param arguments of {@code nas}
+   * @param prefix a wrapper command, such as one that enters a network namespace
+   * @param arguments the arguments to {@code nas}
    * @param folder working folder
    * @param environment additional environment variables
    */
@@ -43,8 +43,8 @@ final class NodeProcess {
   private boolean held;
 
   /**
-   * @param folder of the node, with its {@code node.conf}
-   * @param prefix command that starts the JVM, such as one that enters a network namespace
+   * @param folder the folder that contains {@code node.conf}
+   * @param prefix a wrapper command, such as one that enters a network namespace
    */
   NodeProcess(String name, Path folder, List<String> prefix) {
     this(
@@ -58,7 +58,7 @@ final class NodeProcess {
   }
 
   /**
-   * @param folder for the files of the node
+   * @param folder where the node's files are written
    */
   NodeProcess(String name, Path folder, Launch launch) {
     this.name = name;
@@ -70,11 +70,7 @@ final class NodeProcess {
     return name;
   }
 
-  /**
-   * Uses the start script of the distribution.
-   *
-   * @param options for the JVM
-   */
+  /** Uses the distribution's start script with the given JVM options. */
   NodeProcess byScript(String options) {
     javaOptions = Optional.of(options);
     return this;
@@ -110,7 +106,7 @@ final class NodeProcess {
     return process.filter(Process::isAlive).isPresent();
   }
 
-  /** The address of the web server since the last start. */
+  /** Returns the web server's address from the node's most recent start. */
   Optional<URI> http() {
     List<JsonNode> starts = events("node-started");
     return starts.size() > startsBefore
@@ -118,7 +114,6 @@ final class NodeProcess {
         : Optional.empty();
   }
 
-  /** Kills the process. */
   void kill() throws InterruptedException {
     process.orElseThrow().destroyForcibly().waitFor();
   }
@@ -160,7 +155,6 @@ final class NodeProcess {
     return status("RssAnon") * 1024;
   }
 
-  /** The number of threads of the process. */
   long threads() throws IOException {
     return status("Threads");
   }
@@ -181,7 +175,6 @@ final class NodeProcess {
     }
   }
 
-  /** The time that the process has computed since its start. */
   Duration cpuTime() {
     return process.orElseThrow().info().totalCpuDuration().orElseThrow();
   }
@@ -199,7 +192,7 @@ final class NodeProcess {
     return running.exitValue();
   }
 
-  /** Returns all log events with this name, also from earlier starts of the node. */
+  /** Returns all log events with this name, including events from before a restart. */
   List<JsonNode> events(String event) {
     Path log = logFile();
     List<JsonNode> found = new ArrayList<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes cannot reach each other for longer than the cluster waits. */
+/** Tests network partitions that outlast the cluster's failure timeout. */
 @Tag("slow")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class PartitionTest {
@@ -77,7 +77,7 @@ class PartitionTest {
     }
   }
 
-  /** Core node 1 hears core node 2, but not the other way round. Core node 3 hears both. */
+  /** Core node 2 can reach core node 1, but not vice versa. Both can reach core node 3. */
   @Test
   void a_search_goes_on_when_one_core_no_longer_hears_another() throws Exception {
     try (TestNetwork network = TestNetwork.make()) {

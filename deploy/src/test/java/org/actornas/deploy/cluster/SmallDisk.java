@@ -45,6 +45,14 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
+  /** Makes a folder on this disk read-only, even for root, until the result is closed. */
+  public AutoCloseable readOnly(Path inner) throws IOException, InterruptedException {
+    SystemCommands mount = new SystemCommands();
+    mount.run("mount", "--bind", "-o", "ro", inner.toString(), inner.toString());
+    mount.later("umount", "-l", inner.toString());
+    return mount;
+  }
+
   @Override
   public void close() throws IOException, InterruptedException {
     commands.close();

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A clock for processes that a test can set, as an administrator sets that of a machine. Steady
- * clocks, such as {@link System#nanoTime}, go on.
+ * An adjustable wall clock for child processes. Monotonic clocks, such as {@link System#nanoTime},
+ * are not affected.
  */
 final class TestClock {
   private final Path offset;
@@ -19,7 +19,7 @@ final class TestClock {
     this.offset = offset;
   }
 
-  /** Creates a clock with the right time. Skips the test if the program faketime is missing. */
+  /** Creates a clock set to the current time. Skips the test if faketime is not installed. */
   static TestClock in(Path folder) throws IOException, InterruptedException {
     try (SystemCommands commands = new SystemCommands()) {
       assumeTrue(
@@ -39,9 +39,10 @@ final class TestClock {
   List<String> prefix() {
     return List.of(
         "env",
-        "LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1", // the program would be another process
+        // preloads the library directly, because the faketime command would fork
+        "LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1",
         "FAKETIME_DONT_FAKE_MONOTONIC=1",
-        "FAKETIME_FORCE_MONOTONIC_FIX=0", // otherwise no timed wait of the JVM waits
+        "FAKETIME_FORCE_MONOTONIC_FIX=0", // otherwise timed waits in the JVM return at once
         "FAKETIME_CACHE_DURATION=1",
         "FAKETIME_TIMESTAMP_FILE=" + offset);
   }

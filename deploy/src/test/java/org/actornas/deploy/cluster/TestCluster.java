@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.actornas.checkpoint.Disk;
-import org.actornas.deploy.Machine;
+import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.client.ClusterException;
 import org.actornas.deploy.client.Token;
@@ -96,22 +96,18 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
   TestCluster cores(int count) throws IOException {
     Set<String> addresses = new LinkedHashSet<>();
     while (addresses.size() < count) {
-      addresses.add("127.0.0.1:" + Machine.freePort());
+      addresses.add("127.0.0.1:" + TestMachine.freePort());
     }
     return cores(List.copyOf(addresses));
   }
 
-  /**
-   * Sets the core nodes.
-   *
-   * @param addresses {@code host:port} of each
-   */
+  /** Sets the core nodes, given as {@code host:port}. */
   TestCluster cores(List<String> addresses) {
     seeds = addresses;
     return this;
   }
 
-  /** The address of a core node, from 1. */
+  /** Returns the address of a core node. Nodes are numbered from 1. */
   String seed(int number) {
     return seeds.get(number - 1);
   }
@@ -119,18 +115,14 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
   /**
    * Creates a core node without starting it.
    *
-   * @param number from 1
+   * @param number the node's number, starting at 1
    * @param settings HOCON that overrides the defaults
    */
   NodeProcess core(int number, String... settings) throws IOException {
     return core(number, List.of(), settings);
   }
 
-  /**
-   * Creates the node with a prefix for its command.
-   *
-   * @param prefix such as one that enters a network namespace
-   */
+  /** Creates a core node whose JVM is started by the wrapper command {@code prefix}. */
   NodeProcess core(int number, List<String> prefix, String... settings) throws IOException {
     String address = seeds.get(number - 1);
     int colon = address.lastIndexOf(':');
@@ -156,11 +148,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
     return worker(number, List.of(), settings);
   }
 
-  /**
-   * Creates the node with a prefix for its command.
-   *
-   * @param prefix such as one that enters a network namespace
-   */
+  /** Creates a worker node whose JVM is started by the wrapper command {@code prefix}. */
   NodeProcess worker(int number, List<String> prefix, String... settings) throws IOException {
     return node(
         "worker-" + number,
@@ -227,7 +215,6 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
     return workers;
   }
 
-  /** Submits a search to a core node. */
   void submit(NodeProcess core, ClusterSearch search) throws Exception {
     client(core).submit(RUN, search.config(folder()), 0, 1);
   }
@@ -268,7 +255,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
         .orElseThrow();
   }
 
-  /** Waits until the search is over and on disk. */
+  /** Waits until the search has finished and is persisted. */
   void awaitFinished() {
     awaitStatus("the search has finished", now -> stage(now).equals("finished"));
   }
@@ -288,7 +275,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
-  /** Waits for a number of nodes with devices. */
+  /** Waits until {@code count} nodes offer devices. */
   void awaitWorkerNodes(int count) {
     awaitStatus(
         count + " worker nodes",
@@ -297,7 +284,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
                 == count);
   }
 
-  /** Waits for a number of nodes that have joined, core nodes and workers together. */
+  /** Waits until the cluster has {@code count} members, counting both core and worker nodes. */
   void awaitMembers(int count) {
     awaitStatus(
         count + " members",
@@ -377,7 +364,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
         .orElseThrow();
   }
 
-  /** Waits for the first accepted result after a moment. Returns its time. */
+  /** Waits for the first result accepted after {@code moment} and returns its time. */
   Instant awaitResultSince(Instant moment) {
     return Awaitility.await("a result since " + moment)
         .atMost(PATIENCE)

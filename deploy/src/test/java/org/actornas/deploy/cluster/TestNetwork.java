@@ -46,7 +46,7 @@ final class TestNetwork implements AutoCloseable {
     commands.later("ip", "netns", "delete", space);
     commands.run(
         "ip", "link", "add", cable(number), "type", "veth", "peer", "name", "eth0", "netns", space);
-    commands.later("ip", "link", "delete", cable(number)); // the name can be reused at once
+    commands.later("ip", "link", "delete", cable(number)); // frees the link's name immediately
     commands.run("ip", "-n", space, "address", "add", address(number) + "/24", "dev", "eth0");
     commands.run("ip", "-n", space, "link", "set", "eth0", "up");
     commands.run("ip", "-n", space, "link", "set", "lo", "up");
@@ -65,8 +65,8 @@ final class TestNetwork implements AutoCloseable {
   }
 
   /**
-   * Drops what a host sends to a port of another one. Connections in the other direction go on
-   * working. Lasts until the network is closed or {@link #unmute} is called.
+   * Drops packets from one host to a port of another host. Connections in the other direction still
+   * work. Lasts until the network is closed or {@link #unmute} is called.
    */
   void mute(int from, int to, int port) throws IOException, InterruptedException {
     commands.run(rule("add", from, to, port));

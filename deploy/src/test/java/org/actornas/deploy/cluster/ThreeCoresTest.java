@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three core nodes share only the folder of runs. */
+/** Tests three core nodes that share no files except the runs folder. */
 @Tag("slow")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ThreeCoresTest {

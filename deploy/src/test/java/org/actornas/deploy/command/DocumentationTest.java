@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.actornas.deploy.Machine;
+import org.actornas.deploy.TestMachine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of the documentation as they stand there, in a distribution whose presets and
- * text are small. The folders {@code FOLDER} and {@code runs/NAME} exist.
+ * Runs the documented commands verbatim, in a distribution with small presets and a small corpus.
+ * The test creates the placeholder folders {@code FOLDER} and {@code runs/NAME}.
  */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
@@ -38,7 +38,7 @@ class DocumentationTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
-  /** What needs a GPU, other machines, or the sources. */
+  /** Matches commands that need a GPU, other machines or the source tree. */
   private static final Pattern ELSEWHERE =
       Pattern.compile("gpu:|\\.example|^export |mvnw|benchmarks/run|jq ");
 
@@ -189,10 +189,10 @@ class DocumentationTest {
     }
   }
 
-  /** Runs a line of a shell. Nodes use free ports. */
+  /** Runs a shell command line. Nodes use free ports. */
   private Process start(String line, Path output) throws IOException {
     if (httpPort == 0) {
-      httpPort = Machine.freePort();
+      httpPort = TestMachine.freePort();
     }
     ProcessBuilder builder =
         new ProcessBuilder("sh", "-c", line.contains("&&") ? line : "exec env " + line)
@@ -208,10 +208,10 @@ class DocumentationTest {
             .formatted(folder.resolve("conf")));
     environment.put("NAS_CORE", "http://127.0.0.1:" + httpPort);
     if (line.contains("core.conf")) {
-      int port = Machine.freePort();
+      int port = TestMachine.freePort();
       seeds = "127.0.0.1:" + port;
       environment.put("NAS_PORT", Integer.toString(port));
-      environment.put("NAS_WEIGHTS_PORT", Integer.toString(Machine.freePort()));
+      environment.put("NAS_WEIGHTS_PORT", Integer.toString(TestMachine.freePort()));
       environment.put("NAS_HTTP_PORT", Integer.toString(httpPort));
     }
     environment.put("NAS_SEEDS", seeds);

@@ -59,7 +59,7 @@ class InterruptionTest {
   @EnabledOnOs(OS.LINUX)
   void a_signal_of_the_operating_system_is_received() throws Exception {
     CountDownLatch heard = new CountDownLatch(1);
-    // the JVM ignores it by default, so it does no harm if it arrives late
+    // the JVM ignores SIGWINCH by default, so a late signal is harmless
     Signals.Before before = Signals.handle("WINCH", heard::countDown);
     try {
       new ProcessBuilder("kill", "-WINCH", Long.toString(ProcessHandle.current().pid()))

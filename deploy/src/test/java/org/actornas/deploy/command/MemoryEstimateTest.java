@@ -27,7 +27,10 @@ class MemoryEstimateTest {
         .isCloseTo(652, within(65.0));
   }
 
-  /** Measured without the actors and their heap: docs/benchmarks.md, peak RSS of a step. */
+  /**
+   * The measured values are the peak RSS of a training step (docs/benchmarks.md). They exclude the
+   * actors and their heap.
+   */
   @ParameterizedTest
   @CsvSource({"200,932", "650,1733", "1000,2737"})
   void the_estimate_for_larger_models_covers_a_training_step_and_the_store(

@@ -46,7 +46,7 @@ class NodeCommandTest {
         SmallSearch.plain(
             "node",
             "--set=cluster.directory=" + folder,
-            "--set=cluster.host=192.0.2.7", // an address of no machine
+            "--set=cluster.host=192.0.2.7", // a reserved address that no machine has
             "--set=cluster.trusted-network=true");
 
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());

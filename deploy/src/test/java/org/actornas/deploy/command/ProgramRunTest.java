@@ -27,7 +27,10 @@ class ProgramRunTest {
       ]
       """;
 
-  /** The reward is 2 for two layers of 16 units. The program fails without layers. */
+  /**
+   * A program that reports a reward of 2 for two layers of 16 units. It fails if the architecture
+   * has no layers.
+   */
   private static final String PROGRAM =
       """
       case $NAS_ARCHITECTURE in

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is rejected leaves nothing behind, and the advice of the message works. */
+/** Checks that rejected commands leave no files behind, and that the suggested fixes work. */
 class RejectionTest {
   private static final Pattern ADVICE = Pattern.compile("--set (\\S+=\\d+)");
 
@@ -54,7 +54,7 @@ class RejectionTest {
     assertThat(ended.code()).as(ended.err()).isZero();
   }
 
-  /** Runs a command with a split of a few words. */
+  /** Runs a command after shortening the corpus file {@code shortText} to a few words. */
   private Ended nas(String command, List<String> options, Path shortText) throws IOException {
     List<String> arguments = SmallSearch.arguments(folder, command, options.toArray(String[]::new));
     Files.writeString(shortText, shortText.endsWith("test.txt") ? "a b\n" : "a b c d e f a b\n");

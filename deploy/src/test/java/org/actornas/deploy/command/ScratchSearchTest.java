@@ -49,7 +49,7 @@ class ScratchSearchTest {
     return Files.readString(output);
   }
 
-  /** Returns a copy of the run in whose configuration a text is replaced. */
+  /** Copies the run and replaces a string in the copy's configuration. Returns the copy's path. */
   private static String changed(Path parent, String before, String after) throws IOException {
     Path copy = SmallSearch.copy(run, parent.resolve("copy"));
     Path config = copy.resolve("config.conf");

@@ -13,10 +13,10 @@ import org.actornas.deploy.run.LocalSearch;
 
 /** Runs real commands on a corpus of a few words, which takes seconds. */
 public final class SmallSearch {
-  /** Architectures sampled at the end of a search. */
+  /** The number of architectures that a search samples at its end. */
   public static final int CANDIDATES = 6;
 
-  /** Units of the policy. */
+  /** The policy's hidden size. */
   public static final int HIDDEN = 8;
 
   private static final List<String> WORDS = List.of("a", "b", "c", "d", "e", "f");
@@ -111,7 +111,7 @@ public final class SmallSearch {
     return plain(arguments(folder, command, options).toArray(String[]::new));
   }
 
-  /** The command line of a command with the small settings and corpus. */
+  /** Returns the arguments that run a command with the small settings and corpus. */
   public static List<String> arguments(Path folder, String command, String... options)
       throws IOException {
     List<String> arguments = new ArrayList<>(List.of(command));
@@ -130,9 +130,9 @@ public final class SmallSearch {
    * Runs a command in a new process.
    *
    * @param output the file for standard output and standard error
-   * @param prefix a command that runs the command, such as one that enters a network namespace
+   * @param prefix a wrapper command, such as one that enters a network namespace
    * @param folder the working directory
-   * @param environment added to the environment of this process
+   * @param environment additional environment variables
    */
   public static Process process(
       Path output,
@@ -157,7 +157,7 @@ public final class SmallSearch {
   private static List<String> program() {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        // several processes share the machine
+        // keeps the JVM small, because several processes share the machine
         "-Xmx256m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",

@@ -47,7 +47,8 @@ class StudyCommandTest {
     }
     assertThat(ended.out())
         .contains("report  " + study.resolve("report.html"))
-        .doesNotContain("train the best cell"); // the study does it
+        // this hint is not needed, because the study trains the cells itself
+        .doesNotContain("train the best cell");
   }
 
   @Test
@@ -86,7 +87,7 @@ class StudyCommandTest {
   @Test
   void seed_and_strategy_may_differ_when_a_study_continues() throws IOException {
     Path config = study.resolve("config.conf");
-    // a program of another version writes other comments
+    // another version of nas may write different comments
     Files.writeString(config, Files.readString(config).replaceAll("(?m)^ *#.*\n", ""));
 
     Ended again =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Submits searches to a server that accepts everything. */
+/** Tests {@code nas submit} against a server that accepts every search. */
 class SubmitCommandTest {
   @TempDir Path folder;
   private final List<String> submitted = new ArrayList<>();

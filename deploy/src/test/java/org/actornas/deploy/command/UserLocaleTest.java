@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UserLocaleTest {
-  /** In Turkish the upper case of i is not I, and numbers in Egypt have other digits. */
+  /**
+   * Locales that expose locale-dependent code. Turkish does not capitalize "i" as "I", and Egyptian
+   * Arabic uses non-ASCII digits.
+   */
   private static final String LOCALE =
       "-Duser.language=tr -Duser.country=TR -Duser.language.format=ar -Duser.country.format=EG";
 

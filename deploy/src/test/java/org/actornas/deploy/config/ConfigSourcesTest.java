@@ -48,7 +48,7 @@ class ConfigSourcesTest {
   void the_last_epoch_of_a_preset_still_learns(String preset) throws Exception {
     SearchSettings search = new ConfigSources().preset(preset).resolve().settings().search();
 
-    // ENAS's own decay, 0.96 over 135 epochs, leaves 0.4 % of the first rate
+    // ENAS decays the learning rate by 0.96 for 135 epochs, down to 0.4 % of its initial value
     assertThat(search.shared().learningRate().at(search.epochs()))
         .isGreaterThan(0.003f * search.shared().learningRate().at(1));
   }
@@ -60,7 +60,7 @@ class ConfigSourcesTest {
     reference.entrySet().forEach(entry -> written.add(entry.getKey()));
 
     assertThat(written).containsExactlyInAnyOrderElementsOf(SearchKeys.names(reference));
-    // these say it all by their names
+    // these keys are self-explanatory
     Set<String> clear = Set.of("nas.search.epochs", "nas.search.learning-rate.initial");
     assertThat(reference.entrySet())
         .filteredOn(entry -> !clear.contains(entry.getKey()))
@@ -85,10 +85,10 @@ class ConfigSourcesTest {
             .resolve()
             .settings();
 
-    assertThat(settings.search().epochs()).isEqualTo(30); // option over --set over file
-    assertThat(settings.search().controller().steps()).isEqualTo(41); // --set over file
-    assertThat(settings.search().candidates().count()).isEqualTo(5); // file over defaults
-    assertThat(settings.model().hidden()).isEqualTo(200); // preset over defaults
+    assertThat(settings.search().epochs()).isEqualTo(30); // option overrides --set and file
+    assertThat(settings.search().controller().steps()).isEqualTo(41); // --set overrides file
+    assertThat(settings.search().candidates().count()).isEqualTo(5); // file overrides defaults
+    assertThat(settings.model().hidden()).isEqualTo(200); // preset overrides defaults
   }
 
   @Test

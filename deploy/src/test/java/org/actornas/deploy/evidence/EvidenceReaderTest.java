@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads the folder of a tiny search, whole and damaged. */
+/** Reads intact and damaged run folders of a tiny search. */
 class EvidenceReaderTest {
   @TempDir static Path shared;
   private static Path whole;

@@ -71,7 +71,8 @@ class RunRecordTest {
 
   @Test
   void the_remaining_time_is_that_of_the_epochs_and_the_candidates_left() throws Exception {
-    // an epoch trains 1,000 tokens in 100 s; a candidate is as many, and three times as fast
+    // an epoch trains on 1,000 tokens in 100 s; a candidate is scored on 1,000 tokens in a third of
+    // that time
     Duration twoEpochs = Duration.ofMillis((long) (1000 * (2 * SECONDS + CANDIDATES * 100 / 3.0)));
 
     assertThat(record(2, List.of()).remaining(EPOCH_ENDED)).contains(twoEpochs);
@@ -92,7 +93,8 @@ class RunRecordTest {
   void the_best_cell_is_a_candidate_or_of_the_latest_epoch() throws Exception {
     List<EvaluatedArchitecture> history = new ArrayList<>();
     assertThat(record(0, history).best()).isEmpty();
-    history.add(cell(Phase.CONTROLLER, 1, 30)); // an easy minibatch
+    // a low perplexity in an early epoch may only mean that the minibatch was easy
+    history.add(cell(Phase.CONTROLLER, 1, 30));
     history.add(cell(Phase.CONTROLLER, 2, 45));
     history.add(cell(Phase.CONTROLLER, 2, 40));
     assertThat(record(1, history).best().orElseThrow().perplexity()).isEqualTo(40);

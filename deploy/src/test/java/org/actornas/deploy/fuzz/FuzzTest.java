@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Readers either accept damaged bytes or reject them with a documented exception. They never fail
- * in another way, and never allocate much more memory than the input has.
+ * in any other way, and their memory use is proportional to the input size.
  */
 class FuzzTest {
   /** Puts the files in memory where possible, because each case writes one or two. */

@@ -16,7 +16,7 @@ final class Fuzzing {
   /** Memory that a reader may allocate whatever the size of the input. */
   private static final long ALLOWANCE = 8L << 20;
 
-  /** Memory that a reader may allocate for each byte. */
+  /** Memory that a reader may allocate for each byte of input. */
   private static final long PER_BYTE = 2_000;
 
   private final ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -26,7 +26,7 @@ final class Fuzzing {
     this.target = target;
   }
 
-  /** Runs the first cases and returns how many the target has rejected. */
+  /** Runs the given number of cases and returns how many the target rejected. */
   int run(int cases) {
     int rejected = 0;
     for (int number = 0; number < cases; number++) {

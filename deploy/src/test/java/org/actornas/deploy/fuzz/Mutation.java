@@ -7,7 +7,7 @@ import java.util.Random;
 
 /** Damages bytes in the ways that disks, networks and attackers do. */
 final class Mutation {
-  /** Small and large lengths and counts: as varints of protobuf, and as four bytes. */
+  /** Extreme lengths and counts, encoded as protobuf varints and as 32-bit integers. */
   private static final List<byte[]> NUMBERS =
       List.of("00", "7f", "8001", "ffffffff07", "ffffffffffffffffff01", "ffffff7f", "00000080")
           .stream()
@@ -23,9 +23,9 @@ final class Mutation {
   }
 
   /**
-   * Returns a copy of some bytes with one to four changes.
+   * Returns a copy of {@code bytes} with one to four mutations.
    *
-   * @param other a part of it may come in
+   * @param other a second sample, parts of which may be spliced in
    */
   byte[] of(byte[] bytes, byte[] other) {
     byte[] mutated = bytes;
@@ -43,7 +43,7 @@ final class Mutation {
       case 4 -> Arrays.copyOf(bytes, at);
       case 5 -> joined(bytes, bytes.length, noise(), 0);
       case 6 -> joined(bytes, at, other, position(other));
-      case 7 -> joined(bytes, at, bytes, random.nextInt(at + 1)); // a part stands there twice
+      case 7 -> joined(bytes, at, bytes, random.nextInt(at + 1)); // duplicates a range
       case 8 -> overwritten(bytes, at, NUMBERS.get(random.nextInt(NUMBERS.size())));
       default -> noise();
     };
@@ -64,7 +64,7 @@ final class Mutation {
     return joined(head, head.length, bytes, Math.min(bytes.length, head.length));
   }
 
-  /** The first bytes of one array and the last ones of another. */
+  /** Joins a prefix of {@code head} and a suffix of {@code tail}. */
   private static byte[] joined(byte[] head, int end, byte[] tail, int begin) {
     byte[] both = Arrays.copyOf(head, end + tail.length - begin);
     System.arraycopy(tail, begin, both, end, tail.length - begin);

@@ -6,19 +6,19 @@ import java.util.Set;
 /**
  * A part of the product that reads bytes from a socket or a disk.
  *
- * @param name in reports
- * @param samples valid bytes
- * @param rejections the exceptions that the reader's documentation names
+ * @param name the name used in reports
+ * @param samples valid inputs
+ * @param rejections the reader's documented exceptions
  */
 record Target(
     String name, List<Sample> samples, Set<Class<? extends Exception>> rejections, Reader reader) {
 
   /**
-   * Valid bytes.
+   * A valid input.
    *
-   * @param kind tells the reader what they are, if it needs to know
+   * @param kind the type of the input, for readers that need it
    */
-  @SuppressWarnings("ArrayRecordComponent") // nobody changes them
+  @SuppressWarnings("ArrayRecordComponent") // the array is never modified
   record Sample(String kind, byte[] bytes) {}
 
   /** Reads bytes as the product does. */

@@ -50,7 +50,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 
-/** The readers of the product for bytes from a socket or a disk. */
+/** The fuzz targets: code that reads bytes from a socket or a disk. */
 final class Targets {
   private static final Architecture CELL = Architecture.of(3, 0, 1);
   private static final List<Architecture> CELLS =
@@ -91,7 +91,7 @@ final class Targets {
         });
   }
 
-  /** {@code history.jsonl}. */
+  /** Returns the target that reads {@code history.jsonl}. */
   static Target history(Path folder) throws IOException {
     try (RunStorage storage = open(folder)) {
       storage.files().history(List.of(LINE, LINE));
@@ -99,7 +99,7 @@ final class Targets {
     return file("history.jsonl", folder, file -> HistoryFile.read(file, RecurrentCell.space(2)));
   }
 
-  /** {@code epochs.csv}. */
+  /** Returns the target that reads {@code epochs.csv}. */
   static Target epochs(Path folder) throws IOException {
     try (RunStorage storage = open(folder)) {
       storage
@@ -134,7 +134,10 @@ final class Targets {
         });
   }
 
-  /** A manifest and the parts that it names. A damaged part gets the name of its new hash. */
+  /**
+   * A checkpoint's manifest and parts. The target saves a mutated part under its new hash, so that
+   * the part reaches the parser.
+   */
   static Target checkpoint(Path run) throws IOException {
     SearchState search =
         new SearchState(

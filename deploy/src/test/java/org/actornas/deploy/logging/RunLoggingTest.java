@@ -165,7 +165,7 @@ class RunLoggingTest {
   void the_console_leaves_out_failures_that_an_event_explains() throws Exception {
     IOException failure = new IOException("no room");
     try (RunLogging logging = open(Level.INFO, 1 << 20)) {
-      OWN.error("no room", failure); // as Akka logs the failure of an actor
+      OWN.error("no room", failure); // this is how Akka logs an actor's failure
       LogEvent.SEARCH_BROKEN.log(OWN, failure, "run-a", "no room", 2);
     }
 

@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.deploy.Machine;
+import org.actornas.deploy.TestMachine;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -237,7 +237,7 @@ class NodeMetricsTest {
                 .formatted(
                     CONF.resolve("prometheus-alerts.yaml").toRealPath(),
                     node.getAddress().getPort()));
-    int port = Machine.freePort();
+    int port = TestMachine.freePort();
     Process server =
         new ProcessBuilder(
                 prometheus,
@@ -283,9 +283,9 @@ class NodeMetricsTest {
     return new ObjectMapper().readTree(body);
   }
 
-  /** Skips the test if a program of Debian's package prometheus is not installed. */
+  /** Finds a program from Debian's prometheus package. Skips the test if it is missing. */
   private static String program(String name) {
-    Optional<Path> found = Machine.program(name);
+    Optional<Path> found = TestMachine.program(name);
     assumeTrue(found.isPresent(), name + " is not on the PATH");
     return found.orElseThrow().toString();
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The start of nodes, beside a core node's actor system in this process. */
+/** Tests node startup while a core node's actor system runs in this process. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class ClusterNodeTest {
   @TempDir Path folder;

@@ -97,7 +97,7 @@ class NodeSharesTest {
         .containsValues("a", "b");
   }
 
-  /** Search b has weight 2. */
+  /** Divides the nodes between searches "a" and "b", where "b" has twice the weight. */
   private static Collection<String> weighed(Map<String, Integer> devices, Map<String, String> now) {
     return new TreeMap<>(
             NodeShares.of(devices, now, List.of("a", "b"), Map.of("b", 2), (node, search) -> true))

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts of a search whose text is not there. */
+/** Tests the host with searches whose corpus is missing. */
 class SearchHostTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String SMALL = "nas.model.hidden-size = 8";

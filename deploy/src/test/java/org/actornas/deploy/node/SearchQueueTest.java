@@ -97,7 +97,7 @@ class SearchQueueTest {
     leadNext();
     assertThat(queue.displaced()).isEmpty();
     open("a").onReleased();
-    assertThat(names(queue.next(2))).containsExactly("a"); // b and c are led
+    assertThat(names(queue.next(2))).containsExactly("a"); // b and c already have leaders
   }
 
   @Test

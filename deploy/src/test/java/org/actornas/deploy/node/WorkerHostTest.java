@@ -38,7 +38,10 @@ class WorkerHostTest {
 
   private static final NodeLoad LOAD = new NodeLoad(List.of(0.5), 1e6);
 
-  /** The crews that were started. They end when they are drained, and fail at SearchOver. */
+  /**
+   * The fake worker crews that the host has started. A crew stops when it is drained, and fails
+   * when it receives {@code SearchOver}.
+   */
   private final BlockingQueue<ActorRef<WorkerCrew.Command>> crews = new LinkedBlockingQueue<>();
 
   private final BlockingQueue<ActorRef<WorkerCrew.Command>> drained = new LinkedBlockingQueue<>();

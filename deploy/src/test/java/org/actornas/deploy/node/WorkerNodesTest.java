@@ -66,7 +66,8 @@ class WorkerNodesTest {
     enlist("b", b, "session-0", 0);
 
     assertThat(a.hasMessages()).isFalse();
-    assertThat(b.receiveMessage()).isEqualTo(new NodeProtocol.Unassigned()); // its search is over
+    // node b is unassigned first, because its old search is over
+    assertThat(b.receiveMessage()).isEqualTo(new NodeProtocol.Unassigned());
     assertThat(b.receiveMessage()).isEqualTo(SEARCH);
     nodes.assign(List.of(), Map.of(), 1);
     assertThat(a.receiveMessage()).isEqualTo(new NodeProtocol.Unassigned());
@@ -100,7 +101,7 @@ class WorkerNodesTest {
     Enlist failing = new Enlist(node, "session-1", 0, "no text", Optional.empty(), a.getRef());
     nodes.enlist(failing);
     nodes.assign(List.of(OTHER), Map.of(), 1);
-    nodes.enlist(failing); // was on its way
+    nodes.enlist(failing); // a delayed message
 
     assertThat(nodes.trouble("session-1").orElseThrow()).contains("work on other searches");
   }
@@ -115,10 +116,10 @@ class WorkerNodesTest {
 
     nodes.assign(List.of(SEARCH, OTHER), Map.of(), 2);
 
-    assertThat(a.getAllReceived()).containsExactly(OTHER); // it finishes its leases first
+    assertThat(a.getAllReceived()).containsExactly(OTHER); // node a finishes its leases first
     assertThat(b.hasMessages()).isFalse();
     assertThat(nodes.statuses().get(1).run()).isEqualTo("other");
-    nodes.assign(List.of(SEARCH, OTHER), Map.of(), 1); // the other one is paused
+    nodes.assign(List.of(SEARCH, OTHER), Map.of(), 1); // OTHER is paused
     assertThat(a.getAllReceived()).containsExactly(SEARCH);
     nodes.assign(List.of(SEARCH, OTHER), Map.of(), 2);
     a.getAllReceived();

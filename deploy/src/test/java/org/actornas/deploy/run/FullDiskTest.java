@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A search in its own process, on its own small disk. */
+/** Runs a search in a separate process on a small disk that fills up. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class FullDiskTest {
   private static final int EPOCHS = 150;
@@ -22,7 +22,8 @@ class FullDiskTest {
   @TempDir private Path folder;
 
   @Test
-  void a_search_reports_a_full_disk_and_continues_when_there_is_room() throws Exception {
+  void a_search_reports_a_read_only_folder_and_a_full_disk_and_continues_afterwards()
+      throws Exception {
     Path disk = folder.resolve("disk");
     Path output = folder.resolve("output.txt");
     try (SmallDisk small = SmallDisk.mount(disk, 24)) {
@@ -39,6 +40,12 @@ class FullDiskTest {
       try {
         Path epochs = disk.resolve("run").resolve("epochs.csv");
         await(search, output, () -> Files.exists(epochs) && Files.readAllLines(epochs).size() > 3);
+
+        try (AutoCloseable readOnly = small.readOnly(disk.resolve("run").resolve("leader"))) {
+          await(search, output, () -> Files.readString(output).contains("Read-only file system"));
+        }
+        int before = Files.readAllLines(epochs).size();
+        await(search, output, () -> Files.readAllLines(epochs).size() > before);
 
         Path filler = small.fill();
         await(search, output, () -> Files.readString(output).contains("No space left on device"));

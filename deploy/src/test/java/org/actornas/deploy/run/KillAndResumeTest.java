@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.Disk;
 import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.deploy.command.SmallSearch;
 import org.junit.jupiter.api.AfterEach;
@@ -22,10 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Searches that are killed or stopped, and then resumed, have the same result as an undisturbed
- * search.
- */
+/** Checks that a search has the same result even if it is killed or stopped and then resumed. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class KillAndResumeTest {
   private static final int EPOCHS = 20;
@@ -33,7 +31,7 @@ class KillAndResumeTest {
   @TempDir private static Path folder;
   private static Path whole;
 
-  /** A search that was killed. Its folder has another name since then. */
+  /** The folder of a killed search, renamed after the kill. */
   private static Path killed;
 
   private static final List<Process> processes = new ArrayList<>();
@@ -55,8 +53,9 @@ class KillAndResumeTest {
   }
 
   @Test
-  void a_search_that_is_killed_ten_times_has_the_result_of_an_undisturbed_one() throws Exception {
-    killAndCompare(10, new SplittableRandom(1));
+  void a_search_that_is_killed_thirty_times_has_the_result_of_an_undisturbed_one()
+      throws Exception {
+    killAndCompare(30, new SplittableRandom(1));
   }
 
   @Tag("slow")
@@ -67,19 +66,26 @@ class KillAndResumeTest {
     killAndCompare(200, new SplittableRandom());
   }
 
-  /** Kills searches. When one has ended, compares its result and begins the next. */
+  /**
+   * Kills and resumes searches, and compares the result of each one. At least one kill must
+   * interrupt the writing of a checkpoint.
+   */
   private void killAndCompare(int kills, SplittableRandom random) throws Exception {
     int done = 0;
-    for (int search = 1; done < kills; search++) {
+    int whileWriting = 0;
+    for (int search = 1; done < kills || whileWriting == 0; search++) {
       Path run = folder.resolve("killed-" + kills + "-" + search);
       Process process = run(run.getFileName().toString());
       boolean isComplete = false;
-      for (int starts = 1;
-          !isComplete && done < kills && waitForMoment(run, process, starts, random);
-          starts++) {
+      for (int starts = 1; !isComplete && (done < kills || whileWriting == 0); starts++) {
+        Moment moment = Moment.values()[random.nextInt(Moment.values().length)];
+        if (!waitFor(moment, run, process, starts, random)) {
+          break;
+        }
         process.destroyForcibly().waitFor();
         done++;
-        isComplete = Files.exists(run.resolve("run.json")); // the last file of a search
+        whileWriting += moment == Moment.WRITING && isWriting(run) ? 1 : 0;
+        isComplete = Files.exists(run.resolve("run.json")); // a search writes this file last
         process = isComplete ? process : resume(run);
       }
       if (!isComplete) {
@@ -89,22 +95,43 @@ class KillAndResumeTest {
     }
   }
 
+  /** The activities during which a process is killed. */
+  private enum Moment {
+    RECOVERING,
+    WORKING,
+    WRITING
+  }
+
+  /** Whether the leader's folder contains a temporary file. */
+  private static boolean isWriting(Path run) throws IOException {
+    for (Path leader : Disk.list(run.resolve("leader"))) {
+      if (!Disk.list(leader).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
-   * Waits for any moment in which the process reads the last checkpoint, or one in which it works
-   * and writes checkpoints, one after another. False if it has ended.
+   * Waits for a random time in an activity. Returns false if the process has ended.
    *
-   * @param starts of processes that worked on the run, this one included
+   * @param starts the number of processes that have worked on the run, including this one
    */
-  private static boolean waitForMoment(
-      Path run, Process process, int starts, SplittableRandom random) throws Exception {
+  private static boolean waitFor(
+      Moment moment, Path run, Process process, int starts, SplittableRandom random)
+      throws Exception {
     int saved = logged(run, "checkpoint-written");
     if (!waitFor(run, process, "devices-found", starts)) {
       return false;
     }
-    if (random.nextInt(4) > 0 && !waitFor(run, process, "checkpoint-written", saved + 1)) {
+    if (moment != Moment.RECOVERING && !waitFor(run, process, "checkpoint-written", saved + 1)) {
       return false;
     }
-    return !process.waitFor(random.nextInt(500), TimeUnit.MILLISECONDS);
+    Thread.sleep(random.nextInt(500));
+    while (moment == Moment.WRITING && process.isAlive() && !isWriting(run)) {
+      Thread.onSpinWait();
+    }
+    return process.isAlive();
   }
 
   @Test
@@ -114,7 +141,7 @@ class KillAndResumeTest {
     assertThat(waitFor(run, process, "checkpoint-written", 1)).isTrue();
 
     signal("STOP", process);
-    Thread.sleep(4_000); // longer than the search may be without progress
+    Thread.sleep(4_000); // longer than the stall timeout
     signal("CONT", process);
 
     assertThatItEnds(process);
@@ -276,14 +303,14 @@ class KillAndResumeTest {
     return Files.readString(folder.resolve("output.txt"));
   }
 
-  /** The history without times. */
+  /** Returns the history without its timings. */
   private static List<String> history(Path run) throws IOException {
     return Files.readAllLines(run.resolve("history.jsonl")).stream()
         .map(line -> line.replaceFirst(",\"time\":\"[^\"]*\"", ""))
         .toList();
   }
 
-  /** The epochs without times. */
+  /** Returns the epoch records without their timings. */
   private static List<String> epochs(Path run) throws IOException {
     return Files.readAllLines(run.resolve("epochs.csv")).stream()
         .map(line -> line.replaceFirst(",[^,]*,[^,]*((,[^,]*){3})$", "$1"))

@@ -46,7 +46,7 @@ class RemainingTimeTest {
 
   @Test
   void a_resumed_search_counts_only_the_epochs_that_it_has_seen() {
-    epochEnded(30, 30); // the third one; the first two were before
+    epochEnded(30, 30); // this is epoch 3, because epochs 1 and 2 ran before the search resumed
 
     assertThat(estimate(4, "shared", 0, 10, 30)).isEqualTo(Duration.ofSeconds(60));
   }
@@ -70,7 +70,7 @@ class RemainingTimeTest {
     RemainingTime scoring = new RemainingTime(3_000, 0);
     scoring.epochEnded(Duration.ofSeconds(125), Duration.ofSeconds(500));
 
-    // one epoch of 125 seconds is left; 3,000 tokens at 30 a second are to be scored
+    // one epoch of 125 seconds remains, followed by scoring 3,000 tokens at 30 tokens per second
     assertThat(scoring.estimate(standing(EPOCHS, "shared", 0, 10), Duration.ofSeconds(500), 5_000))
         .isEqualTo(Duration.ofSeconds(125 + 100));
   }
@@ -82,7 +82,7 @@ class RemainingTimeTest {
     Standing scored = standing(EPOCHS, "derivation", 10, 10);
     Standing halfTrained = standing(EPOCHS, "retraining", 3, 6);
 
-    // 3,000 tokens at 10 a second
+    // 3,000 tokens remain, at 10 tokens per second
     assertThat(study.estimate(scored, Duration.ofSeconds(500), 5_000))
         .isEqualTo(Duration.ofSeconds(300));
     assertThat(study.estimate(standing(EPOCHS, "retraining", 0, 6), Duration.ofSeconds(500), 5_000))

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SearchGuardianTest {
-  /** Closing waits for TensorFlow to be loaded and for models to be built. */
+  /**
+   * The timeout is long, because shutdown waits until TensorFlow has loaded and the models are
+   * built.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @TempDir private Path directory;
@@ -97,7 +100,7 @@ class SearchGuardianTest {
     return actor.resolveOne(Duration.ofSeconds(1)).toCompletableFuture().join() != null;
   }
 
-  /** Nobody watches. */
+  /** A listener that ignores all progress. */
   private static final class Unwatched implements ProgressListener {
     @Override
     public void progress(Progress now) {

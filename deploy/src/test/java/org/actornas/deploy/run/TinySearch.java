@@ -11,11 +11,11 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Vocabulary;
 
-/** A search of four nodes on a text of 300 words. */
+/** A search over four-node cells, with a 300-word corpus. */
 final class TinySearch {
   private TinySearch() {}
 
-  /** Its parts, with more keys. */
+  /** Returns the parts of the search, with the given configuration overrides. */
   static SearchParts parts(String... assignments) throws InvalidConfigException {
     return new SearchParts(config(assignments), Path.of(""), Optional.of(corpus()));
   }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WorkerCrewTest {
-  /** Closing waits for TensorFlow to be loaded and for models to be built. */
+  /**
+   * The timeout is long, because shutdown waits until TensorFlow has loaded and the models are
+   * built.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final ActorTestKit kit = ActorTestKit.create();
@@ -65,7 +68,8 @@ class WorkerCrewTest {
     ActorRef<WorkerProtocol> first = request().replyTo();
     RequestWork last = request();
     first.tell(new WorkerProtocol.WorkerRejected("another corpus"));
-    controller.expectTerminated(first, PATIENCE); // else the last one may be heard of first
+    // waits, so that the two rejections arrive in a known order
+    controller.expectTerminated(first, PATIENCE);
     last.replyTo().tell(new WorkerProtocol.WorkerRejected("yet another corpus"));
 
     assertThat(owner.receiveMessage(PATIENCE))

@@ -50,8 +50,8 @@ public final class Certificates {
   /**
    * Creates a key and its self-signed certificate.
    *
-   * @param cluster in the name of the certificate's owner
-   * @param address for which the certificate is valid
+   * @param cluster the cluster name in the certificate's subject
+   * @param address the address for which the certificate is valid
    */
   public static KeyStore.PrivateKeyEntry selfSigned(String cluster, GeneralName address)
       throws Exception {

@@ -40,7 +40,7 @@ class ClusterTlsTest {
     others = Certificates.make(shared.resolve("others"), "ours", "core-1");
   }
 
-  /** Requires that the file of a role is rejected. */
+  /** Asserts that the file selected by {@code part} is rejected. */
   private static void assertRejected(
       NodeCertificates files, Clock clock, TlsFile part, String problem) {
     Path file =

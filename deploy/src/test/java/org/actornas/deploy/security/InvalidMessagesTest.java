@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Sends invalid data to a node, which must drop and log it without losing other messages. The nodes
- * use no TLS, because a node with a valid certificate could send the same.
+ * Sends invalid data to a node, which must drop and log it without losing other messages. TLS is
+ * off, because it would not stop a node with a valid certificate from sending such data.
  */
 class InvalidMessagesTest {
   private static final int PATIENCE_MILLIS = 20_000;

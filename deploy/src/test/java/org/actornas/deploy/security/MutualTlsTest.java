@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connects nodes, and clients without valid certificates, over sockets. */
+/**
+ * Tests mutual TLS over real sockets, both between nodes and with clients that lack a valid
+ * certificate.
+ */
 class MutualTlsTest {
   private static final String CLUSTER = "ours";
   private static final int PATIENCE_MILLIS = 20_000;
@@ -53,8 +56,7 @@ class MutualTlsTest {
   }
 
   /**
-   * Issues a certificate for another cluster from the same authority, as its owner could do by
-   * mistake.
+   * Issues a certificate for another cluster from our authority, as an operator might by mistake.
    */
   private static Certificates otherClusterOfOurAuthority(Path folder) throws Exception {
     Files.createDirectory(folder);
@@ -123,7 +125,7 @@ class MutualTlsTest {
 
   @Test
   void a_node_without_tls_can_not_send_to_a_node_with_tls() throws Exception {
-    // the node gets no answer that it understands
+    // shortens the timeout, because a node without TLS never gets an answer that it understands
     Config impatient =
         ConfigFactory.parseString("akka.remote.artery.advanced.handshake-timeout = 2s");
 
@@ -140,7 +142,7 @@ class MutualTlsTest {
     open.answerFrom(other);
   }
 
-  /** Its message does not arrive, although a later one of a valid node does. */
+  /** Asserts that the stranger's message is dropped, while a valid node's later message arrives. */
   private void assertCannotSend(RemoteNode stranger) throws Exception {
     RemoteNode core = node(ours.of("core-1"));
     RemoteNode worker = node(ours.of("worker-1"));
@@ -228,7 +230,7 @@ class MutualTlsTest {
         context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), node.port());
   }
 
-  /** Trusts our authority, but shows the certificate of other files. */
+  /** Returns a context that trusts our authority but presents the certificate in {@code files}. */
   private static SSLContext with(NodeCertificates files) throws IOException {
     return new NodeCertificates(files.key(), files.certificate(), ours.file("ca.crt")).current();
   }
@@ -246,7 +248,10 @@ class MutualTlsTest {
     return context;
   }
 
-  /** In TLS 1.3 a client learns that its certificate was rejected when it first reads. */
+  /**
+   * Performs the handshake, writes and then reads. The read is needed because a TLS 1.3 client only
+   * then learns that its certificate was rejected.
+   */
   private static void talk(SSLSocket socket) throws IOException {
     socket.startHandshake();
     socket.getOutputStream().write("AKKA\1".getBytes(StandardCharsets.US_ASCII));

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.status.Standing;
 
-/** An actor system with remoting on a port of its own, and an actor that others may ask. */
+/** An actor system with remoting on its own port, and an actor that accepts remote requests. */
 final class RemoteNode implements AutoCloseable {
   private static final String NAME = "nas";
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -132,7 +132,7 @@ final class RemoteNode implements AutoCloseable {
     var unused = awaitLogged(failure);
   }
 
-  /** Waits for a log event of Akka whose whole message matches. */
+  /** Waits until Akka logs a message that matches the pattern in full. */
   Logging.LogEvent awaitLogged(Pattern text) {
     return logged
         .fishForMessage(
@@ -144,7 +144,7 @@ final class RemoteNode implements AutoCloseable {
         .get(0);
   }
 
-  /** Does not wait for the end, because Akka's TLS streams can take many seconds to close. */
+  /** Does not wait for termination, because Akka's TLS streams can take many seconds to close. */
   @Override
   public void close() {
     kit.system().terminate();

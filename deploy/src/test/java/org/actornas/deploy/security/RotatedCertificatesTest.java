@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RotatedCertificatesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** Nodes reload their files after a minute. */
+  /** Shortens the certificate reload interval, which is normally a minute. */
   private static final Config SOON =
       ConfigFactory.parseString(
           "akka.remote.artery.ssl.rotating-keys-engine.ssl-context-cache-ttl = 100 ms");
@@ -113,10 +113,10 @@ class RotatedCertificatesTest {
         .untilAsserted(() -> assertThat(servedBy(core)).isEqualTo(serial));
   }
 
-  /** Serial number of the certificate that a caller is shown. */
+  /** Returns the serial number of the certificate that the node presents. */
   private static BigInteger servedBy(RemoteNode node) throws Exception {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {new Credulous()}, null);
+    context.init(null, new TrustManager[] {new TrustAll()}, null);
     try (SSLSocket socket =
         (SSLSocket)
             context
@@ -128,8 +128,8 @@ class RotatedCertificatesTest {
     }
   }
 
-  /** Only looks at what it is shown. */
-  private static final class Credulous implements X509TrustManager {
+  /** A trust manager that accepts any certificate. */
+  private static final class TrustAll implements X509TrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

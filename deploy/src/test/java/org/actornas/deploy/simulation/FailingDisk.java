@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.actornas.checkpoint.Disk;
 
 /**
- * A disk whose power fails after some operations. It then loses a random part of what was not
- * forced: written bytes, and the effect of creating, renaming and deleting files.
+ * A disk that loses power after a given number of operations. It then loses a random subset of the
+ * unsynced changes: writes, file creations, renames and deletions.
  */
 final class FailingDisk extends Disk {
   private final Disk real = Disk.local();
@@ -29,7 +29,7 @@ final class FailingDisk extends Disk {
   /** The file at each path; empty if there is none. */
   private final Map<Path, Optional<Content>> names = new HashMap<>();
 
-  /** The files that were at each path since its folder was forced the last time. */
+  /** The files that each path has referred to since its folder was last synced. */
   private final Map<Path, List<Optional<Content>>> unforced = new HashMap<>();
 
   /** The power has failed. */
@@ -37,11 +37,10 @@ final class FailingDisk extends Disk {
     private static final long serialVersionUID = 1;
   }
 
-  /** The content of a file. */
   private static final class Content {
     private byte[] forced;
 
-    /** Writes by their position. */
+    /** Unsynced writes, keyed by file position. */
     private final SortedMap<Integer, byte[]> unforced = new TreeMap<>();
 
     Content(byte[] forced) {
@@ -53,7 +52,7 @@ final class FailingDisk extends Disk {
       unforced.clear();
     }
 
-    /** Keeps each write that was not forced completely, in part, or not at all. */
+    /** Randomly keeps, truncates or drops each unsynced write. */
     void fail(SplittableRandom random) {
       unforced.replaceAll(
           (position, bytes) ->
@@ -70,8 +69,8 @@ final class FailingDisk extends Disk {
   }
 
   /**
-   * @param failsAfter this many operations
-   * @param seed of what is lost
+   * @param failsAfter the number of operations before the power fails
+   * @param seed determines which changes are lost
    */
   FailingDisk(long failsAfter, long seed) {
     this.failsAfter = failsAfter;
@@ -85,7 +84,6 @@ final class FailingDisk extends Disk {
     operations++;
   }
 
-  /** How many operations there were. */
   long operations() {
     return operations;
   }
@@ -159,7 +157,7 @@ final class FailingDisk extends Disk {
     unforced.keySet().removeIf(path -> folder.equals(path.getParent()));
   }
 
-  /** Changes the folders to what the disk has after the power failure. */
+  /** Rewrites the folders to contain only the data that survived the power failure. */
   void restart() throws IOException {
     for (OpenFile file : open) {
       file.close();
@@ -170,7 +168,7 @@ final class FailingDisk extends Disk {
       Optional<Content> left = possible.get(random.nextInt(possible.size()));
       if (left.isEmpty()) {
         Files.deleteIfExists(path);
-      } else if (Files.isDirectory(path.getParent())) { // files of a former leader are deleted
+      } else if (Files.isDirectory(path.getParent())) { // a former leader's folder may be gone
         left.get().fail(random);
         Files.write(path, left.get().forced);
       }

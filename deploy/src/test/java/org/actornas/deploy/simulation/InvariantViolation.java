@@ -2,7 +2,7 @@ package org.actornas.deploy.simulation;
 
 import java.util.Locale;
 
-/** A schedule has violated an invariant. */
+/** Thrown when a simulation violates an invariant. */
 final class InvariantViolation extends AssertionError {
   private static final long serialVersionUID = 1;
 

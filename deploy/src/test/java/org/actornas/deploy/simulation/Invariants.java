@@ -16,12 +16,12 @@ import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 
-/** Checks what must be true of a search at any time, of each checkpoint, and of the last one. */
+/** Checks the invariants of a running search, of each checkpoint, and of the final checkpoint. */
 final class Invariants {
   private Invariants() {}
 
   /**
-   * Checks that expired leases are taken away, and that no more workers train at once than may.
+   * Checks that expired leases are revoked and that the limit on concurrent training holds.
    *
    * @param isRenewed whether a lease was granted or renewed within its timeout
    */
@@ -37,10 +37,9 @@ final class Invariants {
   }
 
   /**
-   * Checks that training began where the last task on its cursor ended.
+   * Checks that a training task began where the previous task on the same cursor ended.
    *
-   * @param begin where it began
-   * @param lastPushes the store's ledger before the push of this training
+   * @param lastPushes the store's ledger before this task's push
    */
   static void checkCursor(StreamCursor begin, Map<Long, Outcome.Trained> lastPushes) {
     List<StreamCursor> standing =
@@ -87,7 +86,7 @@ final class Invariants {
         state.scored());
   }
 
-  /** Checks that a cell was evaluated with the effect of all training before it. */
+  /** Checks that a cell was evaluated with weights that include all earlier training. */
   private static void checkEvaluation(SearchPlan plan, EvaluatedArchitecture line) {
     long version = line.origin().weightsVersion();
     same(
@@ -117,8 +116,8 @@ final class Invariants {
         "candidates trained from scratch",
         saved.history().stream().filter(line -> line.stage() == Phase.RETRAINING).count(),
         Math.min(plan.search().candidates().retrained(), distinct));
-    // there are as many pushes as tasks, and each task has changed the weights, so each took effect
-    // once
+    // Each task took effect exactly once: every task changed the weights, and the number of pushes
+    // equals the number of tasks.
     same("pushes", saved.weights().version(), (long) plan.search().epochs() * plan.trainingTasks());
     float[] trained =
         saved.weights().blocks().stream()

@@ -7,7 +7,7 @@ import org.actornas.deploy.simulation.SimulatedCluster.End;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random schedules of a {@link SimulatedCluster}. */
+/** Runs a {@link SimulatedCluster} under many random schedules of messages and failures. */
 class LeasesAcrossNodesTest {
   private static final int SCHEDULES = 3_000;
   private static final int MANY = 100_000;
@@ -16,7 +16,7 @@ class LeasesAcrossNodesTest {
   void every_task_takes_effect_once_despite_lost_messages_and_crashes() {
     Map<End, Integer> ends = Schedules.run(0, SCHEDULES);
 
-    // the other searches fail because workers failed too often at a task
+    // a few searches are aborted, because one of their tasks fails too often
     assertThat(ends.get(End.COMPLETED)).isGreaterThan(SCHEDULES * 99 / 100);
   }
 

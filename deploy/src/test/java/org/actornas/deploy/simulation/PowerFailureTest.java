@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PowerFailureTest {
   @TempDir private Path dir;
 
-  /** The files of a finished search, without the time that it took. */
+  /** The files of a finished search, excluding timings. */
   private record Result(
       SearchSnapshot search, List<Object> others, String history, String epochs) {}
 
@@ -38,7 +38,8 @@ class PowerFailureTest {
   }
 
   /**
-   * Runs a search to its end, with a power failure after some operations and perhaps more later.
+   * Runs a search to completion. The power fails after the given number of operations, and may fail
+   * again later.
    */
   private Result runWithFailures(long operations) throws IOException {
     Path run = Files.createDirectory(dir.resolve("run-" + operations));
@@ -59,7 +60,7 @@ class PowerFailureTest {
   /**
    * Runs a search to its end, or until the power fails.
    *
-   * @param saves the searches of which the disk must have one
+   * @param saves the acceptable states; the checkpoint on disk must match one of them
    */
   private static Result run(Path run, FailingDisk disk, List<Optional<SearchSnapshot>> saves)
       throws IOException {

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.deploy.simulation.SimulatedCluster.End;
 
-/** Runs schedules, each from its own seed. */
+/**
+ * Runs many cluster simulations. Each has its own seed, which determines its schedule of messages
+ * and failures.
+ */
 final class Schedules {
   private static final int TRACE_LINES = 400;
 

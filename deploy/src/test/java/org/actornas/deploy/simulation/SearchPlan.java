@@ -16,13 +16,15 @@ import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.weights.WeightsShape;
 
-/** A small search with the cells that its policy samples and their perplexities. */
+/**
+ * Defines a small simulated search: its settings, the cells that it samples and their perplexities.
+ */
 record SearchPlan(ControllerSettings settings) {
   static final String CORPUS = "corpus";
   static final int STEPS_OF_A_MINIBATCH = 10;
   private static final int STREAM = 100_000;
 
-  /** Longer than all failures last. */
+  /** Makes the stall timeout long enough to outlast all simulated failures. */
   private static final int STALL_TIMEOUTS = 60;
 
   /** Draws a search of random size. */
@@ -90,7 +92,7 @@ record SearchPlan(ControllerSettings settings) {
     return (search().shared().minibatches() + perLease - 1) / perLease;
   }
 
-  /** Weights with a value in the softmax's bias for each minibatch. */
+  /** Returns a shape whose softmax bias has one element per minibatch. */
   WeightsShape weights() {
     return new WeightsShape(Math.max(2, minibatches()), 1, 1, 3, NodeForm.PLAIN);
   }
@@ -107,7 +109,7 @@ record SearchPlan(ControllerSettings settings) {
     return cells;
   }
 
-  /** The perplexity of a cell under the weights after so many pushes. */
+  /** Returns a cell's perplexity with the given version of the weights. */
   static double perplexity(Architecture cell, long weightsVersion) {
     return 100.0 + Math.floorMod(cell.hashCode(), 97) + 1.0 / (1 + weightsVersion);
   }

@@ -9,15 +9,15 @@ import org.actornas.deploy.simulation.SimulatedCore.Checkpoint;
 import org.actornas.protocol.status.WorkerStatus;
 
 /**
- * A search with one core node, some workers and random failures. Workers die and restart with the
- * same name or another one, are suspended, disconnected, or taken for dead. The core node crashes
- * and resumes from the last checkpoint. Checkpoints may fail. After a while nothing fails any more.
- * Then the search must end, and each task must have taken effect once.
+ * A search with one core node, some workers and random failures. Workers may be suspended,
+ * disconnected or presumed dead. They may also die and restart, possibly under a new name. The core
+ * node crashes and resumes from the last checkpoint. Checkpoints may fail. Eventually the failures
+ * stop. The search must then finish, and each task must have taken effect exactly once.
  */
 final class SimulatedCluster {
   /**
-   * How long a worker may be idle while tasks wait, once nothing fails any more. A request or a
-   * lease may have been lost before and is repeated after a timeout.
+   * How long a worker may be idle while tasks wait, after the failures have stopped. This allows
+   * time to resend a lost request or lease.
    */
   private static final long MAX_IDLE = 3 * World.TIMEOUT;
 
@@ -30,9 +30,8 @@ final class SimulatedCluster {
   private SimulatedCore core;
   private long term;
   private Optional<End> end = Optional.empty();
-  private int workersBorn;
+  private int workersStarted;
 
-  /** How a schedule ended. */
   enum End {
     COMPLETED,
     GIVEN_UP
@@ -44,7 +43,7 @@ final class SimulatedCluster {
     this.core = lead();
     long count = 1 + world.below(5);
     for (int i = 0; i < count; i++) {
-      bear("worker-" + workersBorn);
+      startWorker("worker-" + workersStarted);
     }
     times(5, () -> crashCore(1 + world.below(2 * World.TIMEOUT)));
     times(2, this::pause);
@@ -109,14 +108,12 @@ final class SimulatedCluster {
         () -> core.tell(c -> c.onContinue(world.now())));
   }
 
-  /** Saves a checkpoint. */
   void saved(Checkpoint checkpoint) {
     world.note(() -> "checkpoint: " + checkpoint.search());
     Invariants.check(plan, checkpoint);
     disk = Optional.of(checkpoint);
   }
 
-  /** Handles the end of the search. */
   void finished() {
     if (end.isEmpty()) {
       Invariants.checkEnd(plan, disk.orElseThrow());
@@ -124,7 +121,7 @@ final class SimulatedCluster {
     }
   }
 
-  /** Handles the failure of the search because workers have failed too often at a task. */
+  /** Handles a search that was aborted because a task failed too often. */
   void givenUp(String reason) {
     InvariantViolation.unless(
         reason.startsWith("workers failed"), "the search is given up: %s", reason);
@@ -133,8 +130,8 @@ final class SimulatedCluster {
 
   // ---- workers
 
-  private void bear(String id) {
-    workersBorn++;
+  private void startWorker(String id) {
+    workersStarted++;
     workers.add(new SimulatedWorker(world, this, id));
   }
 
@@ -147,7 +144,7 @@ final class SimulatedCluster {
     world.note(() -> worker + " DIES");
     worker.die();
     workers.remove(worker);
-    world.after(1 + world.below(2 * World.TIMEOUT), () -> bear(nextId));
+    world.after(1 + world.below(2 * World.TIMEOUT), () -> startWorker(nextId));
   }
 
   private void hurtSomeWorker() {
@@ -158,7 +155,9 @@ final class SimulatedCluster {
     long time = world.below(5 * World.TIMEOUT);
     switch ((int) world.below(5)) {
       case 0 ->
-          kill(worker, world.coin() ? worker.description().id() : "worker-" + (workersBorn + 1000));
+          kill(
+              worker,
+              world.coin() ? worker.description().id() : "worker-" + (workersStarted + 1000));
       case 1 -> {
         world.note(() -> worker + " IS STOPPED for " + time);
         worker.stopFor(time);
@@ -182,8 +181,8 @@ final class SimulatedCluster {
   /**
    * Checks that no worker has been idle for long while tasks wait.
    *
-   * @param at core whose tasks wait
-   * @param known workers of the core
+   * @param at the core with the waiting tasks
+   * @param known the workers known to that core
    */
   void checkIdleness(SimulatedCore at, List<WorkerStatus> known) {
     Set<String> busy =

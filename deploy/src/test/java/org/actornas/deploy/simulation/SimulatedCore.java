@@ -42,11 +42,11 @@ import org.actornas.worker.lease.WorkerAction;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * One life of the process that leads the search. The controller, the shared weights and the memory
- * buffer are real. Of the policy only the version exists. They all crash together.
+ * The leader's process, from its start until it crashes. The controller, the shared weights and the
+ * memory buffer are real, and crash together. The policy is just a version number.
  */
 final class SimulatedCore {
-  /** Each minibatch of shared training changes its own value of this block. */
+  /** Each minibatch of shared training changes a different element of this block. */
   static final BlockName TRAINED = BlockName.SOFTMAX_BIAS;
 
   private static final long TICK = World.TIMEOUT / 4;
@@ -69,8 +69,7 @@ final class SimulatedCore {
   /**
    * A checkpoint.
    *
-   * @param history lines of the run's record
-   * @param epochs whose numbers are recorded
+   * @param epochs the epochs whose statistics have been recorded
    */
   record Checkpoint(
       SearchSnapshot search,
@@ -114,7 +113,7 @@ final class SimulatedCore {
     return isAlive;
   }
 
-  /** Crashes. A checkpoint that is being written may be complete. */
+  /** Crashes the core. A checkpoint that is being written may or may not survive. */
   void die() {
     isAlive = false;
     saving.filter(checkpoint -> world.coin()).ifPresent(cluster::saved);
@@ -132,7 +131,7 @@ final class SimulatedCore {
 
   // ---- the controller
 
-  /** The controller gets a message. */
+  /** Delivers a message to the controller. */
   void tell(Consumer<ControllerCore<SimulatedWorker>> message) {
     if (isAlive) {
       message.accept(controller);
@@ -205,7 +204,7 @@ final class SimulatedCore {
         new PolicyUpdate(PolicyUpdate.Outcome.APPLIED, 0, OptionalDouble.empty(), 1, 1), 1);
   }
 
-  /** Tells the controller that a worker has ended, a while after it has. */
+  /** Notifies the controller, after a delay, when the worker terminates. */
   private void watch(String id, SimulatedWorker worker) {
     later(
         1 + world.below(World.TIMEOUT / 2),
@@ -221,9 +220,9 @@ final class SimulatedCore {
   // ---- checkpoints
 
   /**
-   * Saves policy, buffer and record as they are now, and the weights up to three units of time
-   * later. They may contain pushes that came in between, but none of a lease that is granted from
-   * now on: to grant, pull, train and push takes at least four units.
+   * Saves the policy, buffer and history now, and the weights up to three time units later. The
+   * weights may include pushes that arrive in between. They cannot include pushes for new leases,
+   * because granting, pulling, training and pushing take at least four units.
    */
   private void save(SearchSnapshot search) {
     long version = policyVersion;
@@ -240,7 +239,7 @@ final class SimulatedCore {
         });
   }
 
-  /** Whether there is a task that no worker has and every worker may do. */
+  /** Whether there is an unleased task that any worker may take. */
   private boolean waits(SearchSnapshot search) {
     Set<Long> held =
         renewed.keySet().stream()
@@ -260,7 +259,8 @@ final class SimulatedCore {
         1 + world.below(world.happens(0.1) ? 3 * World.TIMEOUT : 10),
         () -> {
           saving = Optional.empty();
-          if (!fails || world.coin()) { // a failed save may have written everything
+          // the checkpoint may be complete on disk even though the save reports a failure
+          if (!fails || world.coin()) {
             cluster.saved(checkpoint);
           }
           tell(
@@ -283,11 +283,7 @@ final class SimulatedCore {
     }
   }
 
-  /**
-   * Applies what a worker has trained.
-   *
-   * @param work that it did
-   */
+  /** Applies a worker's push to the shared weights. */
   void onPush(WorkerAction.Push trained, Work.TrainShared work, SimulatedWorker worker) {
     if (!isAlive) {
       return;

@@ -23,8 +23,8 @@ import org.actornas.worker.lease.WorkerSettings;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * One life of a worker: the real {@link WorkerCore} with a simulated engine and network. It may
- * stop for a while, hang in a call, lose its connection, or die at any moment.
+ * The real {@link WorkerCore} with a simulated engine and network. The worker may pause, hang in a
+ * call, lose its connection, or die at any moment.
  */
 final class SimulatedWorker {
   private static final WorkerSettings SETTINGS =
@@ -80,14 +80,14 @@ final class SimulatedWorker {
     return core == leader;
   }
 
-  /** Since when the worker could have worked but had no task; empty if it has one. */
+  /** Returns the time at which the worker became idle; empty if it has a task. */
   Optional<Long> idleSince() {
     return worker.currentTask().isPresent()
         ? Optional.empty()
         : Optional.of(Math.max(idleSince, Math.max(stoppedUntil, cutOffUntil)));
   }
 
-  // ---- misfortunes
+  // ---- faults
 
   void die() {
     isAlive = false;
@@ -127,12 +127,12 @@ final class SimulatedWorker {
     }
   }
 
-  /** Sends to the newest controller, which may be another one than granted the lease. */
+  /** Sends to the newest controller, which may not be the one that granted the lease. */
   private void send(WorkerAction message, Consumer<ControllerCore<SimulatedWorker>> delivery) {
     send(message, () -> cluster.core().tell(delivery));
   }
 
-  /** Ignores what reaches a dead worker. A stopped one handles everything when it continues. */
+  /** Handles an event. A dead worker drops it, and a suspended worker defers it until resumed. */
   private void handle(Runnable event) {
     if (!isAlive) {
       return;
@@ -188,7 +188,7 @@ final class SimulatedWorker {
       world.after(remind.delay().toNanos(), () -> handle(() -> remind(remind)));
     } else if (action instanceof WorkerAction.End end) {
       InvariantViolation.unless(end.rejection().isEmpty(), "%s was rejected: %s", this, end);
-      cluster.ended(this); // another one is started and requests work, because the core may crash
+      cluster.ended(this); // starts a replacement worker, in case the core crashes later
     }
   }
 
@@ -215,7 +215,7 @@ final class SimulatedWorker {
     boolean fails = world.happens(0.03);
     boolean hanging = world.happens(0.04);
     if (hanging) {
-      hangs = true; // and answers late
+      hangs = true; // the call returns, but late
       time = 2 * World.TIMEOUT + world.below(4 * World.TIMEOUT);
     }
     // the engine does one call after another
@@ -247,7 +247,7 @@ final class SimulatedWorker {
         worker.onEvaluated(compute.task(), new Outcome.Evaluated(perplexities, 100, version));
   }
 
-  /** Moves a value of its own for each minibatch. The outcomes of two trainings differ. */
+  /** Simulates training: each minibatch changes a different element, and each outcome is unique. */
   private Engine.Training trained(Work.TrainShared train, List<BlockValue> base) {
     int minibatches = train.architectures().size();
     float number = world.below(1 << 24);

@@ -53,9 +53,9 @@ import org.actornas.weights.block.StalenessScaling;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * A search in one thread with one worker. Controller, weights, buffer and files are real. Simple
- * arithmetic replaces the neural networks. It depends on the same values, so a search that loses or
- * repeats anything has a different result.
+ * A single-threaded search with one worker. Controller, weights, buffer and files are real. The
+ * neural networks are replaced by simple arithmetic on their inputs, so a lost or repeated task
+ * changes the result.
  */
 final class StepwiseSearch implements AutoCloseable {
   private static final ActorRef<Answer> NOBODY = TestInbox.<Answer>create().getRef();
@@ -94,10 +94,10 @@ final class StepwiseSearch implements AutoCloseable {
   private long now;
 
   /**
-   * Begins a search, or goes on from its last checkpoint.
+   * Starts a search, or resumes it from its last checkpoint.
    *
-   * @param saves the search in the last checkpoint, empty if there is none; while another one is
-   *     saved, also the search in that one
+   * @param saves tracks the states that may be on disk: the last checkpoint (empty if there is
+   *     none) and any checkpoint that is being written
    */
   StepwiseSearch(Path run, Disk disk, List<Optional<SearchSnapshot>> saves) throws IOException {
     this.saves = saves;
@@ -132,12 +132,14 @@ final class StepwiseSearch implements AutoCloseable {
             now);
   }
 
-  /** The checkpoint from which it goes on. */
+  /** Returns the checkpoint from which the search resumed. */
   Optional<SavedSearch> saved() {
     return saved;
   }
 
-  /** Runs to the end and returns the last checkpoint, without the extents of files. */
+  /**
+   * Runs the search to its end. Returns the last checkpoint without its file lengths and checksums.
+   */
   SavedSearch run() throws IOException {
     act();
     while (!isFinished) {
@@ -146,7 +148,7 @@ final class StepwiseSearch implements AutoCloseable {
       act();
       Lease lease = leases.removeFirst();
       Outcome outcome = work(lease);
-      controller.onTick(++now); // saves what the store knows, but the controller does not
+      controller.onTick(++now); // saves a checkpoint between the push and the result
       act();
       controller.onDone(lease.id(), WORKER.id(), outcome, ++now);
       act();
@@ -195,7 +197,7 @@ final class StepwiseSearch implements AutoCloseable {
     return new BlockDelta(block.name(), block.version(), values);
   }
 
-  // ---- what the controller wants
+  // ---- controller actions
 
   private void act() throws IOException {
     for (List<ControllerAction<String>> actions = controller.actions();

@@ -19,7 +19,7 @@ final class World {
   private static final long FAIR_DELAY = 5;
 
   private final SplittableRandom random;
-  private final PriorityQueue<Happening> agenda = new PriorityQueue<>();
+  private final PriorityQueue<Event> agenda = new PriorityQueue<>();
   private final boolean isTraced;
   private final List<String> trace = new ArrayList<>();
   private final double lost;
@@ -29,11 +29,10 @@ final class World {
   private long now;
   private long scheduled;
 
-  /** In the order of scheduling where times are equal. */
-  private record Happening(long time, long order, Runnable action)
-      implements Comparable<Happening> {
+  /** A scheduled event. Simultaneous events run in the order in which they were scheduled. */
+  private record Event(long time, long order, Runnable action) implements Comparable<Event> {
     @Override
-    public int compareTo(Happening other) {
+    public int compareTo(Event other) {
       int byTime = Long.compare(time, other.time);
       return byTime != 0 ? byTime : Long.compare(order, other.order);
     }
@@ -61,12 +60,12 @@ final class World {
     return now >= calmFrom;
   }
 
-  /** 0 to bound - 1. */
+  /** Returns a random number from 0 to bound - 1. */
   long below(long bound) {
     return random.nextLong(bound);
   }
 
-  /** Returns true with a probability, but never after {@link #calmFrom}. */
+  /** Returns true with the given probability, but never after {@link #calmFrom}. */
   boolean happens(double probability) {
     return !isCalm() && random.nextDouble() < probability;
   }
@@ -76,10 +75,9 @@ final class World {
   }
 
   void after(long delay, Runnable action) {
-    agenda.add(new Happening(now + delay, scheduled++, action));
+    agenda.add(new Event(now + delay, scheduled++, action));
   }
 
-  /** Sends a message. */
   void send(Supplier<String> message, Runnable delivery) {
     if (happens(lost)) {
       note(() -> "LOST " + message.get());
@@ -106,7 +104,7 @@ final class World {
 
   /** Runs the next event. */
   void step() {
-    Happening next = agenda.remove();
+    Event next = agenda.remove();
     now = next.time();
     next.action().run();
   }

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Map;
 import org.actornas.protocol.status.Standing;
 
-/** Progress that the tests show. */
+/** Sample progress values for tests. */
 final class ExampleProgress {
-  /** The start of a search without a memory buffer. No number is known yet. */
+  /** Progress at the start of a search that has no memory buffer. No metric has a value yet. */
   static final Progress START =
       new Progress(
           new Standing(1, 15, "shared", 0, 300, NaN, 0, Map.of("buffer_size", 0)),
@@ -20,7 +20,7 @@ final class ExampleProgress {
 
   private ExampleProgress() {}
 
-  /** A controller phase. All numbers are known. */
+  /** Returns progress during a controller phase, when all metrics have values. */
   static Progress middle(int epoch) {
 
     return new Progress(

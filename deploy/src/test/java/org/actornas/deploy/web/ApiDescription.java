@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code docs/openapi.yaml}, which tests compare with the answers of servers. */
+/** Validates server responses against {@code docs/openapi.yaml}. */
 public final class ApiDescription {
-  /** Surefire runs in the module's folder. */
+  /** The path is relative to the module's folder, where Surefire runs the tests. */
   private static final Path FILE = Path.of("..", "docs", "openapi.yaml");
 
   private final ObjectNode document;

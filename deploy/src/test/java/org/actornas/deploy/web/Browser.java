@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
-import org.actornas.deploy.Machine;
+import org.actornas.deploy.TestMachine;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -16,7 +16,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** A Chromium without a window. CSS selectors name the elements. */
+/** A headless Chromium. Elements are identified by CSS selectors. */
 public final class Browser implements AutoCloseable {
   public static final String MISSING = "chromium or chromedriver is not on the PATH";
   static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -28,27 +28,28 @@ public final class Browser implements AutoCloseable {
   }
 
   public static boolean isInstalled() {
-    return Machine.program("chromium").isPresent() && Machine.program("chromedriver").isPresent();
+    return TestMachine.program("chromium").isPresent()
+        && TestMachine.program("chromedriver").isPresent();
   }
 
   public static Browser open() {
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);
     ChromeOptions options = new ChromeOptions();
-    options.setBinary(Machine.program("chromium").orElseThrow().toFile());
+    options.setBinary(TestMachine.program("chromium").orElseThrow().toFile());
     options.addArguments(
         "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run");
     options.setCapability("goog:loggingPrefs", logs);
     return new Browser(
         new ChromeDriver(
             new ChromeDriverService.Builder()
-                .usingDriverExecutable(Machine.program("chromedriver").orElseThrow().toFile())
+                .usingDriverExecutable(TestMachine.program("chromedriver").orElseThrow().toFile())
                 .build(),
             options));
   }
 
   public void show(String address) {
-    driver.get("about:blank"); // otherwise only the view changes
+    driver.get("about:blank"); // forces a full page load
     driver.get(address);
   }
 
@@ -77,7 +78,7 @@ public final class Browser implements AutoCloseable {
             });
   }
 
-  /** Answers the question that the page asks with OK. */
+  /** Accepts the page's confirmation dialog. */
   public void confirm() {
     driver.switchTo().alert().accept();
   }
@@ -85,7 +86,7 @@ public final class Browser implements AutoCloseable {
   public void awaitRows(String selector, int count) {
     await()
         .atMost(PATIENCE)
-        .ignoreExceptions() // elements are replaced in the meantime
+        .ignoreExceptions() // the page may replace elements during the wait
         .untilAsserted(() -> assertThat(texts(selector)).hasSize(count));
   }
 

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** Uses the page in Chromium, if it is installed, with the runs of a real search. */
+/**
+ * Tests the web page in Chromium, using the runs of a real search. Skipped if Chromium is not
+ * installed.
+ */
 @EnabledIf(value = "org.actornas.deploy.web.Browser#isInstalled", disabledReason = Browser.MISSING)
 class PageInBrowserTest {
   private static final int EVALUATIONS = 2 * 4 + SmallSearch.CANDIDATES;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests to the server for a folder with two finished searches. The latest one has cells. */
+/** Tests the server on a folder with two finished searches. The newer one is a cell search. */
 class RunPagesTest {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
   private static final int ROWS = 2 * 4 + SmallSearch.CANDIDATES;
@@ -203,7 +203,8 @@ class RunPagesTest {
   void every_request_of_the_description_is_answered_as_described() throws Exception {
     ApiDescription description = ApiDescription.read();
     for (String path : description.paths()) {
-      if (path.startsWith("/api/") && !path.equals("/api/changes")) { // which never ends
+      // skips /api/changes, because its response is an endless stream
+      if (path.startsWith("/api/") && !path.equals("/api/changes")) {
         HttpResponse<String> answer = get(path + "?run=run-enas&decisions=0,0,1,0,1&form=json");
         description.require(path, answer.statusCode(), answer.body());
         assertThat(answer.statusCode()).as(path).isEqualTo(200);

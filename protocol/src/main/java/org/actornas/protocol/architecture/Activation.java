@@ -50,7 +50,7 @@ public enum Activation implements Labelled {
                             .collect(Collectors.joining(", "))));
   }
 
-  /** The number of this activation in decisions, 0 to 3. */
+  /** The value, 0 to 3, that encodes this activation in an architecture. */
   public int decision() {
     return ALL.indexOf(this);
   }

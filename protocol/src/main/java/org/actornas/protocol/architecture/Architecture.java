@@ -6,9 +6,10 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * A point of a {@link SearchSpace}: for each decision, the index of the selected choice. Immutable.
+ * A point in a {@link SearchSpace}. It holds the index of the selected choice for each decision.
+ * Immutable.
  *
- * <p>The text of an architecture is its decisions in order, separated by spaces.
+ * <p>The text form of an architecture lists its decisions in order, separated by spaces.
  */
 public final class Architecture {
   private final int[] decisions;
@@ -20,7 +21,7 @@ public final class Architecture {
   /**
    * Makes an architecture from its decisions.
    *
-   * @throws InvalidArchitectureException if there is no decision, or a negative one
+   * @throws InvalidArchitectureException if the array is empty or contains a negative value
    */
   public static Architecture of(int... decisions) {
     if (decisions.length == 0) {
@@ -38,7 +39,7 @@ public final class Architecture {
   /**
    * Reads an architecture's text. White space and commas may separate the integers.
    *
-   * @throws InvalidArchitectureException if the text is not a list of integers, each at least 0
+   * @throws InvalidArchitectureException if the text is not a list of non-negative integers
    */
   @JsonCreator
   public static Architecture parse(String text) {

@@ -7,36 +7,36 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The text forms of a cell: this program's own, and those of other published programs that search
- * the same space.
+ * The text formats for a cell. They include the native formats and those of other published
+ * programs that search the same space.
  *
  * <p>Other programs support only highway nodes, and some have a fixed activation for the first
  * node. Writing fails if the other program does not support the cell. Reading fails if the cell is
- * outside this program's search space. A text therefore means the same cell in both programs.
+ * outside the search space of actor-nas. A text therefore means the same cell in both programs.
  */
 public enum ArchitectureForm {
   /**
-   * The text of an {@link ArchitectureJson}. It can represent every cell, and it says what the
-   * nodes compute.
+   * The text of an {@link ArchitectureJson}. It can represent every cell, and it includes the
+   * {@link NodeForm}.
    */
   JSON("json", ""),
 
   /**
-   * The 2N-1 decisions in sampling order, as ENAS's authors write them (melodyguan/enas, {@code
-   * --child_fixed_arc}). This form can represent every cell, but it does not say what the nodes and
-   * the output compute.
+   * A cell's decisions in sampling order, as ENAS's authors write them (melodyguan/enas, {@code
+   * --child_fixed_arc}). This form can represent every cell, but it does not include the {@link
+   * NodeForm} or the {@link CellOutput}.
    */
   INTS("ints", ""),
 
   /**
-   * The value of {@code --fixed_arc} in enas_lm (google-research): the decisions without the first
-   * one, which is always tanh. Two activations are numbered differently in enas_lm: sigmoid is 2
-   * and identity is 3.
+   * The value of {@code --fixed_arc} in enas_lm (google-research). It lists all decisions except
+   * the first, which is always tanh. Two activations are numbered differently in enas_lm: sigmoid
+   * is 2 and identity is 3.
    *
    * <p>The text stands for the cell that {@code enas_lm.src.tpu.fixed} builds by default. The
    * output of this cell is the mean of its leaves. With {@code enas_lm.src.fixed} or {@code
    * --nochild_average_loose_ends}, the output is the mean of all nodes except the first. The two
-   * outputs are equal only if all those nodes are leaves.
+   * outputs are equal only if every node except the first is a leaf.
    */
   FIXED_ARC("fixed-arc", "enas_lm's"),
 
@@ -50,8 +50,8 @@ public enum ArchitectureForm {
 
   /**
    * The {@code Genotype} of a recurrent cell as DARTS (quark0/darts) prints it. State 0 of DARTS is
-   * node 0 of this program, and its activation is always tanh. The output is the mean of the nodes
-   * in {@code concat}. These are the leaves, or all nodes except node 0.
+   * node 0 in actor-nas, and its activation is always tanh. The output is the mean of the nodes in
+   * {@code concat}. That list must contain either the leaves or all nodes except node 0.
    */
   GENOTYPE("genotype", "DARTS's");
 
@@ -64,8 +64,8 @@ public enum ArchitectureForm {
   private final String label;
 
   /**
-   * The possessive form of the other program's name, such as {@code DARTS's}; empty for the forms
-   * of this program.
+   * The possessive form of the other program's name, such as {@code DARTS's}; empty for the native
+   * forms.
    */
   private final String whose;
 
@@ -122,7 +122,7 @@ public enum ArchitectureForm {
    * Writes a cell as a text in this form. The text ends with a line feed.
    *
    * @throws UnrepresentableArchitectureException if this form cannot represent the cell. The
-   *     message names the forms that can
+   *     message suggests other forms
    */
   public String write(RecurrentCell cell, NodeForm nodeForm) {
     Optional<String> obstacle = obstacle(cell, nodeForm);
@@ -150,7 +150,7 @@ public enum ArchitectureForm {
    * Reads a text that is in this form.
    *
    * @throws InvalidArchitectureException if the text is not in this form. The message says what is
-   *     wrong and what would be right
+   *     wrong and what was expected
    */
   ArchitectureText read(String text) {
     return switch (this) {
@@ -176,8 +176,8 @@ public enum ArchitectureForm {
   }
 
   /**
-   * Swaps the numbers of sigmoid and identity. This converts decisions of this program to those of
-   * enas_lm, and back.
+   * Swaps the numbers of sigmoid and identity. This converts between the numbering of actor-nas and
+   * that of enas_lm, in either direction.
    */
   private static RecurrentCell renumbered(RecurrentCell cell) {
     int[] decisions = cell.architecture().decisions();
@@ -187,7 +187,7 @@ public enum ArchitectureForm {
     return RecurrentCell.of(decisions);
   }
 
-  /** Removes the brackets of a list of integers, such as {@code [0, 0, 1]}, if it has any. */
+  /** Strips the optional brackets from a list of integers such as {@code [0, 0, 1]}. */
   private static String integers(String text) {
     Matcher list = LIST.matcher(text.strip());
     return list.matches() ? list.group(1) : text;
@@ -196,7 +196,7 @@ public enum ArchitectureForm {
   /**
    * Detects the form of a text from its first characters.
    *
-   * @throws InvalidArchitectureException if the text has none of the forms
+   * @throws InvalidArchitectureException if the text matches none of the forms
    */
   static ArchitectureForm detect(String text) {
     String start = text.strip();

@@ -92,8 +92,8 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   /**
    * Reads the file's text.
    *
-   * @throws InvalidArchitectureException if the file is invalid. The message names the key at fault
-   *     and says what would be right
+   * @throws InvalidArchitectureException if the file is invalid. The message names the invalid key
+   *     and says what was expected
    */
   public static ArchitectureJson parse(String text) {
     JsonNode file;
@@ -121,8 +121,8 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   }
 
   /**
-   * Checks that a file is consistent by comparing it with this class's output for the same
-   * decisions.
+   * Checks that a file is consistent: serializing its decisions again must reproduce its other
+   * values.
    */
   private void requireSame(JsonNode file) {
     ObjectNode expected = tree();

@@ -30,8 +30,8 @@ import java.util.stream.IntStream;
  * }
  * }</pre>
  *
- * <p>Number -1 is the input and -2 the previous state. In a cell of N nodes, N is the mean of the
- * leaves and N + 1 the output.
+ * <p>Node -1 is the input, and node -2 is the previous state. In a cell of N nodes, node N averages
+ * the leaves, and node N + 1 is the output.
  */
 final class DagJson {
   private static final String AVERAGE = "avg";
@@ -43,7 +43,7 @@ final class DagJson {
    * A successor of a node.
    *
    * @param name the name of the node's activation; {@code avg} for the mean and {@code h[t]} for
-   *     the output. ENAS-pytorch ignores the case
+   *     the output. Names are case-insensitive in ENAS-pytorch
    */
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
   @JsonPropertyOrder({"node", "name"})

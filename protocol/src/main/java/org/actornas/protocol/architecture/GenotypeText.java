@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  * Genotype(recurrent=[('relu', 0), ('tanh', 1), ('relu', 1)], concat=[2, 3])
  * }</pre>
  *
- * <p>Entry i of {@code recurrent}, from 0, describes node i + 1: its activation, and the node that
- * it reads. Node 0 has no entry, because its activation is always tanh. {@code concat} contains the
- * nodes whose mean is the output.
+ * <p>The entry at index i of {@code recurrent} describes node i + 1: its activation, and the node
+ * that it reads. Node 0 has no entry, because its activation is always tanh. {@code concat}
+ * contains the nodes whose mean is the output.
  */
 final class GenotypeText {
   private static final String EXPECTED =

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * An architecture that is a recurrent cell. It has N nodes. The decisions are the activation of
- * each node and, for every node except the first, the earlier node that it reads.
+ * An architecture that is a recurrent cell. It has N nodes. The decisions select an activation for
+ * each node. For every node except the first, they also select a parent: the earlier node that
+ * provides its input.
  *
  * <p>The 2N-1 decisions have the same order as in ENAS: {@code act_0, prev_1, act_1, ...,
  * prev_{N-1}, act_{N-1}}. Node 0 reads the input and the previous state.
@@ -58,7 +59,7 @@ public record RecurrentCell(Architecture architecture, CellOutput output) {
   /**
    * The search space of all cells with N nodes.
    *
-   * @param nodes N, 1 to {@link #MAX_NODES}
+   * @param nodes the number of nodes N, from 1 to {@link #MAX_NODES}
    */
   public static SearchSpace space(int nodes) {
     if (nodes < 1 || nodes > MAX_NODES) {
@@ -78,7 +79,7 @@ public record RecurrentCell(Architecture architecture, CellOutput output) {
     return new SearchSpace(decisions);
   }
 
-  /** Whether the decision at a step is an activation. Otherwise it is a parent. */
+  /** Whether the decision at a step selects an activation rather than a parent. */
   public static boolean isActivation(int step) {
     return step % 2 == 0;
   }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * The architectures that a search chooses from: a sequence of named decisions, each with its
  * choices.
  *
- * @param decisions in the order in which they are made, at least one
+ * @param decisions one or more decisions, in sampling order
  */
 public record SearchSpace(List<Decision> decisions) {
   private static final JsonMapper JSON = new JsonMapper();
@@ -22,9 +22,10 @@ public record SearchSpace(List<Decision> decisions) {
   /**
    * A decision of an architecture.
    *
-   * @param name unique in the search space
-   * @param choices strings, numbers or booleans, at least one
-   * @param conditions the decision is made only if all these conditions hold
+   * @param name a name that is unique in the search space
+   * @param choices the possible values, which are strings, numbers or booleans. There must be at
+   *     least one
+   * @param conditions the conditions that must all hold for the decision to be active
    */
   public record Decision(String name, List<Object> choices, List<Condition> conditions) {
     public Decision {
@@ -35,14 +36,14 @@ public record SearchSpace(List<Decision> decisions) {
       }
     }
 
-    /** A decision that is always made. */
+    /** Creates an unconditional decision. */
     public Decision(String name, List<Object> choices) {
       this(name, choices, List.of());
     }
   }
 
   /**
-   * Requires that an earlier decision is made and has one of the given choices.
+   * Requires that an earlier decision is active and has one of the given choices.
    *
    * @param step the position of the earlier decision, from 0
    * @param values the indices of the choices that satisfy the condition
@@ -88,43 +89,46 @@ public record SearchSpace(List<Decision> decisions) {
     return decisions.get(step).choices().size();
   }
 
-  /** A choice of the decision at a step, as text. */
+  /** Returns the text of choice number {@code value} for the decision at {@code step}. */
   public String choice(int step, int value) {
     return decisions.get(step).choices().get(value).toString();
   }
 
-  /** The largest number of choices of a decision. */
+  /** The largest number of choices that any decision has. */
   public int maxChoices() {
     return decisions.stream().mapToInt(decision -> decision.choices().size()).max().orElseThrow();
   }
 
-  /** Whether every architecture makes all decisions. */
+  /** Whether the space has no conditional decisions. */
   public boolean isUnconditional() {
     return decisions.stream().allMatch(decision -> decision.conditions().isEmpty());
   }
 
-  /** Returns for each decision whether it is made, given the values of all decisions. */
-  public boolean[] made(int[] values) {
-    boolean[] made = new boolean[size()];
-    for (int step = 0; step < made.length; step++) {
-      made[step] = isMade(step, made, values);
+  /**
+   * Returns which decisions are active for the given values. A decision is active if all its
+   * conditions hold.
+   */
+  public boolean[] active(int[] values) {
+    boolean[] active = new boolean[size()];
+    for (int step = 0; step < active.length; step++) {
+      active[step] = isActive(step, active, values);
     }
-    return made;
+    return active;
   }
 
-  /** Whether a decision is made, given the earlier decisions. */
-  private boolean isMade(int step, boolean[] made, int[] values) {
+  /** Whether a decision is active, given the earlier decisions. */
+  private boolean isActive(int step, boolean[] active, int[] values) {
     return decisions.get(step).conditions().stream()
         .allMatch(
             condition ->
-                made[condition.step()] && condition.values().contains(values[condition.step()]));
+                active[condition.step()] && condition.values().contains(values[condition.step()]));
   }
 
   /**
-   * Checks that an architecture belongs to this space. A decision that is not made has the value 0.
+   * Checks that an architecture belongs to this space. An inactive decision must have the value 0.
    *
    * @throws InvalidArchitectureException if the architecture is outside the space. The message
-   *     names the first wrong decision and says what would be right
+   *     names the first invalid decision and says what was expected
    */
   public void require(Architecture architecture) {
     int[] values = architecture.decisions();
@@ -133,9 +137,9 @@ public record SearchSpace(List<Decision> decisions) {
           "architecture %s has %d decisions: expected %d"
               .formatted(architecture, values.length, size()));
     }
-    boolean[] made = made(values);
+    boolean[] active = active(values);
     for (int step = 0; step < size(); step++) {
-      int last = made[step] ? choices(step) - 1 : 0;
+      int last = active[step] ? choices(step) - 1 : 0;
       if (values[step] > last) {
         throw new InvalidArchitectureException(
             "decision %d (%s) is %d: expected %s"
@@ -144,16 +148,13 @@ public record SearchSpace(List<Decision> decisions) {
     }
   }
 
-  /**
-   * The choices of an architecture, by the name of the decision. Decisions that are not made are
-   * left out.
-   */
+  /** Returns an architecture's choices, keyed by decision name. Inactive decisions are omitted. */
   public Map<String, Object> choicesOf(Architecture architecture) {
     int[] values = architecture.decisions();
-    boolean[] made = made(values);
+    boolean[] active = active(values);
     Map<String, Object> choices = new LinkedHashMap<>();
     for (int step = 0; step < size(); step++) {
-      if (made[step]) {
+      if (active[step]) {
         choices.put(name(step), decisions.get(step).choices().get(values[step]));
       }
     }
@@ -178,10 +179,10 @@ public record SearchSpace(List<Decision> decisions) {
    */
   public Architecture architecture(int[] choices) {
     int[] values = choices.clone();
-    boolean[] made = new boolean[size()];
+    boolean[] active = new boolean[size()];
     for (int step = 0; step < values.length; step++) {
-      made[step] = isMade(step, made, values);
-      values[step] = made[step] ? values[step] : 0;
+      active[step] = isActive(step, active, values);
+      values[step] = active[step] ? values[step] : 0;
     }
     return Architecture.of(values);
   }
@@ -195,13 +196,13 @@ public record SearchSpace(List<Decision> decisions) {
   }
 
   /**
-   * Changes the choice of one random decision that the architecture makes. If the change enables
-   * other decisions, their choices are drawn uniformly. If no decision has more than one choice,
-   * the architecture is returned unchanged.
+   * Picks an active decision at random and changes its choice. If the change activates other
+   * decisions, their choices are drawn uniformly. If no decision has more than one choice, the
+   * architecture is returned unchanged.
    */
   public Architecture mutate(Architecture architecture, RandomGenerator random) {
     int[] values = architecture.decisions();
-    boolean[] before = made(values);
+    boolean[] before = active(values);
     int[] open =
         IntStream.range(0, size()).filter(step -> before[step] && choices(step) > 1).toArray();
     if (open.length == 0) {

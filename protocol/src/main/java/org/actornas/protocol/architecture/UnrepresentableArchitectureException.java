@@ -1,6 +1,9 @@
 package org.actornas.protocol.architecture;
 
-/** Thrown if a text form cannot represent a cell. The message says why, and which forms can. */
+/**
+ * Thrown if a text form cannot represent a cell. The message gives the reason and suggests other
+ * forms.
+ */
 public final class UnrepresentableArchitectureException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

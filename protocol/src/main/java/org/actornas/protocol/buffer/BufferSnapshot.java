@@ -6,7 +6,7 @@ import org.actornas.protocol.architecture.Architecture;
 /**
  * The content of the memory buffer at one moment.
  *
- * @param lastEpoch the epoch whose architectures were stored last; 0 before the first
+ * @param lastEpoch the epoch whose architectures were stored last; 0 if nothing has been stored yet
  * @param entries the architectures, in the order of their slots
  */
 public record BufferSnapshot(int lastEpoch, List<Architecture> entries) {

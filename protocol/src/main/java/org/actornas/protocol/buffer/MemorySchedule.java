@@ -1,19 +1,19 @@
 package org.actornas.protocol.buffer;
 
 /**
- * The schedule for filling and reading the memory buffer. Epochs count from 1. The values below
- * come from section 3 of the paper (Adam and Lorraine, 2019).
+ * The schedule for filling and reading the memory buffer. Epochs count from 1. The values in
+ * parentheses come from section 3 of the paper (Adam and Lorraine, 2019).
  *
- * @param firstEpoch the first epoch at whose end architectures are stored: 5
+ * @param firstEpoch the first epoch after which architectures are stored (5)
  * @param samplesPerEpoch how many architectures are stored at the end of each epoch until the
- *     buffer is full: 1,000
- * @param capacity the largest number of entries: 10,000
+ *     buffer is full (1,000)
+ * @param capacity the largest number of entries (10,000)
  * @param replacementsPerEpoch how many random entries are replaced at the end of each epoch once
- *     the buffer is full: 100
- * @param reconstructFromEpoch the first epoch whose controller steps add the reconstruction loss:
- *     10
- * @param reconstructSamples how many different buffer entries each controller step reconstructs:
- *     100
+ *     the buffer is full (100)
+ * @param reconstructFromEpoch the first epoch in which the controller is trained with the
+ *     reconstruction loss (10)
+ * @param reconstructSamples how many different buffer entries are reconstructed in each controller
+ *     step (100)
  */
 public record MemorySchedule(
     int firstEpoch,
@@ -24,8 +24,8 @@ public record MemorySchedule(
     int reconstructSamples) {
 
   /**
-   * How many architectures the controller samples at the end of an epoch if the buffer has {@code
-   * size} entries.
+   * Returns how many architectures to sample for the buffer at the end of an epoch, given the
+   * buffer's current size.
    */
   public int wanted(int epoch, int size) {
     if (epoch < firstEpoch) {
@@ -37,8 +37,8 @@ public record MemorySchedule(
   }
 
   /**
-   * How many entries a controller step of this epoch reconstructs if the buffer has {@code size}
-   * entries.
+   * Returns how many entries to reconstruct per controller step in an epoch, given the buffer's
+   * current size.
    */
   public int reconstructed(int epoch, int size) {
     return epoch < reconstructFromEpoch ? 0 : Math.min(reconstructSamples, size);

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A node that offers devices.
  *
- * @param name the name by which users know the node
+ * @param name the node's display name
  * @param address the address of the node in the cluster, {@code host:port}
  * @param devices the device of each worker, {@code cpu} or {@code gpu:N}
  */

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One node of the cluster, as the host of searches sees it.
+ * One node of the cluster, as the host sees it.
  *
- * @param name the name by which users know the node, or its address if it offers no devices
+ * @param name the node's display name, or its address if it offers no devices
  * @param address the address of the node in the cluster, {@code host:port}
  * @param devices the device of each worker, {@code cpu} or {@code gpu:N}
  * @param roles {@code core}, {@code worker} or both
  * @param member the state of the node in the cluster: {@code up}, {@code leaving} and so on
  * @param reachable whether the failure detector receives the node's heartbeats
- * @param tokensPerSecond how many tokens its workers train and evaluate in a second; 0 if it has no
+ * @param tokensPerSecond how many tokens its workers train and evaluate per second; 0 if it has no
  *     workers
  * @param run the search that its workers work on; empty if there is none
  * @param draining whether a user has drained the node

@@ -8,9 +8,9 @@ public enum SearchStage implements Labelled {
   NONE,
   /** The search waits for its turn. */
   QUEUED,
-  /** The leader reads the search's files and its corpus. */
+  /** The leader is reading the search's files and its corpus. */
   STARTING,
-  /** Workers get leases. */
+  /** The controller is leasing tasks to workers. */
   RUNNING,
   /** A user has paused the search. */
   PAUSED,
@@ -23,7 +23,7 @@ public enum SearchStage implements Labelled {
   /** The search cannot be completed. */
   FAILED;
 
-  /** Whether the search is still open. */
+  /** Whether the search has been submitted and has not ended. */
   public boolean isOpen() {
     return this == QUEUED
         || this == STARTING

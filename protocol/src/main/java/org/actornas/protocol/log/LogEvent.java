@@ -14,7 +14,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /**
  * The events that the product logs, with their names, levels and keys, as listed in docs/logs.md.
  * Programs that read logs may rely on these names and keys. A console shows INFO and above, and a
- * node's log file shows all.
+ * node's log file contains all levels.
  */
 public enum LogEvent implements Labelled {
   SEARCH_STARTED(Level.INFO, "strategy", "epochs", "seed", "corpus", "vocabulary", "workers"),

@@ -3,15 +3,15 @@ package org.actornas.protocol.random;
 import java.util.random.RandomGenerator;
 
 /**
- * Random numbers as a function of seed, purpose and counter, so that a program can draw the same
- * numbers again after a crash or on another machine. The algorithm is SplitMix64.
+ * A deterministic source of random numbers, keyed by seed, purpose and counter. The same numbers
+ * can be reproduced after a crash or on another machine. The algorithm is SplitMix64.
  *
  * @param seed the run's seed
  */
 public record CounterRandom(long seed) {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
-  /** A use of random numbers. Each purpose has its own sequence. */
+  /** Identifies what the random numbers are used for. Each purpose has its own sequence. */
   public enum Purpose {
     INITIAL_WEIGHTS(1),
     INITIAL_POLICY(2),

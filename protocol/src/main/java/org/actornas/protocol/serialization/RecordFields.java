@@ -18,21 +18,21 @@ import java.util.stream.Stream;
 
 /**
  * Maps the components of a record to the fields of protobuf messages. If the record implements a
- * sealed interface, its fields are in two messages: one of its own, and one that all
- * implementations of the interface have in common. Any other record uses a single message.
+ * sealed interface, its fields are split between two messages. One is specific to the record, and
+ * the other is shared by all implementations. Any other record uses a single message.
  */
 final class RecordFields {
   private final Constructor<?> constructor;
   private final List<Component> components = new ArrayList<>();
 
   /**
-   * The accessor of the map that holds the fields without a matching component; empty if the record
-   * has no map.
+   * The accessor of the record's catch-all map. The map collects the protobuf fields that have no
+   * record component of their own. Empty if the record has no map.
    */
   private final Optional<Method> others;
 
   private record Component(Method accessor, FieldDescriptor field, RecordMapper.Form form) {
-    /** The message that has the field. */
+    /** Returns whichever of the two messages declares the field. */
     <M extends MessageOrBuilder> M holder(M own, M common) {
       return field.getContainingType() == own.getDescriptorForType() ? own : common;
     }

@@ -70,7 +70,7 @@ final class RecordMapper {
   }
 
   /**
-   * The protobuf form of a record type.
+   * Returns the converter for a record type.
    *
    * @param message an instance of the record's message
    */
@@ -86,8 +86,8 @@ final class RecordMapper {
   }
 
   /**
-   * The protobuf form of a component's type. For a list or an optional, it is the form of the
-   * elements.
+   * Returns the converter for a component's type. For a list or an optional, returns the converter
+   * for the element type.
    *
    * @param message an instance of the message that has the field
    */
@@ -132,12 +132,13 @@ final class RecordMapper {
     return new Form(written::get, value -> known(read.get(value), type));
   }
 
-  /** An implementation of a sealed interface and its field in the interface's message. */
+  /** Pairs an implementation of a sealed interface with the oneof field that holds it. */
   private record Implementation(FieldDescriptor field, RecordFields fields) {}
 
   private Form sealedForm(Class<?> type, Message message) {
     OneofDescriptor oneof = message.getDescriptorForType().getOneofs().get(0);
-    Map<Object, Implementation> implementations = new HashMap<>(); // keyed by both type and field
+    // each implementation has two keys: its class, for writing, and its field, for reading
+    Map<Object, Implementation> implementations = new HashMap<>();
     for (Class<?> subtype : type.getPermittedSubclasses()) {
       FieldDescriptor field =
           message.getDescriptorForType().findFieldByName(snakeCase(subtype.getSimpleName()));
@@ -178,7 +179,7 @@ final class RecordMapper {
         ByteBuffer.allocate(Math.multiplyExact(values.length, Float.BYTES))
             .order(ByteOrder.LITTLE_ENDIAN);
     bytes.asFloatBuffer().put(values);
-    return UnsafeByteOperations.unsafeWrap(bytes); // nobody else writes to the array
+    return UnsafeByteOperations.unsafeWrap(bytes); // safe, because the buffer is not shared
   }
 
   private static float[] toFloats(ByteString bytes) {

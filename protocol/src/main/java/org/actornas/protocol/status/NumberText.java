@@ -17,8 +17,8 @@ public final class NumberText {
   }
 
   /**
-   * A number with the given number of decimals, or with an exponent if it is {@value #LARGE} or
-   * more. NaN stands for a mean of no values and is written as a hyphen.
+   * Formats a number with the given number of decimal places. Values of {@value #LARGE} or more use
+   * scientific notation. NaN, which means that there is no data, is shown as a hyphen.
    */
   public static String decimal(double value, int decimals) {
     return Math.abs(value) < LARGE
@@ -27,7 +27,7 @@ public final class NumberText {
   }
 
   /**
-   * A number of any size with four significant digits, such as {@code 0.9713} or {@code 2.500e-06}.
+   * Formats a number with four significant digits, such as {@code 0.9713} or {@code 2.500e-06}.
    * Integers are written with all their digits.
    */
   public static String fourDigits(double value) {

@@ -17,7 +17,8 @@ public enum Quality implements Labelled {
 
   /**
    * The relative tolerance for rounding errors. A model that gives all words the same probability
-   * is guessing, even if its measured perplexity is slightly below the number of words.
+   * has a perplexity equal to the vocabulary size. It must count as guessing even if rounding makes
+   * the measured value slightly lower.
    */
   private static final double ROUNDING = 1e-3;
 
@@ -35,7 +36,7 @@ public enum Quality implements Labelled {
     return perplexity < unigramPerplexity ? USEFUL : WORSE_THAN_FREQUENCIES;
   }
 
-  /** Whether a model is no better than guessing one of the words. */
+  /** Whether a model is no better than picking words at random. */
   public static boolean isGuessing(double perplexity, int vocabulary) {
     return !(perplexity < vocabulary * (1 - ROUNDING));
   }

@@ -21,12 +21,12 @@ public enum Remedy {
     this.text = text;
   }
 
-  /** An instruction that names the keys of the configuration. */
+  /** The advice, including the configuration keys to change. */
   public String text() {
     return text;
   }
 
-  /** The instruction as a sentence. */
+  /** The advice as a sentence, with a capital letter and a full stop. */
   public String sentence() {
     return Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
   }

@@ -9,8 +9,8 @@ import org.actornas.protocol.work.Lease.LeaseId;
  * @param id the worker's name, such as {@code worker-1}
  * @param device its device, such as {@code cpu}
  * @param lease the lease that the worker works on; empty if it has none
- * @param tasksDone number of tasks whose results were accepted
- * @param idle why the worker has no lease; empty if it has one
+ * @param tasksDone the number of tasks whose results were accepted
+ * @param idle the reason why the worker has no lease; empty if it has one
  */
 public record WorkerStatus(
     String id, String device, Optional<HeldLease> lease, long tasksDone, String idle) {

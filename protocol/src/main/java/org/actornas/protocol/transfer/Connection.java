@@ -25,8 +25,8 @@ import org.actornas.protocol.weights.WeightsAddress;
  * block. Another thread can abort a blocked call by calling {@link #close} or by interrupting the
  * blocked thread.
  *
- * <p>A connection begins with 36 bytes from the worker: {@link #VERSION} and the SHA-256 of the
- * store's key. {@link FrameChannel} describes the rest.
+ * <p>The worker first sends a 36-byte handshake: {@link #VERSION} and the SHA-256 of the store's
+ * key. {@link FrameChannel} describes the messages that follow.
  */
 final class Connection implements Closeable {
   /** The letters "NAS" and the version of the format. */
@@ -166,7 +166,7 @@ final class Connection implements Closeable {
   }
 
   /**
-   * Waits for the next message, however long it takes, and reads its first bytes.
+   * Blocks until the next message arrives, with no timeout, and reads its first bytes.
    *
    * @return false if the peer has closed the connection
    */
@@ -204,8 +204,8 @@ final class Connection implements Closeable {
   }
 
   /**
-   * Closes the connection if it is in the middle of a message and no byte has moved since the last
-   * call. One thread calls this method at regular intervals.
+   * Closes the connection if it is in the middle of a message and no bytes have been transferred
+   * since the last call. One thread calls this method at regular intervals.
    */
   void closeIfStalled() {
     long now = moves.get();

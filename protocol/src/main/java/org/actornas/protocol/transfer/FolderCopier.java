@@ -57,7 +57,8 @@ public final class FolderCopier {
         zip.putNextEntry(new ZipEntry(folder.relativize(file).toString()));
         Files.copy(file, zip);
       }
-      zip.close(); // marks the copy as complete, so it must not run after a failure
+      // no try-with-resources, because closing marks the copy as complete even after a failure
+      zip.close();
       requireEnd(PieceStream.from(frames, () -> {}));
     }
   }
@@ -69,11 +70,11 @@ public final class FolderCopier {
   }
 
   /**
-   * Writes the leader's copy to a folder, which should not exist yet. If the leader has no copy,
-   * the folder is not created.
+   * Downloads the leader's copy into a folder, which should not exist yet. If the leader has no
+   * copy, the folder is not created.
    *
    * @param name the name of the evaluation
-   * @param received called whenever some bytes have arrived
+   * @param received a callback that runs whenever some bytes have arrived
    */
   public void load(String name, Path folder, Runnable received) throws IOException {
     try (FrameChannel frames = request(FolderCopies.LOAD, name);

@@ -12,11 +12,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
 
 /**
- * Stores copies of the working folders of programs. Workers on other nodes send the copies to this
- * node with a {@link FolderCopier}. If a worker's node is lost, the next worker gets the copy, so
- * that the program can continue.
+ * Stores a backup copy of each evaluation program's working folder. Workers on other nodes send the
+ * copies to this node with a {@link FolderCopier}. If a worker's node is lost, the next worker gets
+ * the copy, so that the program can continue.
  *
- * <p>Each copy is a ZIP file. It travels in {@linkplain PieceStream pieces}:
+ * <p>Each copy is a ZIP file. It is transferred in {@linkplain PieceStream pieces}:
  *
  * <pre>
  * kind      fields       followed by               answer
@@ -29,21 +29,21 @@ final class FolderCopies {
   static final byte LOAD = 7;
 
   /**
-   * The name of an evaluation: its controller step, plus the architecture's index if the step has
-   * several.
+   * Matches the name of an evaluation. The name is the controller step number, followed by an index
+   * if the step has several architectures.
    */
   private static final Pattern NAME = Pattern.compile("(\\d{1,18})(/\\d{1,9})?");
 
   private final Path folder;
 
   /**
-   * @param folder where copies are stored; created on demand
+   * @param folder the folder for the copies, which is created on demand
    */
   FolderCopies(Path folder) {
     this.folder = folder;
   }
 
-  /** Whether a message is a request to this class. */
+  /** Whether a message is a Save or Load request. */
   static boolean isRequest(Frame.Head message) {
     return message.kind() == SAVE || message.kind() == LOAD;
   }
@@ -62,11 +62,12 @@ final class FolderCopies {
       if (Files.exists(copy)) {
         Files.copy(copy, pieces);
       }
-      pieces.close(); // marks the copy as complete, so it must not run after a failure
+      // no try-with-resources, because closing marks the copy as complete even after a failure
+      pieces.close();
     }
   }
 
-  /** Replaces the former copy when the new one is complete. */
+  /** Receives a copy. The previous copy is replaced only after the new one is complete. */
   private void save(Path copy, FrameChannel frames) throws IOException {
     Files.createDirectories(folder);
     String name = copy.getFileName().toString();
@@ -83,8 +84,8 @@ final class FolderCopies {
   }
 
   /**
-   * Writes a copy. The copy may take up to a tenth of the free space, so that the disk has room for
-   * checkpoints.
+   * Writes a copy. The copy may use at most a tenth of the free space, so that the disk has room
+   * for checkpoints.
    *
    * @param free the free space of the disk, in bytes
    */

@@ -18,7 +18,7 @@ record Frame(Head head, List<float[]> arrays) {
    * @param fields the fields of the message, as bytes
    * @param lengths the number of floats in each array
    */
-  @SuppressWarnings("ArrayRecordComponent") // never changed, never compared
+  @SuppressWarnings("ArrayRecordComponent") // the arrays are never changed or compared
   record Head(byte kind, long request, byte[] fields, int[] lengths) {
     /** The size of all arrays in bytes. */
     long arrayBytes() {

@@ -44,8 +44,8 @@ import org.actornas.protocol.work.StreamCursor;
  * outcome := loss:float64 minibatches:int32 dropped:int32 cursor:int32 position:int32
  * </pre>
  *
- * A message with an outcome begins with the array {@code carry}, the hidden state after the
- * training. In a Push and a Pulled, an array with the values of each block follows.
+ * Float arrays follow the fields. If the message has an outcome, the first array is {@code carry},
+ * the hidden state after training. Push and Pulled messages also contain one array per block.
  */
 final class MessageFormat {
   private static final byte PULL = 1;

@@ -57,7 +57,7 @@ final class PieceStream {
   /**
    * Receives a stream. The caller must read it to its end.
    *
-   * @param received called after each piece
+   * @param received a callback that runs after each piece
    */
   static InputStream from(FrameChannel frames, Runnable received) {
     return new InputStream() {

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A proxy for a store on another node. It sends the pulls and pushes of one worker to the store,
  * one at a time, and returns the answers. If the connection breaks, the proxy reconnects and
- * retries the request. It drops a request after {@link TransferSettings#giveUp}, because the worker
- * no longer waits for the answer.
+ * retries the request. It drops a request when the {@link TransferSettings#giveUp} timeout expires,
+ * because the worker no longer waits for the answer.
  *
  * <p>Each proxy owns a connection and a thread, and releases both when it stops.
  */
@@ -45,8 +45,8 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
   private final ExecutorService thread;
 
   /**
-   * The connection to the store, if it is open. The thread opens it, and the thread or the actor
-   * closes it.
+   * The connection to the store, if it is open. The proxy's I/O thread opens it. Either that thread
+   * or the actor may close it.
    */
   private volatile @Nullable FrameChannel open;
 
@@ -95,8 +95,9 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
   }
 
   /**
-   * Drops a request that takes too long. The timeout runs as several consecutive timers. Suspending
-   * the process uses up only one of them, so the answer can still arrive after the process resumes.
+   * Drops a request that takes too long. The timeout is split into several consecutive timers.
+   * Suspending the process therefore uses up only one timer, not the whole timeout. The answer
+   * still has time to arrive after the process resumes.
    */
   private void giveUpAfter(int parts, Future<?> exchange) {
     system

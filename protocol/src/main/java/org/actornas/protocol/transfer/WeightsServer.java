@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * connection does not delay the others.
  *
  * <p>The server reads a push only when there is memory for it. Until then the push waits in its
- * socket. Pulls need no memory of their own: the server sends the store's arrays.
+ * socket. Pulls need no extra memory, because the server sends the store's arrays without cloning
+ * them.
  */
 public final class WeightsServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WeightsServer.class);
@@ -138,12 +139,12 @@ public final class WeightsServer implements AutoCloseable {
     return address;
   }
 
-  /** Stops listening and closes all connections. Open requests get no answer. */
+  /** Stops listening and closes all connections. Pending requests get no answer. */
   @Override
   public void close() throws IOException {
     listener.close();
     stallWatch.cancel();
-    threads.shutdownNow(); // an interrupt closes the socket that the thread uses
+    threads.shutdownNow(); // interrupting the threads also closes their sockets
   }
 
   private void acceptAll() {
@@ -224,7 +225,7 @@ public final class WeightsServer implements AutoCloseable {
       return MessageFormat.tooLarge(head, settings.memoryBytes());
     }
     int needed = kibibytes(head.arrayBytes());
-    if (needed > 0) { // a pull must not queue behind pushes
+    if (needed > 0) { // pulls skip the semaphore, so that they do not queue behind pushes
       memory.acquire(needed);
     }
     try {

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /**
  * The name of a block of the shared weights. Each block has its own version.
  *
- * @param text {@code embedding}, {@code softmax-bias}, {@code decoder}, {@code input}, {@code
- *     input-bias}, {@code recurrent} or {@code edge-<i>-<j>}
+ * @param text one of {@code embedding}, {@code softmax-bias}, {@code decoder}, {@code input},
+ *     {@code input-bias}, {@code recurrent} or {@code edge-<i>-<j>}
  */
 public record BlockName(@JsonValue String text) implements Comparable<BlockName> {
   private static final String EDGE = "edge-";
@@ -21,8 +21,9 @@ public record BlockName(@JsonValue String text) implements Comparable<BlockName>
   public static final BlockName SOFTMAX_BIAS = new BlockName("softmax-bias");
 
   /**
-   * The matrix of the softmax, [vocabulary, hidden size]. It exists only if the embedding size
-   * differs from the hidden size. Otherwise the softmax uses the embedding.
+   * The weight matrix of the softmax layer, with the shape [vocabulary, hidden size]. It exists
+   * only if the embedding size differs from the hidden size. Otherwise the softmax uses the
+   * embedding.
    */
   public static final BlockName DECODER = new BlockName("decoder");
 
@@ -78,12 +79,12 @@ public record BlockName(@JsonValue String text) implements Comparable<BlockName>
     return equals(SOFTMAX_BIAS) || equals(INPUT_BIAS);
   }
 
-  /** The weights with which node {@code to} reads node {@code from}. */
+  /** Returns the name of the weight matrix for the edge between two cell nodes. */
   public static BlockName edge(int from, int to) {
     return new BlockName(EDGE + from + "-" + to);
   }
 
-  /** The position of an edge in the order of all edges, from 0: to(to-1)/2 + from. */
+  /** Returns the zero-based index of an edge, which is {@code to * (to - 1) / 2 + from}. */
   public static int edgeId(int from, int to) {
     return to * (to - 1) / 2 + from;
   }

@@ -6,7 +6,7 @@ import java.util.Arrays;
  * A block at one version. Actors of one process share the array, so nobody may change it.
  *
  * @param version the number of deltas that were applied to the block
- * @param values row-major
+ * @param values the block's values in row-major order
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record BlockValue(BlockName name, long version, float[] values) {

@@ -9,7 +9,7 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
  * values of a block depend only on the seed and the block's name.
  *
  * @param random the run's source of random numbers
- * @param range the largest absolute value, positive
+ * @param range the largest absolute value of a weight. It must be positive
  */
 public record InitialWeights(CounterRandom random, float range) {
 

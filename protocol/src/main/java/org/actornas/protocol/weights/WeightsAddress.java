@@ -1,8 +1,8 @@
 package org.actornas.protocol.weights;
 
 /**
- * The address at which workers on other nodes reach a store of shared weights. Weights travel on
- * separate connections, not on those of the cluster.
+ * The address at which workers on other nodes reach a store of shared weights. Weights use
+ * dedicated connections, separate from cluster messaging.
  *
  * @param host the name or address of the store's node
  * @param port the port on which the store's node listens for these workers

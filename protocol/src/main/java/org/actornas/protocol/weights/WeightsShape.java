@@ -13,13 +13,13 @@ import org.actornas.protocol.architecture.RecurrentCell;
 /**
  * The sizes that determine every block of the shared weights.
  *
- * @param vocabulary V, the number of words
- * @param embedding E, the size of a word's embedding. If it equals H, the softmax uses the
- *     embedding as its matrix
- * @param hidden H, the number of hidden units
- * @param nodes N, the number of nodes in a cell
- * @param nodeForm what a node computes. This determines C, the number of columns of the cell's
- *     matrices: 2H or H
+ * @param vocabulary the number of words (V)
+ * @param embedding the size of a word's embedding (E). If it equals the hidden size, the softmax
+ *     uses the embedding as its matrix
+ * @param hidden the number of hidden units (H)
+ * @param nodes the number of nodes in a cell (N)
+ * @param nodeForm the function that a node computes. It determines whether the cell's matrices have
+ *     2H or H columns
  */
 public record WeightsShape(
     int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm) {
@@ -70,8 +70,9 @@ public record WeightsShape(
   }
 
   /**
-   * C: 2H for highway nodes, H for plain nodes. In highway nodes, the first H columns give u and
-   * the last H give c, see {@link NodeForm#HIGHWAY}.
+   * The column count C of a cell's matrices: 2H for highway nodes, H for plain nodes. In highway
+   * nodes, the first H columns compute the activation's input u, and the last H compute the gate's
+   * input c. See {@link NodeForm#HIGHWAY}.
    */
   public int cellColumns() {
     return nodeForm.columns(hidden);

@@ -8,7 +8,8 @@ import org.actornas.protocol.work.Outcome;
  * The shared weights at one moment.
  *
  * @param version how many pushes the store had applied
- * @param lastPushes the outcome of the last push of each training cursor, keyed by task ID
+ * @param lastPushes the outcomes of the latest pushes, keyed by task ID. There is one entry per
+ *     training cursor
  */
 public record WeightsSnapshot(
     long version, List<BlockValue> blocks, Map<Long, Outcome.Trained> lastPushes) {

@@ -6,7 +6,7 @@ import java.time.Duration;
  * A task handed to one worker for a limited time. If the worker does not renew the lease in time,
  * the task is leased again, with a higher attempt number.
  *
- * @param id names the task and the attempt
+ * @param id the identifier of the task and the attempt
  * @param timeout how long the lease lasts after it was granted or last renewed
  * @param policyVersion the number of updates that the policy had applied when it sampled the
  *     architectures
@@ -27,7 +27,7 @@ public record Lease(
    * Identifies a lease.
    *
    * @param taskId the number of the task, unique in a search
-   * @param attempt 1 for the first lease of the task
+   * @param attempt the attempt number, which is 1 for the task's first lease
    * @param term the leadership term of the controller that granted the lease. Controllers of later
    *     terms reject the result of the lease
    */

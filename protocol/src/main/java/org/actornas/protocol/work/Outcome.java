@@ -20,14 +20,14 @@ public sealed interface Outcome {
   /**
    * Result of {@link Work.Evaluate}, {@link Work.Score} and {@link Work.TrainFromScratch}.
    *
-   * @param perplexities the perplexity of each architecture, in the order of the work; empty if a
-   *     program has evaluated the architectures
-   * @param tokens the number of tokens that were predicted with each architecture, on average
+   * @param perplexities the perplexity of each architecture, in request order; empty if a program
+   *     has evaluated the architectures
+   * @param tokens the mean number of tokens evaluated per architecture
    * @param weightsVersion the version of the store when the worker pulled the weights
-   * @param reports the program's report on each architecture, in the order of the work; empty if
-   *     there was no program
-   * @param gradients the gradients of the loss with respect to the weight of each choice of each
-   *     decision. The gradients of the first architecture come first. Empty if the strategy does
+   * @param reports the program's report on each architecture, in request order; empty if there was
+   *     no program
+   * @param gradients the gradients of the loss with respect to the weights that DARTS gives to the
+   *     choices. The gradients of all architectures are concatenated. Empty if the strategy does
    *     not need gradients
    */
   record Evaluated(

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The report of a program on an architecture.
+ * The result that a user's program reports after evaluating an architecture.
  *
- * @param reward higher is better; NaN if the program failed
- * @param numbers other numbers that the program reported
+ * @param reward the reward, or NaN if the program failed. Higher is better
+ * @param numbers any other numbers that the program reported
  * @param failure why the program failed, and where its output is; empty if it succeeded
  * @param stopped whether the program was stopped early, because other architectures had better
  *     rewards
@@ -51,7 +51,7 @@ public record Report(
 
   public record NamedNumber(String name, double value) {}
 
-  /** The numbers by their names, in the order of the report. */
+  /** The reported numbers, keyed by name, in their original order. */
   public Map<String, Double> numbersByName() {
     Map<String, Double> named = new LinkedHashMap<>();
     numbers.forEach(number -> named.put(number.name(), number.value()));

@@ -1,9 +1,9 @@
 package org.actornas.protocol.work;
 
 /**
- * The training steps at which a program's reward is compared with the rewards of other programs at
- * the same step. Programs with low rewards are stopped. Rung 0 is at a given step f, rung 1 at 3 f,
- * rung 2 at 9 f and so on.
+ * The schedule for early stopping. A rung is a training step at which the rewards of programs are
+ * compared. Programs with low rewards are stopped. If rung 0 is at step f, then rung 1 is at step
+ * 3f, rung 2 is at step 9f, and so on.
  */
 public final class Rungs {
   /**
@@ -17,7 +17,7 @@ public final class Rungs {
   /**
    * Returns the last rung that a program has reached; -1 if it has not reached rung 0.
    *
-   * @param first the step of rung 0; 0 if there are no rungs
+   * @param first the training step of the first rung, or 0 if there are no rungs
    */
   public static int reached(long first, long step) {
     int rung = -1;

@@ -8,7 +8,8 @@ import java.util.Arrays;
  *
  * @param id the number of the cursor, from 0
  * @param position the step at which training continues in every stream
- * @param carry the hidden state h_{t-1}, [B, H] row-major; empty if it is zero
+ * @param carry the hidden state from which training continues. It is a row-major matrix with the
+ *     shape [batch size, hidden size]. An empty array stands for all zeros
  */
 @SuppressWarnings("ArrayRecordComponent") // the array never changes once it is in a cursor
 public record StreamCursor(int id, int position, float[] carry) {

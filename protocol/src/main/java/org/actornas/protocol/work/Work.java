@@ -15,11 +15,11 @@ public sealed interface Work {
   /**
    * Train the shared weights on consecutive minibatches, each with its own cell.
    *
-   * @param architectures one for each minibatch
+   * @param architectures the cells, one per minibatch
    * @param cursor where in the training streams to begin
    * @param learningRate the learning rate of SGD
-   * @param firstStep how many minibatches the search has leased before this task. It seeds the
-   *     dropout
+   * @param firstStep how many minibatches the search has leased before this task. This count seeds
+   *     the dropout masks
    */
   record TrainShared(
       List<Architecture> architectures, StreamCursor cursor, float learningRate, long firstStep)
@@ -39,8 +39,8 @@ public sealed interface Work {
   /**
    * Evaluate cells on one validation minibatch, with zero as the initial hidden state.
    *
-   * @param minibatch the number of the controller step. The worker uses the minibatch with this
-   *     number, modulo the number of whole validation minibatches
+   * @param minibatch the controller step number, which selects the minibatch. The value is taken
+   *     modulo the number of full validation minibatches
    */
   record Evaluate(List<Architecture> architectures, long minibatch) implements Work {
     public static final String KIND = "evaluate";

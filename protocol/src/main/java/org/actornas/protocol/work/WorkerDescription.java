@@ -3,7 +3,7 @@ package org.actornas.protocol.work;
 /**
  * A worker that requests work.
  *
- * @param id unique among the live workers, such as {@code worker-1}
+ * @param id a name that is unique among the live workers, such as {@code worker-1}
  * @param device {@code cpu} or {@code gpu:N}
  * @param corpusHash the hash of the corpus that the worker has read. It must equal the hash of the
  *     search's corpus

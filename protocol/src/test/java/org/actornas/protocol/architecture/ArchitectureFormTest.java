@@ -131,7 +131,7 @@ class ArchitectureFormTest {
     assertThat(ArchitectureForm.named(form.label())).isEqualTo(form);
   }
 
-  /** Other programs have forms with an even number too, such as the 22 integers of NAO. */
+  /** Some other formats have an even number of integers. For example, NAO uses 22. */
   @Test
   void an_even_number_of_integers_is_rejected_and_not_taken_for_a_fixed_arc() {
     assertThatThrownBy(() -> ArchitectureText.parse("0 0 0 1 1 2 1 2"))
@@ -198,8 +198,8 @@ class ArchitectureFormTest {
   @Test
   void the_cell_that_enas_lm_publishes_has_a_tanh_first_and_sigmoid_before_identity() {
     String published = "0 2 1 0 2 1 2 2 4 0 5 0 3 2 6 2";
-    // node 1 reads 0 by sigmoid, 2 reads 1 by tanh, 3 reads 2 by relu, 4 reads 2 by sigmoid,
-    // 5 reads 4 by tanh, 6 reads 5 by tanh, 7 reads 3 by sigmoid, 8 reads 6 by sigmoid
+    // nodes 1 to 8 have these parents and activations: (0, sigmoid), (1, tanh), (2, relu), (2,
+    // sigmoid), (4, tanh), (5, tanh), (3, sigmoid), (6, sigmoid)
     RecurrentCell cell = RecurrentCell.of(0, 0, 3, 1, 0, 2, 1, 2, 3, 4, 0, 5, 0, 3, 3, 6, 3);
 
     assertThat(ArchitectureForm.FIXED_ARC.read(published).architecture()).isEqualTo(cell);

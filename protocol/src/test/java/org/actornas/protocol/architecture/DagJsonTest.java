@@ -35,7 +35,7 @@ class DagJsonTest {
 
   @Test
   void the_published_cell_is_read_with_keys_in_any_order() {
-    // leaves after the nodes that are read, as in the file of ENAS-pytorch
+    // leaves are listed after inner nodes, as in ENAS-pytorch's file
     String text =
         """
         {"-1": [[0, "tanh"]], "-2": [[0, "tanh"]], "0": [[1, "tanh"]],

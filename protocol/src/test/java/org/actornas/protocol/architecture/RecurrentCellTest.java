@@ -96,7 +96,7 @@ class RecurrentCellTest {
     SearchSpace space = RecurrentCell.space(12);
 
     assertThat(space.size()).isEqualTo(23);
-    // 4^12 activations and 11! parents
+    // there are 4^12 ways to choose the activations and 11! ways to choose the parents
     assertThat(IntStream.range(0, 23).mapToDouble(space::choices).reduce(1, (a, b) -> a * b))
         .isEqualTo(16_777_216.0 * 39_916_800.0);
     assertThat(space.maxChoices()).isEqualTo(11);

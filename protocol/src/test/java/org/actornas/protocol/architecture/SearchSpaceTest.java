@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchSpaceTest {
-  /** The number of units matters only with a layer, and dropout only with 32 or 64 units. */
+  /**
+   * A space with conditional decisions. The number of units applies only if there is a layer.
+   * Dropout applies only if there are 32 or 64 units.
+   */
   private static final SearchSpace NETWORKS =
       new SearchSpace(
           List.of(
@@ -25,12 +28,12 @@ class SearchSpaceTest {
               new Decision("activation", List.of("tanh", "relu"))));
 
   @Test
-  void a_decision_is_made_only_if_its_conditions_hold() {
-    assertThat(NETWORKS.made(new int[] {0, 0, 0, 1})[1]).isFalse();
-    assertThat(NETWORKS.made(new int[] {2, 0, 0, 1})[1]).isTrue();
-    assertThat(NETWORKS.made(new int[] {2, 0, 0, 1})[2]).isFalse();
-    assertThat(NETWORKS.made(new int[] {2, 1, 0, 1})[2]).isTrue();
-    assertThat(NETWORKS.made(new int[] {0, 0, 0, 1})[3]).isTrue();
+  void a_decision_is_active_only_if_its_conditions_hold() {
+    assertThat(NETWORKS.active(new int[] {0, 0, 0, 1})[1]).isFalse();
+    assertThat(NETWORKS.active(new int[] {2, 0, 0, 1})[1]).isTrue();
+    assertThat(NETWORKS.active(new int[] {2, 0, 0, 1})[2]).isFalse();
+    assertThat(NETWORKS.active(new int[] {2, 1, 0, 1})[2]).isTrue();
+    assertThat(NETWORKS.active(new int[] {0, 0, 0, 1})[3]).isTrue();
     assertThat(NETWORKS.isUnconditional()).isFalse();
   }
 
@@ -43,8 +46,8 @@ class SearchSpaceTest {
                 new Decision("b", List.of(0, 1), List.of(new Condition(0, Set.of(1)))),
                 new Decision("c", List.of(0, 1), List.of(new Condition(1, Set.of(0))))));
 
-    assertThat(space.made(new int[] {0, 0, 0})[2]).isFalse();
-    assertThat(space.made(new int[] {1, 0, 0})[2]).isTrue();
+    assertThat(space.active(new int[] {0, 0, 0})[2]).isFalse();
+    assertThat(space.active(new int[] {1, 0, 0})[2]).isTrue();
   }
 
   @Test
@@ -53,7 +56,7 @@ class SearchSpaceTest {
     Set<Architecture> drawn =
         Set.copyOf(Stream.generate(() -> NETWORKS.draw(random)).limit(2000).distinct().toList());
 
-    // none, or one or two layers with 16 units, 32 or 64 with two rates of dropout; two activations
+    // (no layer + 2 layer counts * (16 units + 2 larger sizes * 2 dropout rates)) * 2 activations
     assertThat(drawn).hasSize((1 + 2 * (1 + 2 * 2)) * 2);
     assertThat(drawn)
         .allSatisfy(

@@ -65,7 +65,7 @@ class CounterRandomTest {
     RandomGenerator draws = RANDOM.at(Purpose.DROPOUT, 0);
     double[] floats =
         IntStream.range(0, 100_000).mapToDouble(i -> draws.nextFloat()).sorted().toArray();
-    // Kolmogorov and Smirnov's distance is below 1.95 / sqrt(n) with probability 0.999
+    // the Kolmogorov-Smirnov distance is below 1.95 / sqrt(n) with probability 0.999
     double bound = 1.95 / Math.sqrt(100_000);
     assertThat(distanceFromUniform(floats)).isLessThan(bound);
     assertThat(floats[0]).isNotNegative();
@@ -85,7 +85,7 @@ class CounterRandomTest {
   @Test
   void a_large_bound_is_respected() {
     RandomGenerator draws = RANDOM.at(Purpose.ARCHITECTURE, 0);
-    int bound = (1 << 30) + 1; // half of the raw numbers are rejected
+    int bound = (1 << 30) + 1; // with this bound, rejection sampling discards half of the draws
 
     int[] values = IntStream.generate(() -> draws.nextInt(bound)).limit(10_000).toArray();
 
@@ -101,7 +101,7 @@ class CounterRandomTest {
         .orElseThrow();
   }
 
-  /** Pearson's chi-squared, in its normal approximation, at 4 standard deviations. */
+  /** Applies Pearson's chi-squared test (normal approximation, within 4 standard deviations). */
   private static void assertUniform(IntStream values, int bound) {
     long[] counts = new long[bound];
     long[] total = {0};

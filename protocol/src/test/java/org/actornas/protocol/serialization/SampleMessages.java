@@ -219,7 +219,8 @@ final class SampleMessages {
             new WeightsAddress("10.0.0.7", 40123, "0f1e")));
   }
 
-  @SuppressWarnings("unchecked") // an actor reference is not checked on the wire either
+  // deserialization does not check the message type of an actor reference either
+  @SuppressWarnings("unchecked")
   private static <T> ActorRef<T> ref(Function<String, ActorRef<?>> refs, String name) {
     return (ActorRef<T>) refs.apply(name);
   }

@@ -62,7 +62,7 @@ class WireSerializerTest {
         frame.get(10, bytes);
         assertThat(bytes).isEqualTo(serializer.toBinary(message));
         Object read = serializer.fromBinary(frame, serializer.manifest(message));
-        // Akka uses the frame again
+        // overwrites the buffer, as Akka does when it reuses one
         frame.clear();
         while (frame.hasRemaining()) {
           frame.put((byte) 0x55);

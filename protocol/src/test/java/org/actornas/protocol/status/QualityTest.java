@@ -11,7 +11,7 @@ class QualityTest {
     "100, USEFUL",
     "150, WORSE_THAN_FREQUENCIES",
     "1990, WORSE_THAN_FREQUENCIES",
-    "1999.9999, GUESSING", // all words are equally likely, but for a rounding
+    "1999.9999, GUESSING", // all words are equally likely, up to rounding
     "1.49e39, GUESSING",
     "Infinity, GUESSING",
     "NaN, GUESSING"

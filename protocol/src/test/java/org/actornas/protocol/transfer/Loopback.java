@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.actornas.protocol.weights.WeightsAddress;
 
-/** A port of this machine where a test plays the store's node. */
+/** A local port on which a test acts as the store's node. */
 final class Loopback implements AutoCloseable {
   static final String KEY = "0f1e";
 
-  /** Never created, because the tests that use it copy no folders. */
+  /** A placeholder for tests that copy no folders. This folder is never created. */
   static final Path NO_COPIES = Path.of("no-copies");
 
   private final ServerSocketChannel listener;
@@ -34,14 +34,14 @@ final class Loopback implements AutoCloseable {
     return new WeightsAddress(bound.getHostString(), bound.getPort(), KEY);
   }
 
-  /** The other end of a worker's next connection, after its key. */
+  /** Accepts a worker's next connection and checks its key. */
   SocketChannel acceptSocket() throws IOException {
     SocketChannel socket = listener.accept();
     Connection.accept(socket, Optional.empty()).requireKey(KEY);
     return socket;
   }
 
-  /** The other end of a worker's next connection, after its key, for frames. */
+  /** Calls {@link #acceptSocket} and wraps the socket in a frame channel. */
   FrameChannel accept() throws IOException {
     return frames(acceptSocket());
   }
@@ -66,7 +66,7 @@ final class Loopback implements AutoCloseable {
     }
   }
 
-  /** A connection on which these bytes come, and then the end. */
+  /** Returns a connection that delivers the given bytes, followed by end of stream. */
   static FrameChannel receiving(Loopback node, byte[] bytes) throws IOException {
     try (SocketChannel sender = SocketChannel.open(node.listener.getLocalAddress())) {
       sender.write(ByteBuffer.wrap(bytes));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The test plays the store's node. */
+/** The test acts as the store's node. */
 class RemoteStoreTest {
   private static final int MANY = 4 << 20;
   private static final ActorTestKit KIT = ActorTestKit.create();

@@ -48,7 +48,7 @@ final class SampleWeights {
     return new Pushed(request, false, Map.of(EDGE, 4L), Map.of(EDGE, 0.75f), OUTCOME, 13);
   }
 
-  /** Every bit pattern of interest. Plain equality of floats would not tell the NaNs apart. */
+  /** Returns floats with special bit patterns, including NaNs that differ only in their bits. */
   static float[] oddFloats() {
     int[] bits = {0x7fc00000, 0x7fc00001, 0xffc12345, 0x7f800001, 0x80000000, 1, 0x7f800000};
     float[] values = new float[bits.length];

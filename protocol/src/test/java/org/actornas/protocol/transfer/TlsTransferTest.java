@@ -26,15 +26,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Transfers by TLS. The test plays the store. */
+/** Tests transfers over TLS. The test acts as the store. */
 class TlsTransferTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int FLOATS = 300_000;
   private static final ActorTestKit KIT = ActorTestKit.create();
 
   @TempDir private static Path folder;
-  private static Certificates cluster;
-  private static Certificates strangers;
+  private static TransferCertificates cluster;
+  private static TransferCertificates strangers;
 
   private final TestProbe<WeightsProtocol> store = KIT.createTestProbe();
   private final TestProbe<Answer> worker = KIT.createTestProbe();
@@ -42,8 +42,8 @@ class TlsTransferTest {
 
   @BeforeAll
   static void makeCertificates() throws Exception {
-    cluster = Certificates.create(folder.resolve("cluster.p12"));
-    strangers = Certificates.create(folder.resolve("strangers.p12"));
+    cluster = TransferCertificates.create(folder.resolve("cluster.p12"));
+    strangers = TransferCertificates.create(folder.resolve("strangers.p12"));
   }
 
   @BeforeEach
@@ -135,7 +135,7 @@ class TlsTransferTest {
   void a_worker_without_tls_gets_no_answer() throws Exception {
     FrameChannel plain = connect(Optional.empty());
 
-    // the server answers with an alert of TLS, which is no message
+    // the server replies with a TLS alert, which is not a valid frame
     assertThatThrownBy(() -> plain.receiveHead().orElseThrow()).isInstanceOf(Exception.class);
   }
 }

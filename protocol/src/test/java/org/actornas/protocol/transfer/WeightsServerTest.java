@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The test plays the store. */
+/** The test acts as the store. */
 class WeightsServerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int MEBIBYTE = 1 << 20;
@@ -81,7 +81,7 @@ class WeightsServerTest {
     }
   }
 
-  /** The system tells a peer of a reset if the server has not read everything. */
+  /** Expects end of stream, or a reset if the server closed the connection with unread data. */
   private static void assertEnds(FrameChannel frames) {
     try {
       assertThat(frames.receiveHead()).isEmpty();
@@ -168,7 +168,7 @@ class WeightsServerTest {
     int workers = 16;
     WeightsAddress address = listen(2 * MEBIBYTE, PATIENCE);
     for (int i = 0; i < workers; i++) {
-      // a push with its carry takes a little less than half of the memory
+      // each push, including its hidden state, takes just under half of the memory limit
       remote(address).tell(SampleWeights.push(i, 250_000, worker.ref()));
     }
 
@@ -176,7 +176,8 @@ class WeightsServerTest {
     for (int i = 0; i < workers; i++) {
       held.add(store.expectMessageClass(Push.class, PATIENCE));
       if (held.size() == 2) {
-        // a pull needs no memory, and comes after whatever the server has let through
+        // Checks that the server has admitted no third push. Such a push would reach the store
+        // before this pull, which does not wait for memory.
         ActorRef<WeightsProtocol> puller = remote(address);
         puller.tell(SampleWeights.pull(100, worker.ref()));
         answerPull(1);
@@ -223,7 +224,8 @@ class WeightsServerTest {
 
       Push complete = store.expectMessageClass(Push.class, PATIENCE);
       assertThat(complete.deltas()).hasSize(1);
-      complete.replyTo().tell(SampleWeights.pushed(2)); // it may have got the memory first
+      // the reply frees memory that the suspended worker's push may be waiting for
+      complete.replyTo().tell(SampleWeights.pushed(2));
       assertEnds(suspended);
     }
   }

@@ -16,7 +16,8 @@ import org.actornas.protocol.weights.WeightsShape;
  *
  * Orthogonal changes are added. Two equal changes count as one. If one of two parallel changes is
  * at least twice as long as the other, the shorter one is dropped. This is Adasum (Maleki et al.,
- * 2020, arXiv 2006.02924, equation 4), except that no change is reversed.
+ * 2020, arXiv 2006.02924, equation 4), except that cx and cm are clamped to the range 0 to 1. The
+ * upper limit prevents a change from being reversed.
  */
 final class AdaptiveSum {
   private final float[] values;
@@ -28,7 +29,7 @@ final class AdaptiveSum {
   }
 
   /**
-   * Merges a delta with the changes since its base.
+   * Merges a delta with the changes that were applied after the delta's base version.
    *
    * @param size the size of the matrix. A matrix with a single column is merged as one row
    * @param base the values before both changes
@@ -72,8 +73,8 @@ final class AdaptiveSum {
   }
 
   /**
-   * The fraction of the delta that was applied. This is the length of the applied change's
-   * projection on the delta, divided by the length of the delta.
+   * The fraction of the delta that was applied. The applied change is projected onto the delta. The
+   * fraction is the length of that projection divided by the length of the delta.
    */
   float share() {
     return whole == 0 ? 1 : (float) (taken / whole);

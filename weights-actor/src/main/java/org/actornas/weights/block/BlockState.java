@@ -16,8 +16,9 @@ import org.actornas.protocol.weights.WeightsShape;
  * <p>If several workers change the block, the state also contains some earlier versions. The store
  * needs them to {@linkplain #take merge} a delta that is based on an earlier version.
  *
- * @param touchedBy the worker that made each of the last versions, newest first
- * @param recent earlier versions, newest first
+ * @param touchedBy the workers that produced the most recent versions, one per version, newest
+ *     first
+ * @param recent the block's earlier versions, newest first
  */
 public record BlockState(
     WeightsShape.Matrix size, BlockValue value, List<String> touchedBy, List<BlockValue> recent) {
@@ -25,14 +26,14 @@ public record BlockState(
   private static final int MEMORY = 256;
 
   /**
-   * How many of the latest versions are examined to count the active workers. That count determines
-   * the length of {@code recent}.
+   * A worker counts as active if it appears among this many of the newest entries in {@code
+   * touchedBy}. The number of active workers determines the length of {@code recent}.
    */
   private static final int RECENT_WORKERS = 64;
 
   private static final int MAX_RECENT = 16;
 
-  /** The maximum size of {@code recent} in bytes. One version is allowed even if it is larger. */
+  /** The maximum size of {@code recent} in bytes. A single version may exceed this limit. */
   private static final int RECENT_BYTES = 16 << 20;
 
   /**
@@ -68,10 +69,10 @@ public record BlockState(
   }
 
   /**
-   * Applies a delta. A delta based on the current version is added. One based on a version in
-   * {@code recent} is {@linkplain AdaptiveSum merged} with the changes since then, so that
-   * overlapping updates are not counted twice. Any older delta is {@linkplain StalenessScaling
-   * scaled}.
+   * Applies a delta. A delta based on the current version is simply added. If the base version is
+   * still in {@code recent}, the delta is {@linkplain AdaptiveSum merged} with the later changes.
+   * Merging avoids counting overlapping updates twice. Any older delta is {@linkplain
+   * StalenessScaling scaled}.
    */
   public Taken take(BlockDelta delta, String workerId, StalenessScaling scaling) {
     int staleness = (int) Math.min(value.version() - delta.baseVersion(), Integer.MAX_VALUE);
@@ -112,8 +113,9 @@ public record BlockState(
   }
 
   /**
-   * Returns how many old versions to remember. While one worker computes, each other worker may
-   * push twice. A single worker always has the newest version, so the store remembers none.
+   * Returns how many old versions to remember. Up to two versions per worker are needed, because
+   * each of the other workers may push twice while one worker computes. With only one worker, no
+   * old versions are needed, because that worker is always up to date.
    */
   private int versionsToKnow(List<String> touched) {
     int workers =

@@ -9,13 +9,14 @@ import org.actornas.protocol.work.Outcome;
  * Remembers the last pushes that the store has applied, so that a repeated task changes the weights
  * only once.
  *
- * <p>The ledger contains only the last push of each training cursor, with its outcome. That is
- * enough, because a cursor belongs to one task until the controller has accepted the outcome of
- * this task. So only the last task of a cursor can be repeated.
+ * <p>Each training task advances a cursor, which is a position in the training text. For each
+ * cursor, the ledger stores only the last push and its outcome. That is enough, because a cursor
+ * belongs to one task until the controller has accepted the outcome of this task. So only the last
+ * task of a cursor can be repeated.
  *
- * <p>A push of an earlier task comes from a worker that was cut off for a long time, and the store
- * rejects it. The ledger recognizes an earlier task by its lower number, because tasks get their
- * cursors in the order of their numbers.
+ * <p>A worker that was disconnected for a long time may still push an earlier task. The store
+ * rejects that push. It recognizes an earlier task by its lower ID, because tasks receive cursors
+ * in the order of their IDs.
  */
 final class PushLedger {
   private final Map<Integer, Push> lastOfCursor = new HashMap<>();
@@ -25,7 +26,8 @@ final class PushLedger {
 
   /**
    * @param version the number of pushes that were applied
-   * @param lastPushes the outcome of the last push of each cursor, keyed by task ID
+   * @param lastPushes the outcomes of the latest pushes, keyed by task ID. There is one entry per
+   *     cursor
    */
   PushLedger(long version, Map<Long, Outcome.Trained> lastPushes) {
     this.version = version;
@@ -61,7 +63,7 @@ final class PushLedger {
     return version;
   }
 
-  /** The outcome of the last push of each cursor, keyed by task ID. */
+  /** The outcomes of the latest pushes, keyed by task ID. There is one entry per cursor. */
   Map<Long, Outcome.Trained> lastPushes() {
     Map<Long, Outcome.Trained> pushes = new HashMap<>();
     lastOfCursor.values().forEach(push -> pushes.put(push.taskId(), push.outcome()));

@@ -34,14 +34,14 @@ public final class SharedWeights {
    * Creates untrained weights.
    *
    * @param sizes the size of each block
-   * @param scaling scales deltas whose base version the store no longer has
+   * @param scaling the rule for scaling deltas that are too stale to merge
    */
   public static SharedWeights initial(
       Map<BlockName, WeightsShape.Matrix> sizes, InitialWeights initial, StalenessScaling scaling) {
     List<BlockValue> blocks =
         sizes
             .entrySet()
-            .parallelStream() // in parallel, because one thread needs seconds for large blocks
+            .parallelStream() // one thread would need seconds to initialize large blocks
             .map(
                 size ->
                     new BlockValue(size.getKey(), 0, initial.of(size.getKey(), size.getValue())))
@@ -54,7 +54,7 @@ public final class SharedWeights {
    *
    * @param sizes the size of each block
    * @param snapshot the saved weights, with a value for each block
-   * @param scaling scales deltas whose base version the store no longer has
+   * @param scaling the rule for scaling deltas that are too stale to merge
    */
   public static SharedWeights of(
       Map<BlockName, WeightsShape.Matrix> sizes,
@@ -119,8 +119,8 @@ public final class SharedWeights {
   }
 
   /**
-   * Applies a push that has no {@linkplain #faultOf fault}. A second push of the same task changes
-   * nothing.
+   * Applies a push that has passed {@linkplain #faultOf validation}. A second push of the same task
+   * changes nothing.
    */
   public Pushed push(Push push) {
     Optional<Outcome.Trained> first = ledger.outcomeOf(push.taskId());
@@ -129,7 +129,7 @@ public final class SharedWeights {
     }
     Map<BlockName, BlockValue> sums =
         push.sums().stream().collect(Collectors.toMap(BlockValue::name, sum -> sum));
-    // in parallel, because applying a gigabyte on one thread can outlast a lease
+    // apply the deltas in parallel, because on one thread a gigabyte can take longer than a lease
     List<BlockState.Taken> taken =
         push.deltas().parallelStream()
             .map(delta -> take(push, delta, Optional.ofNullable(sums.get(delta.name()))))

@@ -1,16 +1,17 @@
 package org.actornas.weights.block;
 
 /**
- * Scales a delta whose base version the store no longer has. The factor is {@code s = min((1 +
- * staleness)^-exponent, 1 / workers)}. Here, staleness is the number of versions since the base,
- * and workers is the number of workers that created those versions. A delta based on the current
- * version is not scaled.
+ * Scales down a delta that cannot be merged because the store has discarded its base version. The
+ * factor is {@code s = min((1 + staleness)^-exponent, 1 / workers)}. Here, staleness is the number
+ * of versions since the base, and workers is the number of workers that created those versions. A
+ * delta based on the current version is not scaled.
  *
- * @param exponent at least 0; 0.5 by default. With 0, only the number of workers counts
+ * @param exponent how strongly staleness reduces the factor. It must be at least 0, and the default
+ *     is 0.5. If it is 0, the factor depends only on the number of workers
  */
 public record StalenessScaling(double exponent) {
   /**
-   * The factor s.
+   * Returns the factor by which a delta is multiplied.
    *
    * @param staleness the block's version minus the delta's base version, at least 0
    * @param workersSince how many workers have changed the block since the base version

@@ -34,13 +34,14 @@ class BlockStateTest {
 
     BlockState.Taken taken = moved.take(delta(version, 2, 3, 0), "b", SCALING);
 
-    // x.m = 4, |m|^2 = 4, |x|^2 = 13: half of m, and 1 - 4 / 26 of x
+    // Let m be worker a's delta and x be worker b's. Then x.m = 4, |m|^2 = 4 and |x|^2 = 13. The
+    // merge scales m by 1/2 and x by 1 - 4/26.
     float[] merged = taken.block().value().values();
     assertThat(merged[0]).isCloseTo(1 + 1 + 2 * (22 / 26f), within(1e-6f));
     assertThat(merged[1]).isCloseTo(1 + 3 * (22 / 26f), within(1e-6f));
     assertThat(merged[2]).isEqualTo(1);
     assertThat(taken.block().value().version()).isEqualTo(version + 2);
-    // the change of the block, (0.69, 2.54), projected on b's delta (2, 3)
+    // the share is the block's change (0.69, 2.54) projected onto worker b's delta (2, 3)
     assertThat(taken.share()).isCloseTo((2 * (44 / 26f - 1) + 3 * 66 / 26f) / 13, within(1e-6f));
   }
 
@@ -96,7 +97,7 @@ class BlockStateTest {
         new WeightsShape.Matrix(1, values.length), new BlockValue(BlockName.INPUT, 0, values));
   }
 
-  /** Moved by two workers, and back. */
+  /** Returns the state after one worker pushes +1 and another pushes -1. */
   private static BlockState twoWorkers(BlockState state) {
     float[] there = new float[state.value().values().length];
     float[] back = new float[there.length];

@@ -13,10 +13,11 @@ import org.tensorflow.types.TInt32;
 record ActivationPenalty(Ops tf, Penalties penalties) {
 
   /**
-   * Adds the gradient of activation regularization, {@code 2 alpha / (T B H) o}.
+   * Adds the gradient of activation regularization to {@code dOutputs}. The added term is {@code 2
+   * alpha / (T B H) o}, where alpha is {@link Penalties#activation}.
    *
-   * @param dOutputs gradient of o, [T*B, H]
-   * @param outputs o, [T*B, H]
+   * @param dOutputs the gradient of the outputs, [T*B, H]
+   * @param outputs the hidden states after dropout, o, [T*B, H]
    */
   Operand<TFloat32> addToOutputs(Operand<TFloat32> dOutputs, Operand<TFloat32> outputs) {
     if (penalties.activation() == 0) {
@@ -27,12 +28,13 @@ record ActivationPenalty(Ops tf, Penalties penalties) {
   }
 
   /**
-   * Adds the gradient of temporal activation regularization, {@code 2 beta / ((T-1) B H) (d_t -
-   * d_{t+1})}. Here {@code d_t = h_t - h_{t-1}} for t = 2..T. {@code d_1} and {@code d_{T+1}} are
-   * zero.
+   * Adds the gradient of temporal activation regularization to {@code dStates}. The added term is
+   * {@code 2 beta / ((T-1) B H) (d_t - d_{t+1})}, where beta is {@link
+   * Penalties#temporalActivation}. The change of the state in step t is {@code d_t = h_t -
+   * h_{t-1}}, for t = 2..T. The boundary values {@code d_1} and {@code d_{T+1}} are zero.
    *
-   * @param dStates gradient of h_1 to h_T, [T, B, H]
-   * @param states h_1 to h_T, [T, B, H]
+   * @param dStates the gradient of h_1 to h_T, [T, B, H]
+   * @param states the hidden states h_1 to h_T, [T, B, H]
    */
   Operand<TFloat32> addToStates(Operand<TFloat32> dStates, Operand<TFloat32> states) {
     if (penalties.temporalActivation() == 0) {

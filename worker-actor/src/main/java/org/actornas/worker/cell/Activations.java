@@ -9,7 +9,7 @@ import org.tensorflow.types.TFloat32;
 final class Activations {
   private Activations() {}
 
-  /** {@code y = act(u)}. */
+  /** Applies an activation function: {@code y = act(u)}. */
   static Operand<TFloat32> apply(Ops tf, Activation activation, Operand<TFloat32> u) {
     return switch (activation) {
       case TANH -> tf.math.tanh(u);
@@ -19,7 +19,10 @@ final class Activations {
     };
   }
 
-  /** {@code du = dy act'(u)}; the derivative of each activation is a function of y alone. */
+  /**
+   * Backpropagates through an activation function: {@code du = dy act'(u)}. The input u is not
+   * needed, because each derivative can be computed from the output y.
+   */
   static Operand<TFloat32> gradient(
       Ops tf, Activation activation, Operand<TFloat32> y, Operand<TFloat32> dy) {
     return switch (activation) {

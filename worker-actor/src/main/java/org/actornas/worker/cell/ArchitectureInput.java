@@ -21,23 +21,24 @@ import org.tensorflow.types.TInt32;
  */
 public final class ArchitectureInput implements Wiring {
   private final int nodes; // N
-  private final Operand<TInt32> activations; // decisions, [N]
-  private final Operand<TInt32> parents; // of nodes 1 to N-1, [N-1]
-  private final Operand<TInt32> edges; // ids of the edges from the parents, [N-1]
-  private final Operand<TInt32> averaged; // the n averaged nodes, [n]
+  private final Operand<TInt32> activations; // the index of each node's activation, [N]
+  private final Operand<TInt32> parents; // the parents of nodes 1 to N-1, [N-1]
+  private final Operand<TInt32> edges; // the ids of their incoming edges, [N-1]
+  private final Operand<TInt32> averaged; // the n nodes whose mean is the cell's output, [n]
   private final Operand<TFloat32> share; // 1 / n, a scalar
 
   /**
-   * For each node, the index of the slot that holds its gradient, [N]. All leaves share slot N,
-   * which holds the gradient of an averaged node. Every other node has a slot of its own, to which
-   * its children add their gradients.
+   * The slot that holds each node's gradient in the backward pass, [N]. All leaves share the extra
+   * slot N, because they all receive the same gradient from the cell's output. Every other node has
+   * a slot of its own, to which its children add their gradients.
    */
   private final Operand<TInt32> gradientSlots;
 
   /**
-   * For each of nodes 1 to N-1, the slot from which it reads its parent's accumulated gradient,
-   * [N-1]. The node adds its own gradient and writes the sum to the parent's slot. The two slots
-   * are the same, except that the first child to update an averaged node reads slot N.
+   * The slots from which nodes 1 to N-1 read their parents' accumulated gradients, [N-1]. Each node
+   * adds its contribution and writes the sum to the parent's slot. A node usually reads and writes
+   * the same slot. The exception is a parent that is averaged into the cell's output. Its gradient
+   * starts in slot N, so the first child to contribute reads that slot.
    */
   private final Operand<TInt32> addedSlots;
 
@@ -78,7 +79,7 @@ public final class ArchitectureInput implements Wiring {
         .vector(addedSlots, added);
   }
 
-  /** For each of nodes 1 to N-1, the id of the edge from its parent, [N-1]. */
+  /** Returns the ids of the edges that connect nodes 1 to N-1 to their parents, [N-1]. */
   public Operand<TInt32> edges() {
     return edges;
   }
@@ -114,7 +115,7 @@ public final class ArchitectureInput implements Wiring {
     return new FoundGradients(step, dMean);
   }
 
-  /** The values of all nodes. A node looks up the value of its parent. */
+  /** Stores node values in a list, so that parents can be looked up at run time. */
   private final class FoundValues implements Values {
     private final TimeLoop.Step step;
     private final Ops tf;
@@ -183,8 +184,9 @@ public final class ArchitectureInput implements Wiring {
     }
 
     @Override
-    public void addToParent(int group, Operand<TFloat32> through, List<Operand<TFloat32>> past) {
-      List<Operand<TFloat32>> terms = new ArrayList<>(past);
+    public void addToParent(
+        int group, Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway) {
+      List<Operand<TFloat32>> terms = new ArrayList<>(viaHighway);
       terms.add(0, gradients.get(tf, added.get(group - 1)));
       terms.add(1, through);
       gradients = gradients.with(tf, parentNodes.get(group - 1), tf.math.addN(terms));
@@ -194,7 +196,7 @@ public final class ArchitectureInput implements Wiring {
   /**
    * Applies the chosen activation. TensorFlow runs only the selected branch.
    *
-   * @param choice the activation's decision, a scalar
+   * @param choice the index of the activation, a scalar
    */
   private static Operand<TFloat32> choose(
       Ops tf,

@@ -13,31 +13,32 @@ import org.tensorflow.types.TInt32;
 
 /**
  * Backpropagation through time, from the last step to the first. A loop over the time steps
- * computes the gradients of the pre-activations z. The matrix gradients then take one product of
- * T*B rows per node group. This is faster than T small products.
+ * computes the gradients of the pre-activations z. After the loop, one matrix product per node
+ * group computes the weight gradients for all steps. This is faster than one product per step.
  */
 final class BackwardPass {
   private final Recurrence cell;
   private final Ops tf;
   private final ForwardPass.Trace trace;
   private final Operand<TFloat32> dStates; // [T, B, H]
-  private final List<Operand<TFloat32>> transposed; // each group's matrix, prepared for products
+  private final List<Operand<TFloat32>> transposed; // each group's matrix, laid out for RowProducts
 
-  // initial values of the variables of the loop:
+  // initial values of the loop variables:
   private final Operand<TFloat32> dState; // gradient of h_t from step t+1, [B, H]
-  private final TensorList dz; // gradients of z for each group, [B, k C], indexed by its first node
+  private final TensorList dz; // each group's pre-activation gradient, [B, k C]
   private final @Nullable TensorList dValues; // gradient of each node's value, [B, H]
 
   /**
    * The gradients of the weights and inputs of the recurrence.
    *
-   * @param matrices gradients of the matrices of nodes 0 to N-1, [H, C] each
-   * @param projection gradient of x_t W_x + b, [T*B, C]
+   * @param matrices the gradients of the matrices of nodes 0 to N-1, [H, C] each
+   * @param projection the gradient of the input projection {@code x_t W_x + b}, [T*B, C]
    */
   record Gradients(List<Operand<TFloat32>> matrices, Operand<TFloat32> projection) {}
 
   /**
-   * @param dStates gradients of h_1 to h_T from outside the recurrence, [T, B, H]
+   * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
+   *     penalties, [T, B, H]
    */
   BackwardPass(Recurrence cell, ForwardPass.Trace trace, Operand<TFloat32> dStates) {
     this(cell, trace, dStates, null);
@@ -53,7 +54,7 @@ final class BackwardPass {
     this.tf = cell.scope().tf();
     this.trace = trace;
     this.dStates = dStates;
-    // Prepares the products with W^T once. With H = 1000, products that transpose W each time would
+    // Transpose W outside the loop. With H = 1000, transposing it in every step would
     // take twice as long.
     this.transposed =
         cell.matrices().stream().map(matrix -> cell.products().byTransposed(tf, matrix)).toList();
@@ -61,13 +62,13 @@ final class BackwardPass {
     this.dz = cell.nodeList();
   }
 
-  /** Returns the gradients of the values of all nodes, as a {@link Recurrence#nodeList}. */
+  /** Returns the gradient of each node's value, as a {@link Recurrence#nodeList}. */
   static TensorList ofValues(Recurrence cell, ForwardPass.Trace trace, Operand<TFloat32> dStates) {
     TensorList values = cell.nodeList();
     return new BackwardPass(cell, trace, dStates, values).loop().result(values);
   }
 
-  /** Builds the loop over the time steps and the products after it. */
+  /** Adds the backward loop and the weight gradients to the graph. */
   Gradients run() {
     return gradients(loop().result(dz));
   }
@@ -94,7 +95,7 @@ final class BackwardPass {
     private final TimeLoop.Step step;
     private final Ops body;
     private final Operand<TInt32> time; // T-1 down to 0
-    private final List<Operand<TInt32>> places; // indices of the nodes in the lists of the trace
+    private final List<Operand<TInt32>> places; // each node's index in the trace lists
     private final Wiring.Gradients gradients;
 
     TimeStep(TimeLoop.Step step) {
@@ -107,8 +108,9 @@ final class BackwardPass {
     }
 
     /**
-     * Returns {@code dm_t}, the gradient of the mean, [B, H]. It follows from {@code dh_t}, which
-     * is the sum of the gradients from the outputs and from step t+1.
+     * Returns {@code dm_t}, the gradient of the hidden state before norm clipping, [B, H]. The
+     * method adds the gradients from the output and from step t+1, and backpropagates the sum
+     * through the clipping.
      */
     private Operand<TFloat32> meanGradient() {
       Operand<TFloat32> fromOutputs = body.gather(step.get(dStates), time, body.constant(0));
@@ -123,7 +125,7 @@ final class BackwardPass {
     void build() {
       for (int group = cell.matrices().size() - 1; group >= 0; group--) {
         List<Operand<TFloat32>> parts = new ArrayList<>();
-        List<Operand<TFloat32>> past = new ArrayList<>();
+        List<Operand<TFloat32>> viaHighway = new ArrayList<>();
         Operand<TInt32> first = places.get(cell.wiring().groups().get(group).get(0));
         Operand<TFloat32> parent = step.get(trace.parents(), first);
         for (int node : cell.wiring().groups().get(group)) {
@@ -132,18 +134,18 @@ final class BackwardPass {
             step.set(dValues, places.get(node), gradient.value());
           }
           parts.addAll(gradient.z());
-          past.addAll(gradient.past());
+          viaHighway.addAll(gradient.viaHighway());
         }
         Operand<TFloat32> side = Recurrence.beside(body, parts); // [B, k C]
         step.set(dz, first, side);
-        // dp = dz W^T; "past" holds the gradient through the highway
+        // The parent's gradient is dz W^T plus the highway gradients in the list "viaHighway".
         Operand<TFloat32> through =
             cell.products().times(body, side, step.get(transposed.get(group)));
         if (group > 0) {
-          gradients.addToParent(group, through, past);
+          gradients.addToParent(group, through, viaHighway);
         } else {
-          past.add(0, cell.dropped(step, through));
-          step.set(dState, body.math.addN(past));
+          viaHighway.add(0, cell.dropped(step, through));
+          step.set(dState, body.math.addN(viaHighway));
         }
       }
     }
@@ -171,7 +173,7 @@ final class BackwardPass {
     return new Gradients(List.copyOf(matrices.values()), dProjection);
   }
 
-  /** Returns the gradients dz of a group for all time steps: [T*B, k C]. */
+  /** Returns a group's pre-activation gradients dz for all time steps: [T*B, k C]. */
   private Operand<TFloat32> ofAllSteps(TensorList allDz, int group) {
     List<Integer> nodes = cell.wiring().groups().get(group);
     int columns = nodes.size() * cell.equations().parts() * cell.text().hidden();
@@ -179,8 +181,8 @@ final class BackwardPass {
   }
 
   /**
-   * {@code dW = sum over t of p^T dz}, where p is the value that the group reads. For W_h, this is
-   * h_{t-1} after dropout.
+   * Returns the gradient of a group's weight matrix: {@code dW = sum over t of p^T dz}, where p is
+   * the group's input. The first group's input is the previous hidden state after dropout.
    */
   private Operand<TFloat32> matrixGradient(int group, Operand<TFloat32> dzOfAllSteps) {
     int first = cell.wiring().groups().get(group).get(0);

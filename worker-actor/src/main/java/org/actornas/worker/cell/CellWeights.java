@@ -5,15 +5,17 @@ import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
 /**
- * The weights of one cell's language model as tensors, or their gradients.
+ * The weights of one cell's language model, as tensors. This record is also used for the gradients
+ * of the weights.
  *
- * @param embedding [V, E]
- * @param softmaxBias b of the softmax, [V]
- * @param decoder D, [V, H]; the embedding itself if E = H
- * @param input W_x, [E, C]
- * @param inputBias b of x_t W_x + b, [C]
- * @param matrices W_h of node 0, then the matrices that nodes 1 to N-1 apply to the values of their
- *     parents, [H, C] each
+ * @param embedding the embedding matrix, [V, E]
+ * @param softmaxBias the bias of the softmax layer, [V]
+ * @param decoder the weight matrix D of the softmax layer, [V, H]. If E = H, this is the embedding
+ *     matrix
+ * @param input the matrix W_x of the input projection, [E, C]
+ * @param inputBias the bias b of the input projection, [C]
+ * @param matrices one [H, C] matrix per node: W_h for node 0, and the incoming edge's matrix for
+ *     each later node
  */
 public record CellWeights(
     Operand<TFloat32> embedding,

@@ -16,18 +16,20 @@ import org.tensorflow.types.TInt32;
  * v_j = sum over parents i and activations a of w_ia f_a(v_i, W_ij)
  * }</pre>
  *
- * <p>Here the weights are those of one cell: 1 for the parent and the activation that node j has, 0
- * for all others. So the gradient is {@code dL/dw_ia = <dv_j, f_a(v_i, W_ij)>}. This formula
- * ignores that a node drops out of the cell's mean once it has a child.
+ * <p>The term f_a(v_i, W_ij) is the value that node j would have with parent i and activation a. In
+ * this class the weights are one-hot: w_ia is 1 for the actual parent and activation of node j, and
+ * 0 otherwise. The gradient is the inner product {@code dL/dw_ia = <dv_j, f_a(v_i, W_ij)>}. This
+ * formula ignores the fact that changing a parent can also change which nodes are averaged into the
+ * cell's output.
  */
 final class ChoiceGradients {
   private final Recurrence cell;
   private final Ops tf;
   private final ForwardPass.Trace trace;
-  private final Operand<TFloat32> dValues; // of all nodes, [N, T*B, H]
+  private final Operand<TFloat32> dValues; // the gradients of all node values, [N, T*B, H]
 
   /**
-   * @param dValues gradients of the values of all nodes, as a {@link Recurrence#nodeList}
+   * @param dValues the gradients of the values of all nodes, as a {@link Recurrence#nodeList}
    */
   ChoiceGradients(Recurrence cell, ForwardPass.Trace trace, TensorList dValues) {
     this.cell = cell;
@@ -40,7 +42,7 @@ final class ChoiceGradients {
    * Returns the gradients as a matrix [1 + N (N-1) / 2, 4]. The first row is for node 0. The others
    * are for the edges, in the order of their ids. Each column is for an activation.
    *
-   * @param projection {@code x_t W_x + b}, [T, B, C]
+   * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
    * @param edges the matrices of all edges, [N (N-1) / 2, H, C]
    */
   Operand<TFloat32> of(Operand<TFloat32> projection, Operand<TFloat32> edges) {
@@ -64,10 +66,11 @@ final class ChoiceGradients {
   }
 
   /**
-   * Returns the gradients for a node, for each of k possible parents.
+   * Returns the gradients of one node's choices. A choice combines one of k possible parents with
+   * an activation.
    *
-   * @param z pre-activations, [k, T*B, C]
-   * @param parents values of the parents, [k, T*B, H]
+   * @param z the node's pre-activation with each parent, [k, T*B, C]
+   * @param parents the values of the parents, [k, T*B, H]
    * @return a row for each parent and a column for each activation, [k, 4]
    */
   private Operand<TFloat32> of(int node, Operand<TFloat32> z, Operand<TFloat32> parents) {

@@ -20,7 +20,7 @@ public final class ChoiceGraph {
   /**
    * The score of a cell.
    *
-   * @param loss mean over the tokens, nats
+   * @param loss the mean loss per token, in nats
    * @param gradients the gradients for all choices of decision 0, then for all choices of decision
    *     1, and so on; see {@link ChoiceGradients}
    */
@@ -48,7 +48,7 @@ public final class ChoiceGraph {
   /**
    * Scores a cell.
    *
-   * @param run a session run with the cell already fed
+   * @param run the session run; the caller must feed the cell to it first
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
   public Scored evaluate(Feeds run, RecurrentCell cell, Minibatch minibatch, float[] state) {
@@ -59,8 +59,8 @@ public final class ChoiceGraph {
   }
 
   /**
-   * Selects the gradients for the cells that differ from this cell in one decision, and for the
-   * cell itself.
+   * Returns the gradient for each choice of each decision, with the cell's other decisions held
+   * fixed.
    *
    * @param byEdge the result of {@link ChoiceGradients#of}, row-major
    */

@@ -11,14 +11,14 @@ import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
 
 /**
- * The dropout masks as tensors. A mask is null if its dropout rate is zero, and also in evaluation.
+ * The dropout masks as tensors. A mask is null if its dropout rate is zero. In evaluation, all
+ * masks are null.
  *
  * @param words the word dropout mask of each token, [T*B, 1]
- * @param input [B, E]
- * @param state [B, H]
- * @param output [B, H]
- * @param matrices the masks of W_h and of the matrices of nodes 1 to N-1, [H, C] each; empty if
- *     their rate is zero
+ * @param input the mask for the cell's input, [B, E]
+ * @param state the mask for the previous hidden state, [B, H]
+ * @param output the mask for the cell's output, [B, H]
+ * @param matrices one [H, C] mask for each node's weight matrix; empty if weight dropout is off
  */
 record DropoutInput(
     @Nullable Operand<TFloat32> words,

@@ -11,17 +11,19 @@ import org.actornas.protocol.weights.WeightsShape;
  * The dropout masks of one minibatch. Each element is 0 with the probability {@code rate},
  * otherwise 1 / (1 - rate). If the rate is 0, the mask is empty.
  *
- * @param words [V]
- * @param input [B, E]
- * @param state [B, H]
- * @param output [B, H]
- * @param matrices the masks of W_h and of the matrices of nodes 1 to N-1, [H, C] each
+ * @param words the mask for the rows of the embedding matrix, [V]
+ * @param input the mask for the cell's input, [B, E]
+ * @param state the mask for the previous hidden state, [B, H]
+ * @param output the mask for the cell's output, [B, H]
+ * @param matrices one [H, C] mask for each node's weight matrix
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody writes to the arrays, and copies would cost time
 record DropoutMasks(
     float[] words, float[] input, float[] state, float[] output, List<float[]> matrices) {
 
-  /** Draws the masks for a step of training. Equal counters give equal masks. */
+  /**
+   * Draws the masks for a step of training. The same {@code counter} always gives the same masks.
+   */
   static DropoutMasks draw(
       CounterRandom random, long counter, Dropouts rates, WeightsShape shape, int batch) {
     RandomGenerator draws = random.at(Purpose.DROPOUT, counter);

@@ -28,7 +28,8 @@ public final class EvaluationGraph {
    * Scores a minibatch. A long text can be scored in pieces. Each piece starts with the hidden
    * state at the end of the previous one.
    *
-   * @param run a session run with any architecture input already fed
+   * @param run the session run to use. If the graph has an {@link ArchitectureInput}, the caller
+   *     must already have fed the cell
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
   public MinibatchScore evaluate(Feeds run, Minibatch minibatch, float[] state) {

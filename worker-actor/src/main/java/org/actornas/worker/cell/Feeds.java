@@ -12,7 +12,7 @@ import org.tensorflow.op.Op;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
-/** One run of a session. It owns the tensors that it feeds. */
+/** Builds and executes one TensorFlow session run. Closing it frees the input tensors. */
 public final class Feeds implements AutoCloseable {
   private final Session.Runner runner;
   private final List<Tensor> opened = new ArrayList<>();

@@ -13,7 +13,8 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /**
- * An architecture that is built into its graph. Nodes with the same parent share a matrix product.
+ * An architecture that is hard-coded in the TensorFlow graph. Nodes with the same parent are
+ * computed with a single matrix multiplication.
  */
 public final class FixedArchitecture implements Wiring {
   private final RecurrentCell cell;
@@ -53,7 +54,7 @@ public final class FixedArchitecture implements Wiring {
 
   @Override
   public void in(TimeLoop loop) {
-    // the architecture has no tensors, because it is known while the graph is built
+    // There are no tensors to pass, because the architecture is hard-coded in the graph.
   }
 
   @Override
@@ -111,10 +112,11 @@ public final class FixedArchitecture implements Wiring {
       }
 
       @Override
-      public void addToParent(int group, Operand<TFloat32> through, List<Operand<TFloat32>> past) {
-        List<Operand<TFloat32>> sum = new ArrayList<>(past);
+      public void addToParent(
+          int group, Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway) {
+        List<Operand<TFloat32>> sum = new ArrayList<>(viaHighway);
         sum.add(through);
-        // no other group reads this parent, but it may be averaged
+        // the parent may already have a gradient from the mean
         sum.addAll(terms.getOrDefault(parentOf(group), List.of()));
         terms.put(parentOf(group), sum);
       }

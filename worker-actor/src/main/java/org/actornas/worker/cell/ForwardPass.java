@@ -6,26 +6,26 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
-/** Computes the states h_1 to h_T. */
+/** Computes the hidden states h_1 to h_T. */
 final class ForwardPass {
   private final Recurrence cell;
   private final Operand<TFloat32> projection; // x_t W_x + b, [T, B, C]
-  private final List<Operand<TFloat32>> factors; // each group's matrix, prepared for products
+  private final List<Operand<TFloat32>> factors; // each group's matrix, laid out for RowProducts
   private final boolean traced;
-  private final Trace trace; // initial values of the variables of the loop
+  private final Trace trace; // initial values of the loop variables
 
   /**
-   * The results of the forward pass, and the values that the backward pass needs. The last three
-   * components cover all nodes of all time steps; see {@link Recurrence#nodeList}.
+   * The results of the forward pass, and the values that the backward pass needs. The lists {@code
+   * parents}, {@code activated} and {@code gates} have one slot per node and time step; see {@link
+   * Recurrence#nodeList}. These lists and {@code clipScales} are filled only if a backward pass
+   * follows.
    *
-   * @param last h_T, [B, H]
-   * @param states h_1 to h_T, [B, H] each
-   * @param clipScales the factors by which the norm clip multiplied each state, T times [B, 1];
-   *     only if traced
-   * @param parents the value that each group reads, [B, H], at the index of the group's first node;
-   *     only if traced
-   * @param activated act(u), [B, H]; only if traced
-   * @param gates sigmoid(c), [B, H]; only if traced, and only for highway nodes
+   * @param last the final hidden state h_T, [B, H]
+   * @param states the hidden states h_1 to h_T, [B, H] each
+   * @param clipScales the norm clipping factors of each time step, [B, 1] each
+   * @param parents each group's input, [B, H], stored at the index of the group's first node
+   * @param activated the output of each node's activation function, [B, H]
+   * @param gates each node's highway gate, [B, H]; unused for plain nodes
    */
   record Trace(
       Operand<TFloat32> last,
@@ -36,8 +36,8 @@ final class ForwardPass {
       TensorList gates) {}
 
   /**
-   * @param projection x_t W_x + b, [T, B, C]
-   * @param traced whether a {@link BackwardPass} follows
+   * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
+   * @param traced whether to record the intermediate values for a {@link BackwardPass}
    */
   ForwardPass(Recurrence cell, Operand<TFloat32> projection, boolean traced) {
     this.cell = cell;
@@ -83,7 +83,8 @@ final class ForwardPass {
     private final TimeLoop.Step step;
     private final Ops tf;
     private final Wiring.Values values;
-    private final List<Operand<TInt32>> places; // indices of the nodes in the lists of the trace
+    private final List<Operand<TInt32>>
+        places; // for each cell node, the index of this time step's values in the Trace
 
     TimeStep(TimeLoop.Step step) {
       this.step = step;
@@ -111,7 +112,10 @@ final class ForwardPass {
       return cell.products().times(tf, parent, step.get(factors.get(group)));
     }
 
-    /** {@code z = x_t W_x + b + h_{t-1} W_h}: [B, C]. */
+    /**
+     * Returns the pre-activation of node 0, {@code z = x_t W_x + b + h_{t-1} W_h}, with shape [B,
+     * C].
+     */
     private Operand<TFloat32> firstPreactivation(Operand<TFloat32> previous) {
       Operand<TFloat32> input = tf.gather(step.get(projection), step.index(), tf.constant(0));
       return tf.math.add(input, product(cell.dropped(step, previous), 0));
@@ -120,8 +124,8 @@ final class ForwardPass {
     /**
      * Computes the values of a group's k nodes.
      *
-     * @param parent the value that they read, [B, H]
-     * @param z their pre-activations side by side, [B, k C]
+     * @param parent the nodes' common input, [B, H]
+     * @param z the nodes' concatenated pre-activations, [B, k C]
      */
     private void compute(int group, Operand<TFloat32> parent, Operand<TFloat32> z) {
       List<Integer> nodes = cell.wiring().groups().get(group);

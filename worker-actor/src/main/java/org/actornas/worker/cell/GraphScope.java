@@ -8,8 +8,8 @@ import org.tensorflow.op.Ops;
 /**
  * The graph and the device for a part of the model.
  *
- * @param device runs the part's operations
- * @param tf adds operations to the graph, on the device
+ * @param device the device on which new operations are placed
+ * @param tf the builder that adds operations to the graph and places them on the device
  */
 public record GraphScope(Graph graph, DeviceSpec device, Ops tf) {
 

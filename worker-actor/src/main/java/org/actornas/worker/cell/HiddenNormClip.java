@@ -6,22 +6,23 @@ import org.tensorflow.op.core.ReduceSum;
 import org.tensorflow.types.TFloat32;
 
 /**
- * Clips the L2 norm of each row of a state.
+ * Clips the L2 norm of each row of the hidden state.
  *
- * @param maxNorm r, positive; infinity for no limit
+ * @param maxNorm the maximum norm r, which must be positive; infinity for no limit
  */
 record HiddenNormClip(float maxNorm) {
 
   /**
-   * @param state h, [B, H]
-   * @param scale s, [B, 1]
+   * @param state the clipped state h, [B, H]
+   * @param scale the scale factor s of each row, [B, 1]
    */
   record Clipped(Operand<TFloat32> state, Operand<TFloat32> scale) {}
 
   /**
-   * {@code h = s m}, {@code s = min(1, r / |m|)} row by row.
+   * Scales down each row whose norm exceeds r. A row m becomes {@code h = s m}, where {@code s =
+   * min(1, r / |m|)}.
    *
-   * @param mean m, [B, H]
+   * @param mean the hidden state before clipping, [B, H]
    */
   Clipped clip(Ops tf, Operand<TFloat32> mean) {
     Operand<TFloat32> squares = rowSums(tf, tf.math.square(mean)); // [B, 1]
@@ -32,12 +33,13 @@ record HiddenNormClip(float maxNorm) {
   }
 
   /**
-   * {@code dm = s (dh - h (h . dh) / r^2)} for rows that were scaled, {@code dm = dh} for others.
+   * Backpropagates through {@link #clip}. For a row that was scaled down, {@code dm = s (dh - h (h
+   * . dh) / r^2)}. For any other row, {@code dm = dh}.
    *
-   * @param dh gradient of the state, [B, H]
-   * @param state h, [B, H]
-   * @param scale s, [B, 1]
-   * @return gradient of the mean, [B, H]
+   * @param dh the gradient of the clipped state, [B, H]
+   * @param state the clipped state h, [B, H]
+   * @param scale the scale factor s of each row, [B, 1]
+   * @return the gradient dm of the state before clipping, [B, H]
    */
   Operand<TFloat32> gradient(
       Ops tf, Operand<TFloat32> dh, Operand<TFloat32> state, Operand<TFloat32> scale) {

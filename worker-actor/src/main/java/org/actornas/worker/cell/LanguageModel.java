@@ -10,8 +10,9 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * The language model around a cell. The embedding turns tokens into x_t, the cell computes h_t, and
- * the softmax reads o_t, which is h_t after dropout.
+ * A language model built on a recurrent cell. The embedding maps each token to an input x_t, from
+ * which the cell computes the hidden state h_t. Dropout turns h_t into the output o_t, from which
+ * the softmax layer predicts the next token.
  */
 public final class LanguageModel {
   private final Ops tf;
@@ -105,7 +106,7 @@ public final class LanguageModel {
         .toList();
   }
 
-  /** {@code x_t W_x + b} of all time steps at once: [T, B, C]. */
+  /** Computes the input projection {@code x_t W_x + b} for all time steps at once: [T, B, C]. */
   private Operand<TFloat32> projection() {
     Operand<TFloat32> projected =
         tf.nn.biasAdd(tf.linalg.matMul(words, weights.input()), weights.inputBias());
@@ -117,7 +118,7 @@ public final class LanguageModel {
     return trace.last();
   }
 
-  /** The softmax over the vocabulary, {@code softmax(o D^T + b)}. */
+  /** Returns the softmax layer, which predicts the next tokens from the cell's outputs. */
   public SoftmaxLoss softmax() {
     return new SoftmaxLoss(tf, outputs, weights.decoder(), weights.softmaxBias(), text.targets());
   }
@@ -125,9 +126,9 @@ public final class LanguageModel {
   /**
    * The loss of a minibatch and its gradients.
    *
-   * @param loss mean over the tokens, without the penalties, a scalar
-   * @param weights gradients of the weights. They include the activation penalties, but not weight
-   *     decay
+   * @param loss the scalar mean loss per token, excluding penalties
+   * @param weights the gradients of the weights. They include the activation penalties, but not
+   *     weight decay
    */
   record Gradients(Operand<TFloat32> loss, CellWeights weights) {}
 
@@ -152,7 +153,7 @@ public final class LanguageModel {
   /**
    * Computes the {@linkplain ChoiceGradients#of gradients of choices}.
    *
-   * @param dOutputs gradient of the outputs o from the softmax, [T*B, H]
+   * @param dOutputs the gradient of the softmax loss with respect to the cell's outputs, [T*B, H]
    */
   Operand<TFloat32> choiceGradients(Operand<TFloat32> dOutputs, Operand<TFloat32> edges) {
     TensorList dValues =
@@ -160,7 +161,10 @@ public final class LanguageModel {
     return new ChoiceGradients(recurrence, trace, dValues).of(projection, edges);
   }
 
-  /** Returns the part of {@code dh_t} that comes from the softmax and the penalties: [T, B, H]. */
+  /**
+   * Returns the part of the hidden states' gradient that comes from the softmax and the penalties:
+   * [T, B, H].
+   */
   private Operand<TFloat32> statesGradient(Operand<TFloat32> dOutputs, Penalties penalties) {
     ActivationPenalty penalty = new ActivationPenalty(tf, penalties);
     Operand<TFloat32> read =
@@ -168,7 +172,10 @@ public final class LanguageModel {
     return penalty.addToStates(DropoutInput.apply(tf, read, dropout.output()), states);
   }
 
-  /** Adds {@code dx = dz W_x^T} to the rows of the tokens: [V, E]. */
+  /**
+   * Adds each token's input gradient {@code dx = dz W_x^T} to that token's row of the embedding
+   * gradient, [V, E].
+   */
   private Operand<TFloat32> embeddingGradient(Operand<TFloat32> dz, Operand<TFloat32> dEmbedding) {
     Operand<TFloat32> dWords =
         inputDropout(tf.linalg.matMul(dz, weights.input(), MatMul.transposeB(true)));

@@ -3,10 +3,10 @@ package org.actornas.worker.cell;
 /**
  * The score of a cell on a minibatch.
  *
- * @param totalLoss sum of the negative log-likelihoods of the targets, in nats; non-finite if the
- *     weights or the state are non-finite
+ * @param totalLoss the sum of the negative log-likelihoods of the targets, in nats; non-finite if
+ *     the weights or the state are non-finite
  * @param tokens the number of targets that were scored
- * @param carry h_T, the hidden state for the next minibatch, [B, H] row-major
+ * @param carry the hidden state to pass to the next minibatch, [B, H] row-major
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
 public record MinibatchScore(double totalLoss, long tokens, float[] carry) {

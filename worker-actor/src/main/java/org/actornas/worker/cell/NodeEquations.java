@@ -8,48 +8,49 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /**
- * The equations of a node and their gradients. A node reads the value p of its parent and {@code z
- * = p W}.
+ * The equations of a node and their gradients. A node takes its parent's value p and computes the
+ * pre-activation {@code z = p W}.
  *
- * <p>Highway: {@code [u; c] = z}, {@code v = sigmoid(c) * act(u) + (1 - sigmoid(c)) * p}. Plain:
- * {@code v = act(z)}.
+ * <p>A highway node splits z into two halves, u and c. Its value is {@code v = sigmoid(c) * act(u)
+ * + (1 - sigmoid(c)) * p}. A plain node's value is {@code v = act(z)}.
  */
 record NodeEquations(NodeForm form) {
 
   /**
-   * The value of a node, and two values that its gradient needs, [B, H] each.
+   * A node's output and the intermediate values needed for backpropagation, [B, H] each.
    *
-   * @param value v
-   * @param activated act(u); for a plain node this is v
-   * @param gate sigmoid(c) of a highway node; null for a plain node
+   * @param value the node's value v
+   * @param activated the activation's output act(u), which equals v for a plain node
+   * @param gate the highway gate sigmoid(c); null for a plain node
    */
   record Value(
       Operand<TFloat32> value, Operand<TFloat32> activated, @Nullable Operand<TFloat32> gate) {}
 
   /**
-   * The gradient of a node's value, and the gradients that follow from it, [B, H] each.
+   * The gradients with respect to a node's output and inputs, [B, H] each.
    *
-   * @param value gradient of v
-   * @param z the gradients of the parts of z
-   * @param past gradient of the parent's value through the highway; empty for a plain node
+   * @param value the gradient of the node's value v
+   * @param z one gradient for each {@linkplain NodeEquations#parts part} of the pre-activation z
+   * @param viaHighway the gradient that reaches the parent through the highway connection; empty
+   *     for a plain node
    */
   record Gradient(
-      Operand<TFloat32> value, List<Operand<TFloat32>> z, List<Operand<TFloat32>> past) {}
+      Operand<TFloat32> value, List<Operand<TFloat32>> z, List<Operand<TFloat32>> viaHighway) {}
 
   boolean isHighway() {
     return form == NodeForm.HIGHWAY;
   }
 
-  /** The number of H-column parts of z: u and c, or u alone. */
+  /** The number of parts of z: two for a highway node (u and c), one for a plain node. */
   int parts() {
     return form.columns(1);
   }
 
   /**
-   * Computes {@code v} as {@code p + sigmoid(c) (act(u) - p)}.
+   * Computes a node's value from its pre-activation.
    *
-   * @param z the parts of z, [B, H] each
-   * @param parent p, [B, H]
+   * @param z the {@linkplain #parts parts} of the pre-activation, [B, H] each
+   * @param parent the parent's value p, [B, H]
    */
   Value value(
       Ops tf, Wiring.Values values, int node, List<Operand<TFloat32>> z, Operand<TFloat32> parent) {
@@ -61,20 +62,23 @@ record NodeEquations(NodeForm form) {
     return new Value(highway(tf, activated, gate, parent), activated, gate);
   }
 
-  /** {@code p + g (a - p)}. */
+  /**
+   * Mixes the activation's output with the parent's value: {@code parent + gate (activated -
+   * parent)}.
+   */
   Operand<TFloat32> highway(
       Ops tf, Operand<TFloat32> activated, Operand<TFloat32> gate, Operand<TFloat32> parent) {
     return tf.math.add(parent, tf.math.mul(gate, tf.math.sub(activated, parent)));
   }
 
   /**
-   * Computes the gradients. Highway, with a = act(u) and g = sigmoid(c): {@code du = dv g act'(u)},
-   * {@code dc = dv (a - p) g (1 - g)}, and the parent gets {@code dv (1 - g)} through the highway.
-   * Plain: {@code dz = dv act'(z)}.
+   * Backpropagates through a node. For a highway node, let a = act(u) and g = sigmoid(c). Then
+   * {@code du = dv g act'(u)} and {@code dc = dv (a - p) g (1 - g)}. The parent receives {@code dv
+   * (1 - g)} through the highway connection. For a plain node, {@code dz = dv act'(z)}.
    *
-   * @param activated a, [B, H]
-   * @param gate g of a highway node, [B, H]
-   * @param parent p, [B, H]
+   * @param activated the activation's output a, [B, H]
+   * @param gate the highway gate g, [B, H]; null for a plain node
+   * @param parent the parent's value p, [B, H]
    */
   Gradient gradient(
       Ops tf,

@@ -13,9 +13,11 @@ import org.tensorflow.types.TInt32;
  * {@link BackwardPass}.
  *
  * @param wiring the architecture of the cell
- * @param matrices for each group of k nodes, their matrices side by side, [H, k C]
- * @param text provides the number of time steps T and the first state h_0
- * @param stateMask dropout mask for h_{t-1} in the product with W_h, [B, H]
+ * @param matrices one matrix per {@linkplain Wiring#groups node group}, which holds the nodes'
+ *     weight matrices side by side. For k nodes, its shape is [H, k C]
+ * @param text the minibatch, which provides the number of time steps T and the initial state h_0
+ * @param stateMask the dropout mask for the previous hidden state, [B, H]. It applies only where
+ *     the state is multiplied by the recurrent matrix
  */
 record Recurrence(
     GraphScope scope,
@@ -26,7 +28,6 @@ record Recurrence(
     TextInput text,
     @Nullable Operand<TFloat32> stateMask) {
 
-  /** Computes the products of each time step. */
   RowProducts products() {
     return RowProducts.of(text.hidden());
   }
@@ -46,13 +47,16 @@ record Recurrence(
     return stateMask == null ? state : step.tf().math.mul(state, step.get(stateMask));
   }
 
-  /** Creates a list for the nodes of all time steps. Node j in step t has index t N + j. */
+  /**
+   * Creates a list with one slot per node and time step. Node j in step t has index {@code t * N +
+   * j}.
+   */
   TensorList nodeList() {
     Ops tf = scope.tf();
     return TensorList.reserve(tf, tf.math.mul(text.steps(), tf.constant(wiring.nodes())));
   }
 
-  /** Returns the indices of the nodes of one time step in a {@link #nodeList}: N scalars. */
+  /** Returns each node's {@link #nodeList} index at the given time step, as N scalars. */
   List<Operand<TInt32>> places(Ops tf, Operand<TInt32> time) {
     int nodes = wiring.nodes();
     Operand<TInt32> first = tf.math.mul(time, tf.constant(nodes));

@@ -1,11 +1,11 @@
 package org.actornas.worker.cell;
 
 /**
- * The regularization of training.
+ * Regularization settings for training.
  *
- * @param maxHiddenNorm maximum L2 norm of each row of h_t, also in evaluation; infinity for no
- *     limit
- * @param maxGradientNorm maximum global norm of the gradient
+ * @param maxHiddenNorm the maximum L2 norm of each row of the hidden state; infinity for no limit.
+ *     The limit also applies in evaluation
+ * @param maxGradientNorm the maximum global norm of the gradient
  */
 public record Regularization(
     Dropouts dropouts, Penalties penalties, float maxHiddenNorm, float maxGradientNorm) {

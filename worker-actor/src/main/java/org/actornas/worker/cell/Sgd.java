@@ -13,8 +13,9 @@ import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TType;
 
 /**
- * Stochastic gradient descent with clipping: {@code w -= lr min(1, r / |g|) g}. The gradient g
- * includes the decay {@code l2 w}, and |g| is its norm over all registered weights.
+ * Stochastic gradient descent with clipping: {@code w -= lr min(1, r / |g|) g}. Here lr is the
+ * learning rate and r is the maximum gradient norm. The gradient g includes the weight decay {@code
+ * l2 w}. Its norm |g| is taken over all registered weights.
  */
 public final class Sgd {
   private final Ops tf;
@@ -52,37 +53,38 @@ public final class Sgd {
     updates.add(rate -> tf.resourceScatterSub(handle, ids, tf.math.mul(g, rate)));
   }
 
-  /** {@code g + l2 w}. */
+  /** Adds weight decay to a gradient: {@code g + l2 w}. */
   private Operand<TFloat32> decayed(Operand<TFloat32> gradient, Operand<TFloat32> values) {
     return l2 == 0 ? gradient : tf.math.add(gradient, tf.math.mul(values, tf.constant(l2)));
   }
 
   /**
-   * @param norm |g| before clipping, a scalar
+   * @param norm the gradient's norm before clipping, a scalar
    * @param applied whether the weights change, a scalar
    * @param updates the operations that update the weights
    */
   record Step(Operand<TFloat32> norm, Operand<TBool> applied, List<Op> updates) {}
 
   /**
-   * Changes the weights if the loss and the norm are finite.
+   * Builds an update step, which changes the weights only if the loss and the gradient's norm are
+   * finite.
    *
-   * @param maxNorm r
-   * @param learningRate lr, a scalar
+   * @param maxNorm the maximum gradient norm r
+   * @param learningRate the learning rate lr, a scalar
    */
   Step step(float maxNorm, Operand<TFloat32> loss, Operand<TFloat32> learningRate) {
     Operand<TFloat32> norm = norm();
     Operand<TBool> finite = tf.math.logicalAnd(tf.math.isFinite(loss), tf.math.isFinite(norm));
-    // a norm of zero gives infinity, so the factor is 1
+    // If the norm is zero, the division gives infinity and the clipping factor is 1.
     Operand<TFloat32> clip =
         tf.math.minimum(tf.constant(1f), tf.math.div(tf.constant(maxNorm), norm));
-    // If the step is dropped, TensorFlow skips the rate and therefore all updates.
+    // All updates depend on the switch's true branch, so a non-finite step skips them.
     SwitchCond<TFloat32> rate = tf.switchCond(tf.math.mul(learningRate, clip), finite);
     return new Step(
         norm, finite, updates.stream().map(update -> update.apply(rate.outputTrue())).toList());
   }
 
-  /** {@code |g| = sqrt(sum of g^2)}. */
+  /** Returns the global L2 norm of all gradients. */
   private Operand<TFloat32> norm() {
     List<Operand<TFloat32>> halfSquares = new ArrayList<>();
     gradients.forEach(gradient -> halfSquares.add(tf.nn.l2Loss(gradient)));

@@ -10,8 +10,9 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * The negative log-likelihood of the targets under {@code softmax(o D^T + b)}, where D is the
- * decoder, or the embedding if the two are tied.
+ * The negative log-likelihood of the targets under {@code softmax(o D^T + b)}. Here o holds the
+ * cell's outputs and b is the bias. D is the decoder matrix, which equals the embedding if the
+ * weights are tied.
  */
 public final class SoftmaxLoss {
   /** The largest per-token loss, in nats, that keeps the exponentials safe from overflow. */
@@ -36,7 +37,7 @@ public final class SoftmaxLoss {
     this.targets = targets;
   }
 
-  /** {@code o D^T + b}: [T*B, V]. */
+  /** Returns the logits {@code o D^T + b}, with shape [T*B, V]. */
   public Operand<TFloat32> logits() {
     return logits(outputs);
   }
@@ -48,9 +49,9 @@ public final class SoftmaxLoss {
   /**
    * The model's predictions. The probabilities are {@code p = e / Z}.
    *
-   * @param exponentials e, [T*B, V]
-   * @param sums Z, the sum of each row of e, [T*B]
-   * @param losses -log p(y), [T*B]
+   * @param exponentials the unnormalized probabilities e, [T*B, V]
+   * @param sums the normalizers Z, which are the row sums of e, [T*B]
+   * @param losses the negative log-likelihood of each target, [T*B]
    */
   private record Prediction(
       Operand<TFloat32> exponentials, Operand<TFloat32> sums, Operand<TFloat32> losses) {}
@@ -76,9 +77,10 @@ public final class SoftmaxLoss {
   }
 
   /**
-   * Computes {@code e = exp(logits - l)} and {@code -log p(y) = log Z}, where l is the logit of the
-   * target. A single product gives {@code logits - l = [o, 1, -l] [D, b, 1]^T}. This saves most
-   * passes over the matrix [T*B, V].
+   * Computes the softmax after subtracting the target's logit l from each row. With {@code e =
+   * exp(logits - l)}, a token's loss is the logarithm of its row sum Z. A single matrix product
+   * also adds the bias and subtracts l: {@code logits - l = [o, 1, -l] [D, b, 1]^T}. This avoids
+   * several passes over the large [T*B, V] matrix.
    */
   private Prediction relativeToTargets() {
     Operand<TFloat32> l =
@@ -112,7 +114,7 @@ public final class SoftmaxLoss {
     return tf.expandDims(vector, tf.constant(1));
   }
 
-  /** {@code - sum of log p(y)}, a scalar. */
+  /** Returns the total loss of all targets, as a scalar. */
   Operand<TFloat32> total() {
     return tf.reduceSum(predict().losses(), tf.constant(0));
   }
@@ -120,10 +122,10 @@ public final class SoftmaxLoss {
   /**
    * The loss and its gradients.
    *
-   * @param mean mean of -log p(y), a scalar
-   * @param dOutputs do, [T*B, H]
-   * @param dDecoder dD, [V, H]
-   * @param dBias db, [V]
+   * @param mean the mean loss per token, a scalar
+   * @param dOutputs the gradient of the cell's outputs, [T*B, H]
+   * @param dDecoder the gradient of the decoder matrix, [V, H]
+   * @param dBias the gradient of the bias, [V]
    */
   record WithGradients(
       Operand<TFloat32> mean,
@@ -132,10 +134,11 @@ public final class SoftmaxLoss {
       Operand<TFloat32> dBias) {}
 
   /**
-   * {@code dlogits = (p - onehot(y)) / (T B)}, {@code do = dlogits D}, {@code dD = dlogits^T o},
-   * {@code db = sum over rows of dlogits}. The two terms of dlogits are multiplied separately, and
-   * the division by Z is applied to the small matrices. So e is the only matrix of size [T*B, V] in
-   * memory.
+   * Computes the mean loss and its gradients. For probabilities p and targets y, the gradient of
+   * the logits is {@code dlogits = (p - onehot(y)) / (T B)}. It follows that {@code do = dlogits
+   * D}, {@code dD = dlogits^T o} and {@code db = sum over rows of dlogits}. To save memory, dlogits
+   * is never materialized. Instead, each product is computed separately for p and for onehot(y).
+   * The softmax normalization is applied to the smaller matrices, not to the [T*B, V] matrix.
    */
   WithGradients meanWithGradients() {
     Prediction prediction = predict();

@@ -10,9 +10,9 @@ import org.tensorflow.types.family.TType;
  * A list of matrices inside a graph. Elements are references, so setting or getting an element
  * copies nothing.
  *
- * @param handle TensorFlow's list
- * @param elementShape rows and columns of an element, -1 if unknown. If the shape is known, an
- *     element that was never set is a matrix of zeros
+ * @param handle the handle of the underlying TensorFlow list
+ * @param elementShape the numbers of rows and columns of each matrix; -1 if unknown. If the shape
+ *     is known, an element that was never set is a matrix of zeros
  */
 record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
 
@@ -39,7 +39,7 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
     return tf.tensorListGetItem(handle, index, elementShape, TFloat32.class);
   }
 
-  /** Copies the elements at {@code indices}: [indices, rows, columns]. */
+  /** Stacks the elements at {@code indices} into a tensor of shape [indices, rows, columns]. */
   Operand<TFloat32> gather(Ops tf, Operand<TInt32> indices) {
     return tf.tensorListGather(handle, indices, elementShape, TFloat32.class);
   }

@@ -10,13 +10,13 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * A minibatch and the hidden state before it, as tensors.
+ * A minibatch and its initial hidden state, as tensors.
  *
- * @param hidden H
- * @param steps T, a scalar
- * @param tokens x, [T*B]
- * @param targets y, [T*B]
- * @param carry h_0, [B, H]
+ * @param hidden the hidden size H
+ * @param steps the number of time steps T, a scalar
+ * @param tokens the ids of the input tokens, [T*B]
+ * @param targets the ids of the tokens to predict, [T*B]
+ * @param carry the initial hidden state h_0, [B, H]
  */
 public record TextInput(
     int hidden,
@@ -55,12 +55,12 @@ public record TextInput(
         .array(carry, Shape.of(minibatch.batch(), hidden), state);
   }
 
-  /** Separates the rows of the time steps: [T*B, columns] becomes [T, B, columns]. */
+  /** Reshapes [T*B, columns] to [T, B, columns]. */
   Operand<TFloat32> byStep(Ops tf, Operand<TFloat32> rows, int columns) {
     return tf.reshape(rows, tf.stack(List.of(steps, tf.constant(-1), tf.constant(columns))));
   }
 
-  /** Joins the rows of all time steps: [T, B, columns] becomes [T*B, columns]. */
+  /** Reshapes [T, B, columns] to [T*B, columns]. */
   static Operand<TFloat32> rows(Ops tf, Operand<TFloat32> matrices, int columns) {
     return tf.reshape(matrices, tf.constant(new int[] {-1, columns}));
   }

@@ -14,8 +14,8 @@ import org.tensorflow.types.family.TType;
 
 /**
  * A loop over the time steps 0 to T-1 in a graph. Its body is a separate graph that can only use
- * tensors that were passed in. A tensor that a step sets is a variable of the loop. All other
- * tensors are constants.
+ * the tensors passed to the {@code in} methods. If the body assigns a new value to a tensor, that
+ * tensor becomes a loop variable. All other tensors stay constant.
  */
 final class TimeLoop {
   private final GraphScope scope;
@@ -26,7 +26,7 @@ final class TimeLoop {
   private Output<?>[] results = {};
 
   /**
-   * @param steps T, a scalar
+   * @param steps the number of time steps T, a scalar
    */
   TimeLoop(GraphScope scope, Operand<TInt32> steps) {
     this.scope = scope;
@@ -108,7 +108,7 @@ final class TimeLoop {
       this.anyShape = TensorList.anyShape(tf);
     }
 
-    /** Adds operations to the body. */
+    /** Returns the builder that adds operations to the loop body. */
     Ops tf() {
       return tf;
     }

@@ -24,7 +24,7 @@ public final class TrainingGraph {
   private final Sgd.Step descent;
 
   /**
-   * @param random draws the dropout masks; created with the run's seed
+   * @param random the run's seeded generator, used for dropout masks
    */
   public TrainingGraph(
       GraphScope scope,
@@ -61,9 +61,11 @@ public final class TrainingGraph {
   /**
    * Trains on a minibatch.
    *
-   * @param run a session run with any architecture input already fed
+   * @param run the session run to use. If the graph has an {@link ArchitectureInput}, the caller
+   *     must already have fed the cell
    * @param state the hidden state before the minibatch, [B, H] row-major
-   * @param counter selects the dropout masks; must be different for each step of a run
+   * @param counter a number that seeds the dropout masks. It must be different for each step of a
+   *     run
    */
   public TrainingStep train(
       Feeds run, Minibatch minibatch, float[] state, float rate, long counter) {

@@ -11,13 +11,13 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.family.TType;
 
 /**
- * Weights that a session stores, and the operations on them. Write the weights before you read
- * them.
+ * A TensorFlow variable with its read and write operations. It must be written before the first
+ * read.
  *
- * @param handle TensorFlow's variable
- * @param value reads the weights
+ * @param handle the resource handle
+ * @param value the operation that reads the weights
  * @param input the placeholder for new weights
- * @param assignment stores the new weights
+ * @param assignment the operation that stores the new weights
  */
 public record Variable(
     Operand<? extends TType> handle,
@@ -50,7 +50,7 @@ public record Variable(
     }
   }
 
-  /** Replaces the weights, row-major. */
+  /** Replaces the weights with {@code values}, given in row-major order. */
   public void write(Feeds run, float[] values) {
     run.array(input, shape, values).target(assignment).run().close();
   }

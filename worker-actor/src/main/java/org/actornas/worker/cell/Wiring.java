@@ -5,16 +5,16 @@ import org.actornas.protocol.architecture.RecurrentCell;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
-/** The architecture of a cell in its graph: the parent and the activation of each node. */
+/** Supplies each node's parent and activation to the TensorFlow graph. */
 public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
 
   /** The number of nodes, N. */
   int nodes();
 
   /**
-   * Partitions the nodes into groups. The nodes of a group read the same value, so they share a
-   * matrix product. The first group is node 0, which reads h_{t-1}. Each other group reads a node
-   * of an earlier group.
+   * Partitions the nodes into groups. The nodes of a group have the same input, so one matrix
+   * multiplication serves them all. The first group contains only node 0, whose input is the
+   * previous hidden state. Every later group takes its input from a node in an earlier group.
    */
   List<List<Integer>> groups();
 
@@ -24,16 +24,17 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
   Values values(TimeLoop.Step step);
 
   /**
-   * Returns the gradients at the beginning of the backward pass of a time step. They are {@code dv
-   * = dm / n} for the n averaged nodes, and zero for all other nodes.
+   * Returns the initial node gradients for backpropagating through one time step. The cell's output
+   * is the mean of n nodes, so each of those starts with {@code dMean / n}. All other nodes start
+   * with zero.
    *
-   * @param dMean gradient of the mean, [B, H]
+   * @param dMean the gradient of the cell's output before norm clipping, [B, H]
    */
   Gradients gradients(TimeLoop.Step step, Operand<TFloat32> dMean);
 
   /** The values of the nodes in one time step, [B, H] each. */
   interface Values {
-    /** {@code act(u)} of a node. */
+    /** Applies a node's activation function to {@code u}. */
     Operand<TFloat32> activated(int node, Operand<TFloat32> u);
 
     void add(int node, Operand<TFloat32> value);
@@ -41,13 +42,16 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
     /** Returns the value of a group's parent. Undefined for the first group. */
     Operand<TFloat32> parent(int group);
 
-    /** {@code m = 1/n sum of v_j} over the n nodes of {@link RecurrentCell#averaged}. */
+    /** Returns the mean value of the nodes listed by {@link RecurrentCell#averaged}. */
     Operand<TFloat32> mean();
   }
 
   /** The gradients of the nodes' values in one time step, [B, H] each. */
   interface Gradients {
-    /** {@code du = dy act'(u)} of a node, where {@code y = act(u)}. */
+    /**
+     * Backpropagates through a node's activation function. Returns {@code du = dy act'(u)}, where
+     * {@code y = act(u)}.
+     */
     Operand<TFloat32> activation(int node, Operand<TFloat32> y, Operand<TFloat32> dy);
 
     /**
@@ -57,12 +61,12 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
     Operand<TFloat32> value(int node);
 
     /**
-     * Adds the gradients of a group to that of its parent.
+     * Adds a group's contribution to the gradient of its parent node.
      *
-     * @param through gradient that reaches the parent through the weight matrix
-     * @param past gradients through the highway, one for each node of the group; none for plain
-     *     nodes
+     * @param through the gradient that reaches the parent through the weight matrix
+     * @param viaHighway the gradients that reach the parent through the highway connections, one
+     *     per node of the group. The list is empty for plain nodes
      */
-    void addToParent(int group, Operand<TFloat32> through, List<Operand<TFloat32>> past);
+    void addToParent(int group, Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway);
   }
 }

@@ -5,10 +5,16 @@
  * <p>The comments use these symbols:
  *
  * <ul>
- *   <li>T time steps, B parallel streams, V words, N nodes of a cell
- *   <li>E numbers in the embedding of a word, H numbers in a hidden state
- *   <li>C columns in the matrix of a node: 2H for highway nodes, H for plain ones
- *   <li>dx the gradient of the loss with respect to x
+ *   <li>T is the number of time steps, and B is the number of parallel text streams (the batch
+ *       size).
+ *   <li>V is the vocabulary size, and N is the number of nodes in a cell.
+ *   <li>E is the embedding size, and H is the hidden size.
+ *   <li>C is the number of columns in a node's matrix: 2H for highway nodes, H for plain ones.
+ *   <li>k is the number of nodes in a group, which is a set of nodes with the same input.
+ *   <li>x_t is the cell's input at time step t, and h_t is its hidden state.
+ *   <li>W_x is the input matrix, and W_h is the recurrent matrix.
+ *   <li>dx is the gradient of the loss with respect to x.
+ *   <li>Square brackets give the shape of a tensor, as in [B, H].
  * </ul>
  */
 @NullMarked

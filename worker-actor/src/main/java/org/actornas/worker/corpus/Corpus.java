@@ -23,7 +23,7 @@ public final class Corpus {
   private final Part test;
   private final String hash;
 
-  /** How often each token id occurs in each split, [V]. */
+  /** The token frequencies of each split, indexed by token id. */
   private final Map<Split, int[]> counts = new EnumMap<>(Split.class);
 
   /**
@@ -36,7 +36,7 @@ public final class Corpus {
   public record Part(String source, int[] tokens) {}
 
   /**
-   * @param name shown to users; not part of the hash
+   * @param name the name that users see; not part of the hash
    * @throws IllegalArgumentException if a part has a token id that the vocabulary lacks
    */
   public Corpus(String name, Vocabulary vocabulary, Part train, Part valid, Part test) {
@@ -78,10 +78,10 @@ public final class Corpus {
   }
 
   /**
-   * Identifies the corpus, so that two nodes can check that they have the same one. This is the
-   * SHA-256, in hex, of four lists: the vocabulary and the tokens of train, valid and test. Each
-   * list starts with its length, and each word with its number of bytes in UTF-8. Integers have 4
-   * bytes, big-endian.
+   * Identifies the corpus, so that two nodes can check that they have the same one. The hash is the
+   * hexadecimal SHA-256 of four lists: the vocabulary and the tokens of the three splits. Each list
+   * is prefixed with its length, and each word with its UTF-8 byte count. Integers are 4 bytes,
+   * big-endian.
    */
   public String hash() {
     return hash;
@@ -91,9 +91,9 @@ public final class Corpus {
    * The perplexity of a model that knows only how often each token occurs in the training split.
    * Any language model should be better.
    *
-   * @return exp of the mean negative log probability over all tokens of the split, where {@code
-   *     p(w) = (count of w in train + 1) / (tokens of train + V)} and V is the size of the
-   *     vocabulary
+   * @return the perplexity over all tokens of the split. The probabilities use add-one smoothing:
+   *     {@code p(w) = (count of w in train + 1) / (tokens of train + V)}, where V is the size of
+   *     the vocabulary
    */
   public double unigramPerplexity(Split split) {
     double total = (double) tokens(Split.TRAIN).length + vocabulary.size();
@@ -136,9 +136,9 @@ public final class Corpus {
   /**
    * Checks that a split is long enough for parallel streams.
    *
-   * @param key the configuration key for the number of streams, for the error message
+   * @param key the configuration key to name in the error message
    * @param count the number of streams
-   * @param steps the smallest allowed number of positions in each stream
+   * @param steps the minimum number of time steps that each stream must provide
    * @throws CorpusException if the split has fewer than {@code count * (steps + 1)} tokens. The
    *     extra token in each stream serves only as a target
    */

@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads and writes a corpus in a folder with one file for each of train, valid and test. The files
- * are named like {@code train.txt}, like {@code ptb.train.txt} (Penn Treebank) or like {@code
+ * Reads and writes a corpus in a folder with one file per split: training, validation and test. The
+ * files are named like {@code train.txt}, like {@code ptb.train.txt} (Penn Treebank) or like {@code
  * wiki.train.tokens} (WikiText).
  *
- * <p>The text is UTF-8 with one sentence a line. ASCII white space separates the words. The words
- * are not changed. The token {@code <eos>} is added at the end of every line, even of an empty one.
+ * <p>The text is UTF-8 with one sentence per line. ASCII white space separates the words. The words
+ * are not changed. The token {@code <eos>} is appended to every line, including empty lines.
  */
 public final class CorpusFolder {
   private CorpusFolder() {}
 
   /**
-   * Reads a corpus. The vocabulary is made from the training split. All other words become {@code
-   * <unk>}.
+   * Reads a corpus. The vocabulary is made from the training split. Words outside the vocabulary
+   * become {@code <unk>}.
    *
-   * @param maxVocabulary the number of words to keep, {@code <unk>} and {@code <eos>} included. The
-   *     most frequent words are kept. 0 for all words
+   * @param maxVocabulary how many of the most frequent words to keep, including {@code <unk>} and
+   *     {@code <eos>}; 0 for no limit
    * @throws CorpusException if the folder or a split is missing, or two files match one split; if a
    *     file is unreadable, empty or not UTF-8; or if a word is unknown and the vocabulary has no
    *     {@code <unk>}
@@ -41,8 +41,8 @@ public final class CorpusFolder {
   }
 
   /**
-   * Writes a corpus to {@code train.txt}, {@code valid.txt} and {@code test.txt}. Without a
-   * vocabulary limit, {@link #load} reads the same corpus back.
+   * Writes a corpus to {@code train.txt}, {@code valid.txt} and {@code test.txt}. {@link #load}
+   * restores the same corpus if {@code maxVocabulary} is 0.
    *
    * @param folder the destination, created if necessary
    * @throws FileAlreadyExistsException if one of the files exists. Then nothing is written

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Splits a WordNet gloss into sentences and prepares them like those of the Penn Treebank: lower
- * case, no punctuation, numbers as {@code N}.
+ * Splits a WordNet gloss into sentences and normalizes them in the style of the Penn Treebank:
+ * lower case, no punctuation, numbers as {@code N}.
  */
 final class GlossText {
   private static final Pattern NUMBER = Pattern.compile("\\d(?:[.,]?\\d)*");
@@ -21,7 +21,8 @@ final class GlossText {
    * The sentences of a gloss: its definition, then each of its quoted examples. The text between
    * and after the examples is left out. Sentences without words are left out too.
    *
-   * @param gloss such as {@code not wide; "a narrow road"; "narrow is the way"- anonymous}
+   * @param gloss the raw gloss, such as {@code not wide; "a narrow road"; "narrow is the way"-
+   *     anonymous}
    */
   static List<String> sentences(String gloss) {
     List<String> sentences = new ArrayList<>();
@@ -40,11 +41,11 @@ final class GlossText {
   }
 
   /**
-   * The words of a sentence, separated by single blanks. A word consists of letters a to z and
-   * numbers. A single apostrophe or hyphen inside a word stays, so {@code know-how} and {@code
-   * dante's} are one word each. A number becomes {@code N}, including any {@code .} or {@code ,}
-   * between its digits: {@code 1,000} becomes {@code N}, and {@code 19th} becomes {@code Nth}. All
-   * other characters separate words.
+   * The words of a sentence, separated by single spaces. A word consists of letters a to z and
+   * numbers. A single apostrophe or hyphen inside a word is preserved, so {@code know-how} and
+   * {@code dante's} are one word each. A number becomes {@code N}, including any {@code .} or
+   * {@code ,} between its digits: {@code 1,000} becomes {@code N}, and {@code 19th} becomes {@code
+   * Nth}. All other characters separate words.
    */
   private static String words(String sentence) {
     String text = NUMBER.matcher(sentence.toLowerCase(Locale.ROOT)).replaceAll("N");

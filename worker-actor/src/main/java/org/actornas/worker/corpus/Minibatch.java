@@ -1,12 +1,12 @@
 package org.actornas.worker.corpus;
 
 /**
- * T steps of B parallel streams of text, time-major: element {@code t * B + b} is step t of stream
- * b.
+ * A minibatch of B text streams with T time steps each. The layout is time-major: element {@code t
+ * * B + b} is step t of stream b.
  *
- * @param steps T
- * @param batch B
- * @param inputs token ids, [T*B]
+ * @param steps the number of time steps, T
+ * @param batch the number of streams, B
+ * @param inputs the ids of the input tokens, [T*B]
  * @param targets the token that follows each input, [T*B]
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
  *
  * @param name the name of the text, for error messages
  * @param words the distinct words, by number
- * @param firstLines the line in which each word first appears, from 1
- * @param numbers the number of each word of the text, including {@code <eos>}
+ * @param firstLines the 1-based line number of each word's first occurrence
+ * @param numbers the text as a sequence of word numbers, including {@code <eos>}
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody changes the arrays, which may be large
 record NumberedText(String name, List<String> words, int[] firstLines, int[] numbers) {

@@ -4,8 +4,9 @@ import java.util.AbstractList;
 import java.util.List;
 
 /**
- * A text split into B contiguous streams of equal length, which are read in parallel. The caller
- * tracks the position. Position k of a stream has token k as input and token k + 1 as target.
+ * A text that is divided into B contiguous streams of equal length, which are read in parallel. The
+ * caller tracks the position. Position k of a stream has token k as input and token k + 1 as
+ * target.
  */
 public final class Streams {
   private final int[] tokens;
@@ -13,8 +14,8 @@ public final class Streams {
   private final int tokensPerStream; // L
 
   /**
-   * @param tokens must not change afterwards
-   * @param batch B
+   * @param tokens the token ids; the caller must not modify the array afterwards
+   * @param batch the number of streams, B
    * @throws IllegalArgumentException if there are fewer than 2B tokens, because each stream needs
    *     an input and a target
    */
@@ -42,7 +43,7 @@ public final class Streams {
     return tokensPerStream - 1;
   }
 
-  /** The number of tokens at the end of the text that are in no stream. It is less than B. */
+  /** The number of tokens left over after dividing the text into equal streams; less than B. */
   public int leftOut() {
     return tokens.length - batch * tokensPerStream;
   }
@@ -56,7 +57,7 @@ public final class Streams {
    * Returns a minibatch that starts at {@code position}.
    *
    * @param position 0 to {@link #length} - 1
-   * @param steps the number of positions, truncated at the end of the streams
+   * @param steps the number of time steps; the minibatch is shorter if the streams end first
    */
   public Minibatch at(int position, int steps) {
     if (position < 0 || position >= length() || steps < 1) {

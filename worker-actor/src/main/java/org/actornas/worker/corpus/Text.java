@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.function.ObjLongConsumer;
 
 /**
- * The text of one split: UTF-8, one sentence a line, words separated by ASCII white space.
+ * The text of one split: UTF-8, one sentence per line, words separated by ASCII white space.
  *
  * @param name the name of the text, for error messages
  */
@@ -28,7 +28,7 @@ record Text(String name, Opening open) {
   }
 
   /**
-   * Reads the words in order, and {@code <eos>} at the end of every line, even of an empty one.
+   * Passes each word to {@code reader}. Adds {@code <eos>} after every line, including empty lines.
    *
    * @param reader receives each word and its 1-based line number
    * @throws CorpusException if the text cannot be read, is not UTF-8, or has no word

@@ -13,10 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Reads text files in UTF-8. For any other file, the error says what is wrong, such as another
- * encoding.
- */
+/** Reads UTF-8 text files, with a helpful error if a file is compressed or has another encoding. */
 public final class Utf8 {
   private static final int START = 8;
 
@@ -47,8 +44,9 @@ public final class Utf8 {
   }
 
   /**
-   * Explains why the input is not UTF-8 text and what to do about it, such as {@code is compressed
-   * by gzip. Unpack it}. Returns empty for valid input.
+   * Explains why the input is not UTF-8 text. The result is meant to follow the file name in an
+   * error message, for example {@code is compressed by gzip. Unpack it}. Returns empty for valid
+   * input.
    */
   static Optional<String> fault(InputStream bytes) throws IOException {
     BufferedInputStream input = new BufferedInputStream(bytes);

@@ -13,14 +13,17 @@ public final class Vocabulary {
   /** The token for all words that the vocabulary lacks. */
   public static final String UNKNOWN = "<unk>";
 
-  /** The minimum vocabulary size limit: {@code <eos>}, {@code <unk>} and one word. */
+  /**
+   * The smallest allowed vocabulary size, which leaves room for {@code <eos>}, {@code <unk>} and
+   * one word.
+   */
   public static final int LEAST = 3;
 
   private final List<String> words;
   private final Map<String, Integer> ids;
 
   /**
-   * @param words in the order of their ids
+   * @param words the words, ordered by token id
    * @throws IllegalArgumentException if a word occurs twice
    */
   public Vocabulary(List<String> words) {
@@ -39,7 +42,6 @@ public final class Vocabulary {
     return words.size();
   }
 
-  /** The word of a token id, 0 to V-1. */
   public String word(int id) {
     return words.get(id);
   }

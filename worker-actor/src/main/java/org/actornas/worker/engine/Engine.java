@@ -10,30 +10,30 @@ import org.actornas.protocol.work.Rungs;
 import org.actornas.protocol.work.Work;
 
 /**
- * Does the work of a lease on one model. The result depends only on the work, the blocks and the
- * corpus. Callers can use any thread, but only one at a time. If a call fails, the model's weights
- * are unknown afterwards.
+ * Executes a worker's tasks on one model. The result depends only on the task, the weights and the
+ * corpus. Calls may come from any thread but must not overlap. If a call fails, the model's weights
+ * are undefined afterwards.
  */
 public interface Engine extends AutoCloseable {
 
   /**
    * The result of training.
    *
-   * @param deltas the trained values minus the base values, for every block that the work uses;
-   *     empty if all minibatches were dropped
-   * @param advanced the updated blocks (base plus delta), which still have their base versions
+   * @param deltas the change that training made to each block of the task. The list is empty if
+   *     every minibatch was dropped because of a non-finite loss or gradient
+   * @param advanced the blocks with the deltas added. They still have their old version numbers
    */
   record Training(Outcome.Trained outcome, List<BlockDelta> deltas, List<BlockValue> advanced) {}
 
   /** Receives the progress of an engine, on the engine's thread. */
   @FunctionalInterface
   interface Listener {
-    /** Called when the last minibatch or architecture begins. */
+    /** Called when the engine starts the last part of a task, such as its last minibatch. */
     void nearlyDone();
 
     /**
      * Called when the program that evaluates an architecture has reached a {@linkplain Rungs rung}.
-     * Only work with a single architecture has rungs.
+     * Never called for a task with several architectures.
      */
     default void reached(int rung, Report report) {}
   }
@@ -42,16 +42,16 @@ public interface Engine extends AutoCloseable {
   void install(List<BlockValue> blocks);
 
   /**
-   * Trains on one minibatch after another, each with a cell of its own. A minibatch starts with the
-   * hidden state in which the previous one ended. At the end of the text, training wraps around
-   * with a zero state.
+   * Trains on consecutive minibatches, one per cell. The hidden state carries over from each
+   * minibatch to the next. At the end of the text, training returns to the beginning and resets the
+   * hidden state to zero.
    *
    * @param base the blocks that the work uses, with their current values in the model
    */
   Training train(Work.TrainShared work, List<BlockValue> base, Listener listener);
 
   /**
-   * Evaluates cells on one validation minibatch, from the zero state.
+   * Evaluates cells on one validation minibatch, with a zero initial state.
    *
    * @param weightsVersion the store's version of the weights, which is copied to the result
    */

@@ -7,14 +7,13 @@ import org.actornas.worker.scratch.ScratchSettings;
 /**
  * The settings of a worker's engine.
  *
- * @param model the sizes of the shared model, and of the minibatches in shared training
+ * @param model the sizes of the shared model and of its training minibatches
  * @param output the nodes whose mean is a cell's output
  * @param evaluationStreams the number of parallel streams in a validation minibatch
- * @param scoringStreams the number of parallel streams in which the whole validation split is
- *     scored
- * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice,
- *     which some strategies learn from
- * @param scratch the settings of training from scratch, without a time budget
+ * @param scoringStreams the number of parallel streams used to score the whole validation split
+ * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
+ *     Some strategies need these gradients
+ * @param scratch the settings for training from scratch. The engine does not support a time budget
  */
 public record EngineSettings(
     ModelSettings model,

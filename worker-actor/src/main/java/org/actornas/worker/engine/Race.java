@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Finds the best of several cells on a text, without scoring every cell on the whole text. All
- * cells are scored on one minibatch after another. The leader is the best cell so far. A cell is
- * dropped when it is behind the leader by more than {@value #ERRORS} standard errors. Each such
- * decision is right with a confidence of at least 98 %. The winner is scored on the whole text.
+ * Finds the best of several cells on a text, without scoring every cell on the whole text. Each
+ * round scores the remaining cells on one more minibatch. The leader is the best cell so far. A
+ * cell is dropped when it is behind the leader by more than {@value #ERRORS} standard errors. The
+ * confidence level of this test is at least 98 %. The winner is scored on the whole text.
  *
- * <p>A comparison uses the differences between the losses of two cells on the same minibatches,
- * because losses differ more between minibatches than between cells.
+ * <p>Two cells are always compared on the same minibatches, because the loss varies more between
+ * minibatches than between cells.
  */
 final class Race {
   private static final double ERRORS = 4;
@@ -29,9 +29,7 @@ final class Race {
     this.scored = new int[cells];
   }
 
-  /**
-   * Returns the cells that must be scored on their next minibatch; empty at the end of the race.
-   */
+  /** Returns the cells to score in the next round, or an empty list if the race is over. */
   List<Integer> round() {
     int leader = leader();
     return IntStream.range(0, scored.length)
@@ -62,7 +60,7 @@ final class Race {
         : sum(winner, minibatches) + (sum(cell, seen) - sum(winner, seen)) * minibatches / seen;
   }
 
-  /** The best of the cells that were scored on the most minibatches. */
+  /** Returns the cell with the lowest loss among those that were scored on the most minibatches. */
   private int leader() {
     int most = IntStream.of(scored).max().orElseThrow();
     return IntStream.range(0, scored.length)
@@ -96,7 +94,7 @@ final class Race {
       squares += deviation * deviation;
     }
     double variance = squares / (seen - 1);
-    // the standard error of the mean over the whole text, whose first part is known
+    // the standard error of the mean, with the finite population correction
     double error = Math.sqrt(variance * (1.0 / seen - 1.0 / minibatches));
     return behind > ERRORS * error;
   }

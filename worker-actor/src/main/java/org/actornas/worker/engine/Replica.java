@@ -22,8 +22,8 @@ public final class Replica {
   private final Map<BlockName, BlockValue> held = new HashMap<>();
 
   /**
-   * Returns the versions of these blocks for a pull. The store then sends only the blocks that have
-   * changed.
+   * Returns the local version of each block, to send with a pull. The store then sends only the
+   * blocks that have changed.
    */
   public Map<BlockName, Long> known(List<BlockName> needed) {
     Map<BlockName, Long> known = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ public final class Replica {
   }
 
   /**
-   * The values of these blocks.
+   * Returns the local copies of the given blocks.
    *
    * @throws IllegalStateException if a block is not in the replica
    */
@@ -57,14 +57,14 @@ public final class Replica {
   }
 
   /**
-   * Updates the replica after a push. A block stays valid if the store applied the whole delta to
-   * the version that the worker started from. The replica discards all other pushed blocks.
+   * Updates the replica after a push. A local block still matches the store if no other push
+   * changed the block first and the store applied the whole delta. The replica discards all other
+   * pushed blocks.
    *
    * @param versions the store's versions of the blocks after the push; empty if the store ignored
    *     the push
    * @param scales the share of each delta that the store has applied, 1 for the whole delta
-   * @param advanced the pushed blocks with their values in the model and their versions before
-   *     training
+   * @param advanced the pushed blocks, with trained values but the old version numbers
    */
   public void advance(
       Map<BlockName, Long> versions, Map<BlockName, Float> scales, List<BlockValue> advanced) {

@@ -34,8 +34,8 @@ import org.actornas.worker.scratch.TrainingListener;
  */
 public final class WorkerEngine implements Engine {
   /**
-   * When training from scratch, the worker requests its next task at this fraction of the last
-   * epoch.
+   * When training from scratch, the worker requests its next task once this fraction of the last
+   * epoch is complete.
    */
   private static final double NEARLY_DONE = 0.95;
 
@@ -53,9 +53,9 @@ public final class WorkerEngine implements Engine {
   /**
    * Builds the model.
    *
-   * @param corpus must be long enough for a minibatch
+   * @param corpus the corpus, which must be long enough for a minibatch
    * @param random a generator with the run's seed
-   * @param progress counts the processed tokens, to show that a long task is advancing
+   * @param progress a counter of processed tokens, which shows that a long task is advancing
    */
   public WorkerEngine(
       EngineSettings settings,
@@ -120,9 +120,9 @@ public final class WorkerEngine implements Engine {
   }
 
   /**
-   * Computes the deltas and writes base + delta to the model. If no other worker changes the
-   * blocks, the store has the same values after the push, bit for bit. The trained values
-   * themselves can differ by a rounding error.
+   * Computes each block's delta, and then overwrites the trained values with {@code base + delta}.
+   * The two can differ by a rounding error, and the store computes the sum. The model therefore
+   * matches the store exactly after the push, unless another worker changes the blocks.
    */
   private Training advance(Outcome.Trained outcome, List<BlockValue> base) {
     if (outcome.dropped() == outcome.minibatches()) {
@@ -146,7 +146,7 @@ public final class WorkerEngine implements Engine {
 
   @Override
   public Outcome.Evaluated evaluate(Work.Evaluate work, long weightsVersion, Listener listener) {
-    // leaves out the short last minibatch, because its rewards would vary more
+    // Use only full minibatches, because the shorter last one would give noisier rewards.
     int index = (int) (work.minibatch() % (validation.length() / steps));
     Minibatch minibatch = validation.at(index * steps, steps);
     List<Double> perplexities = new ArrayList<>();
@@ -231,7 +231,7 @@ public final class WorkerEngine implements Engine {
             settings.model().shape().nodeForm(),
             corpus,
             session,
-            () -> 0)) { // without a time budget, the clock changes nothing
+            () -> 0)) { // no clock is needed without a time budget
       if (trainer.train(steps, null, Thread.currentThread()::isInterrupted) == EndReason.STOPPED) {
         throw new CancellationException("the training was interrupted");
       }

@@ -9,7 +9,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 
 /**
- * A task that a worker has a lease for, with its progress.
+ * Tracks a worker's progress on a leased task.
  *
  * <pre>
  *   WAITING ---> PULLING ---> COMPUTING ---> (done)
@@ -18,7 +18,6 @@ import org.actornas.protocol.work.Work;
  */
 public final class LeasedTask {
 
-  /** The current stage of the task. */
   enum Stage {
     WAITING,
     PULLING,
@@ -26,24 +25,26 @@ public final class LeasedTask {
     PUSHING
   }
 
-  /** The blocks of the weights that the work reads. */
+  /** The weight blocks that the task needs. */
   final List<BlockName> blocks;
 
-  /** May be replaced by a newer lease of the same task. */
+  /** The current lease. It is replaced if the controller leases the task to this worker again. */
   Lease lease;
 
   Stage stage = Stage.WAITING;
 
-  /** The minimum number of pushes that the store must have applied when it answers the pull. */
+  /**
+   * The oldest store version that the task accepts. The version is the number of applied pushes.
+   */
   long minStoreVersion;
 
-  /** The engine's values of the blocks after training. */
+  /** The blocks as they are in the engine's model after training. */
   List<BlockValue> advanced = List.of();
 
   /** Whether the engine has begun the last part of the work. */
   boolean isNearlyDone;
 
-  /** The program's last intermediate result that the worker has reported to the controller. */
+  /** The latest intermediate result sent to the controller. */
   Optional<Report> atRung = Optional.empty();
 
   /** Whether the controller has stopped the program. */

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 /** Tracks a worker's pending pulls and pushes to the weights store. */
 final class StoreRequests {
   /**
-   * The timeout is split into this many consecutive timers. If the process is suspended, only the
-   * current timer expires. After resuming, the worker still has time to handle a queued answer.
+   * The timeout is split into this many consecutive timers. If the process pauses for a long time,
+   * as in a garbage collection, only one of the timers expires. The worker then still has time to
+   * handle an answer that arrived during the pause.
    */
   private static final int PARTS = 4;
 
@@ -21,7 +22,7 @@ final class StoreRequests {
   private long last;
 
   /**
-   * @param actions receives the actions that start timers
+   * @param actions the queue to which this class adds its timer requests
    * @param onTimeout receives each task whose request is not answered in time
    */
   StoreRequests(Duration timeout, Consumer<WorkerAction> actions, Consumer<LeasedTask> onTimeout) {

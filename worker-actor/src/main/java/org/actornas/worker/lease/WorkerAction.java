@@ -31,7 +31,7 @@ public sealed interface WorkerAction {
   record Report(LeaseId lease, Outcome outcome) implements WorkerAction {}
 
   /**
-   * Tell the controller that the program of a lease has reached a {@linkplain
+   * Tell the controller that the user's program has reached a {@linkplain
    * org.actornas.protocol.work.Rungs rung}.
    */
   record ReportRung(LeaseId lease, int rung, org.actornas.protocol.work.Report report)
@@ -40,8 +40,8 @@ public sealed interface WorkerAction {
   /**
    * Give a lease back to the controller.
    *
-   * @param lost true if the task is not at fault, in which case the controller counts no failed
-   *     attempt
+   * @param lost whether the failure was unrelated to the task. Such a failure does not count
+   *     towards the task's attempt limit
    */
   record GiveBack(LeaseId lease, String reason, boolean lost) implements WorkerAction {}
 
@@ -55,14 +55,15 @@ public sealed interface WorkerAction {
    * Queue a task on the engine. {@link WorkerCore#onTrained}, {@link WorkerCore#onEvaluated} or
    * {@link WorkerCore#onEngineFailed} receives the result.
    *
-   * @param pulled the blocks that the store has sent; the engine first puts them into its model
+   * @param pulled the blocks that the store has sent; the engine loads them before it starts the
+   *     task
    * @param base all blocks that the task uses, including those in {@code pulled}
    */
   record Compute(LeasedTask task, Pulled pulled, List<BlockValue> base) implements WorkerAction {}
 
   /**
-   * Interrupt the engine, because its result is not needed any more. Only a program and training
-   * from scratch can be interrupted. All other work runs to completion.
+   * Interrupt the engine, because its result is not needed any more. The engine can be interrupted
+   * only while it runs a user's program or trains from scratch. All other work runs to completion.
    */
   record Interrupt() implements WorkerAction {}
 

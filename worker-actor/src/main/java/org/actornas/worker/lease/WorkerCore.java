@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Decides what a worker does: it requests work, pulls the weights for a task, lets the engine
- * compute, pushes the trained weights and reports the result.
+ * The worker's state machine. For each task, the worker pulls the weights, runs the engine, pushes
+ * any updates and reports the result.
  *
  * <p>The worker requests its next lease shortly before the engine is done, so that the device does
  * not wait. A worker holds at most two leases.
@@ -44,13 +44,17 @@ import org.slf4j.Logger;
  * back if the store rejects a request or does not answer in time. If the worker does not renew a
  * lease, the controller revokes it.
  *
- * <p>After calling any other method, the caller must carry out the {@link #actions}.
+ * <p>Methods only queue actions. After each call, fetch them with {@link #actions} and execute
+ * them.
  */
 public final class WorkerCore {
   private static final int MAX_TASKS = 2;
   private static final int MAX_WITHDRAWALS = 3;
 
-  /** A program that has printed its last line usually ends within this time. */
+  /**
+   * The delay before the worker reports an intermediate result. If that result was the program's
+   * last output, the program usually exits within this time.
+   */
   private static final Duration LAST_WORDS = Duration.ofMillis(100);
 
   private final String workerId;
@@ -73,7 +77,8 @@ public final class WorkerCore {
   private int failuresInARow;
 
   /**
-   * After a failure the worker takes no lease for a while, so that healthy workers get the task.
+   * Whether the worker is backing off after a failure. The pause lets a healthy worker take over
+   * the failed task.
    */
   private boolean isResting;
 
@@ -154,13 +159,16 @@ public final class WorkerCore {
     } else if (tasks.size() < MAX_TASKS) {
       tasks.add(new LeasedTask(lease, blocksOf.apply(lease.work())));
     } else {
-      return; // the next request tells the controller that nobody works on this lease
+      return; // the controller learns from the next request that the worker ignored this lease
     }
     isRequestOpen = false;
     goOn();
   }
 
-  /** Stops the worker once it holds no lease and none is in flight. */
+  /**
+   * Stops the worker after it finishes its leased tasks. These include any task that the controller
+   * has sent but the worker has not received yet.
+   */
   public void drain() {
     if (!isDraining) {
       isDraining = true;
@@ -189,8 +197,8 @@ public final class WorkerCore {
   }
 
   /**
-   * Withdraws the request for work. If the controller does not answer several withdrawals, the
-   * worker stops waiting. A lease that was on its way to the worker then expires.
+   * Withdraws the request for work. The worker gives up after several unanswered attempts. If the
+   * controller has granted a lease in the meantime, that lease expires.
    */
   private void withdraw() {
     if (withdrawals == MAX_WITHDRAWALS) {
@@ -228,7 +236,7 @@ public final class WorkerCore {
 
   // ---- tasks
 
-  /** Starts all ready tasks, and requests the next lease if the only task is nearly done. */
+  /** Starts all ready tasks. Requests another lease when the last remaining task is nearly done. */
   private void goOn() {
     LeasedTask before = null;
     for (LeasedTask task : tasks) {
@@ -285,7 +293,7 @@ public final class WorkerCore {
   /** Gives back the failed task and any other leased task. */
   private void fail(LeasedTask task, String reason, @Nullable Throwable cause, boolean lost) {
     LogEvent.WORKER_FAILED.log(log.get(), cause, workerId, task.lease.taskId(), reason);
-    // after a failure, the model's weights may differ from the store's
+    // Discard the replica, because a failure may leave the weights out of sync with the store.
     replica.forget();
     store.closeAll();
     giveBack(task.lease, reason, lost);
@@ -356,10 +364,10 @@ public final class WorkerCore {
   }
 
   /**
-   * Handles an intermediate result: the program of a task has reached a {@linkplain
+   * Handles an intermediate result: the user's program has reached a {@linkplain
    * org.actornas.protocol.work.Rungs rung}. The worker reports the result after a short delay, and
-   * only if the program is still running. A program that buffers its output prints all results on
-   * exit, and in that case only the last one counts.
+   * only if the program is still running. Some programs buffer their output and print all results
+   * just before they exit. The delay ensures that only their final result counts.
    */
   public void onRung(LeasedTask task, int rung, Report report) {
     remind(
@@ -373,7 +381,6 @@ public final class WorkerCore {
         });
   }
 
-  /** Handles the result of training. */
   public void onTrained(LeasedTask task, Engine.Training training) {
     if (!tasks.contains(task)) {
       return; // the worker has given the task back
@@ -388,7 +395,6 @@ public final class WorkerCore {
     actions.add(new WorkerAction.Push(store.open(task), task.lease.taskId(), training));
   }
 
-  /** Handles the result of an evaluation. */
   public void onEvaluated(LeasedTask task, Outcome.Evaluated outcome) {
     if (tasks.contains(task)) {
       done(task, outcome);
@@ -411,7 +417,8 @@ public final class WorkerCore {
   }
 
   /**
-   * Returns the root cause of a failure. Stops at an exception that names the device or the file.
+   * Returns the root cause of a failure. Device memory errors and I/O errors are not unwrapped,
+   * because their messages name the device or the file.
    */
   private static Throwable root(Throwable failure) {
     Throwable root = failure;

@@ -3,13 +3,13 @@ package org.actornas.worker.lease;
 import java.time.Duration;
 
 /**
- * How long a worker waits.
+ * A worker's timeout and retry delays.
  *
- * @param answerTimeout time that the controller or the store has to answer; equals the lease
- *     timeout
- * @param retryDelay time between a failure and the next request for work; doubles with each
+ * @param answerTimeout how long to wait for an answer from the controller or the store; equals the
+ *     lease timeout
+ * @param retryDelay the time between a failure and the next request for work. It doubles with each
  *     consecutive failure
- * @param maxRetryDelay upper limit of the doubled delay
+ * @param maxRetryDelay the upper limit of the retry delay
  */
 public record WorkerSettings(Duration answerTimeout, Duration retryDelay, Duration maxRetryDelay) {
   Duration delayAfter(int failuresInARow) {

@@ -1,4 +1,4 @@
-/** Decides what a worker does with its leases. No actors and no clock. */
+/** Decides what a worker does with its leases. This package uses no actors or clocks. */
 @NullMarked
 package org.actornas.worker.lease;
 

@@ -24,9 +24,10 @@ import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TType;
 
 /**
- * The shared weights as TensorFlow variables. A block that all cells use is a variable of its own.
- * The matrices of all edges are one variable {@code [edges, H, C]}. A step of training reads and
- * changes only the matrices that its cell uses.
+ * The shared weights as TensorFlow variables. Each block that is common to all cells has its own
+ * variable. The edge matrices are stacked in a single variable of shape {@code [edges, H, C]},
+ * where each matrix has H rows and C columns. A step of training reads and changes only the
+ * matrices that its cell uses.
  */
 final class ModelWeights {
   private final WeightsShape shape;
@@ -34,7 +35,7 @@ final class ModelWeights {
   private final Operand<? extends TType> edges; // [edges, H, C]
   private final Op edgesAsZeros;
   private final Operand<TInt32> edgeId;
-  private final Variable edge; // the matrix of the edge in edgeId
+  private final Variable edge; // reads and writes the edge matrix that edgeId selects
 
   ModelWeights(Ops tf, WeightsShape shape) {
     this.shape = shape;
@@ -50,7 +51,7 @@ final class ModelWeights {
                 blocks.put(block, Variable.create(tf, block.text(), dimensions));
               }
             });
-    // a search space of one node has no edge, but a variable cannot be empty
+    // Allocate one matrix even if the cell has no edges, because a variable cannot be empty.
     int edgeCount = Math.max(1, shape.nodes() * (shape.nodes() - 1) / 2);
     Shape size = Shape.of(edgeCount, shape.hidden(), shape.cellColumns());
     edges = tf.varHandleOp(TFloat32.class, size, VarHandleOp.sharedName("edges"));
@@ -79,7 +80,7 @@ final class ModelWeights {
   private final class FedCell implements CellVariables {
     private final Ops tf;
     private final ArchitectureInput architecture;
-    private final Operand<TFloat32> matrices; // of nodes 1 to N-1, [N-1, H, C]
+    private final Operand<TFloat32> matrices; // the matrices of nodes 1 to N-1, [N-1, H, C]
 
     FedCell(Ops tf, ArchitectureInput architecture) {
       this.tf = tf;
@@ -133,8 +134,8 @@ final class ModelWeights {
   }
 
   /**
-   * Prepares a session run that reads or writes a block. For an edge, feeds the edge id, because
-   * all edges are in one variable.
+   * Prepares a session run that reads or writes a block. If the block is an edge matrix, the run
+   * gets the edge's id as an input, because all edges share one variable.
    */
   private Feeds run(Session session, BlockName block) {
     Feeds run = new Feeds(session);
@@ -160,7 +161,7 @@ final class ModelWeights {
     }
   }
 
-  /** Replaces the values of a block, row-major. */
+  /** Overwrites a block with {@code values}, given in row-major order. */
   void write(Session session, BlockName block, float[] values) {
     Variable variable = variable(block);
     if (values.length != variable.shape().size()) {

@@ -19,12 +19,12 @@ import org.tensorflow.Graph;
 import org.tensorflow.Session;
 
 /**
- * The language model with shared weights omega (the paper's section 2). One graph trains and
- * evaluates any architecture of the search space.
+ * The language model with the shared weights, which section 2 of the paper calls omega. One graph
+ * trains and evaluates any architecture of the search space.
  *
  * <p>Close the model to free its native memory. All weights are zero until you {@link #write} them.
- * Only one thread may train and write at a time. The same weights, calls and number of threads give
- * the same results, bit for bit.
+ * Only one thread may train and write at a time. Results are bit-for-bit reproducible, given the
+ * same weights, calls and thread count.
  */
 public final class SharedModel implements AutoCloseable {
   private final ModelSettings settings;
@@ -42,7 +42,7 @@ public final class SharedModel implements AutoCloseable {
   /**
    * Builds the graph and opens a session on it.
    *
-   * @param random draws the dropout masks; created with the run's seed
+   * @param random the run's seeded generator, used for dropout masks
    */
   public SharedModel(
       ModelSettings settings, SessionSettings sessionSettings, CounterRandom random) {
@@ -83,12 +83,15 @@ public final class SharedModel implements AutoCloseable {
   }
 
   /**
-   * Trains on a minibatch. Changes the blocks that {@link WeightsShape#touchedBy} names for the
-   * cell, and no others.
+   * Trains on a minibatch. Updates only the blocks that the cell uses; see {@link
+   * WeightsShape#touchedBy}.
    *
-   * @param minibatch has B streams and at most T steps, as in the settings
-   * @param carry the hidden state before the minibatch, [B, H] row-major
-   * @param counter selects the dropout masks; must be different for each step of a run
+   * @param minibatch a minibatch with exactly {@link ModelSettings#batch} streams and at most
+   *     {@link ModelSettings#steps} time steps
+   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
+   *     stream
+   * @param counter a number that seeds the dropout masks. It must be different for each step of a
+   *     run
    */
   public TrainingStep train(
       RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter) {
@@ -106,7 +109,8 @@ public final class SharedModel implements AutoCloseable {
    * Scores a minibatch of any size, without dropout. A long text can be scored in pieces. Each
    * piece starts with the hidden state at the end of the previous one.
    *
-   * @param carry the hidden state before the minibatch, [B, H] row-major
+   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
+   *     stream
    */
   public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
     try (Feeds run = fed(cell)) {
@@ -115,8 +119,9 @@ public final class SharedModel implements AutoCloseable {
   }
 
   /**
-   * Scores a minibatch from the zero state, and computes how the loss depends on each decision of
-   * the cell. This reads the matrices of all edges, not only of those that the cell uses.
+   * Scores a minibatch with a zero initial state. Also computes how the loss depends on each
+   * decision of the cell. This reads the matrices of all edges, not only of those that the cell
+   * uses.
    */
   public ChoiceGraph.Scored evaluateChoices(RecurrentCell cell, Minibatch minibatch) {
     WeightsShape shape = settings.shape();
@@ -156,7 +161,7 @@ public final class SharedModel implements AutoCloseable {
   }
 
   /**
-   * Replaces the values of a block, row-major.
+   * Overwrites a block with {@code values}, given in row-major order.
    *
    * @throws IllegalArgumentException if the block does not exist or the array has the wrong size
    */

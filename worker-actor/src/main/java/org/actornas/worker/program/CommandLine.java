@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Makes a command independent of the folder that it runs in. */
+/** Makes the paths in a command absolute, so that it can run in any working folder. */
 final class CommandLine {
   private static final Pattern SEPARATOR = Pattern.compile(Pattern.quote(File.pathSeparator));
 
@@ -17,7 +17,7 @@ final class CommandLine {
 
   /**
    * @param folder the folder to which relative paths in a command refer
-   * @param searchPath the folders with programs, as in the environment variable PATH
+   * @param searchPath the folders to search for executables, as in the environment variable PATH
    */
   CommandLine(Path folder, String searchPath) {
     this.folder = folder;
@@ -27,8 +27,8 @@ final class CommandLine {
   /**
    * Replaces the program, and each argument that names an existing file, by an absolute path.
    * {@code architecture.json} stays relative, because each evaluation has its own copy. If {@code
-   * setsid} is installed, the program runs in a session of its own. Then Ctrl+C in a terminal ends
-   * only the search. An interrupted program would otherwise look like a failed evaluation.
+   * setsid} is installed, the program runs in a session of its own. Without a separate session,
+   * Ctrl+C in the terminal would kill the program, and the evaluation would appear to have failed.
    *
    * @throws ProgramMissingException if the program does not exist or is not executable
    */

@@ -10,8 +10,8 @@ public interface EvaluationMethod extends AutoCloseable {
   @FunctionalInterface
   interface StepListener {
     /**
-     * Receives the result after a step, such as an epoch of training. The program has failed if its
-     * loss or reward is not finite.
+     * Receives the result after a step, such as an epoch of training. The result is marked as
+     * failed if the loss or reward is not finite.
      */
     void reached(long step, Report result);
   }
@@ -21,7 +21,7 @@ public interface EvaluationMethod extends AutoCloseable {
    *
    * @param name the name of the evaluation, unique among the search's running evaluations
    * @param architectureJson the content of {@code architecture.json}
-   * @param steps receives the intermediate results
+   * @param steps the listener for intermediate results
    * @throws CancellationException if {@link #close} was called or the thread was interrupted
    */
   Report run(String name, String architectureJson, StepListener steps);

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A program that can continue on another node. When the program prints the result of a step, its
- * folder is copied to the node that leads the search. A worker that repeats the evaluation starts
- * from this copy.
+ * Runs the user's program so that an interrupted evaluation can resume on another node. When the
+ * program prints the result of a step, its folder is copied to the node that leads the search. A
+ * worker that repeats the evaluation starts from this copy.
  */
 public final class PortableProgram implements EvaluationMethod {
   private static final Logger LOG = LoggerFactory.getLogger(PortableProgram.class);
@@ -34,8 +34,8 @@ public final class PortableProgram implements EvaluationMethod {
       Executors.newSingleThreadExecutor(DaemonThreads.named("folder-copier"));
 
   /**
-   * @param interval the minimum time between two copies, and between the start and the first copy
-   * @param progress called while a copy is downloading
+   * @param interval the minimum time before the first copy and between later copies
+   * @param progress a callback that signals progress while the worker downloads a copy
    * @param nanoTime a monotonic clock
    */
   public PortableProgram(

@@ -32,7 +32,7 @@ final class PrintedResult {
   private final StepListener steps;
   private volatile @Nullable JsonNode last;
 
-  /** The last line that looks like a result but is not one. */
+  /** The last malformed result line, for the error message. */
   private volatile @Nullable String wrong;
 
   PrintedResult(StepListener steps) {
@@ -58,7 +58,7 @@ final class PrintedResult {
     }
   }
 
-  /** Returns the reward and the other numbers, or a failure that says what is wrong with them. */
+  /** Returns the printed reward and metrics, or a failure if there is no valid result. */
   Report result() {
     JsonNode object = last;
     if (object == null) {

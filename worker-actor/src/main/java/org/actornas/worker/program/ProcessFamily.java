@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The processes that a program has started, directly or indirectly. If the parent of such a process
- * has ended, the system no longer lists the process as a descendant of the program. This class then
- * finds it in {@code /proc}, by its session or by a variable in its environment.
+ * The processes that a program has started, directly or indirectly. Once a process is orphaned, the
+ * operating system no longer lists it as a descendant of the program. This class finds orphans by
+ * searching {@code /proc} for the program's session id or for a marker in their environment.
  */
 final class ProcessFamily {
   private static final Duration PAUSE = Duration.ofMillis(10);
@@ -50,7 +50,7 @@ final class ProcessFamily {
     return new ProcessFamily(MARK + "=" + value);
   }
 
-  /** Kills the programs of workers that have crashed. Nobody needs their results. */
+  /** Kills programs left behind by crashed workers. */
   static void killOrphans() {
     killAll(
         process ->
@@ -64,7 +64,7 @@ final class ProcessFamily {
   }
 
   /**
-   * Whether a process is in the same container as this one. Process ids are valid only within a
+   * Whether a process is in the same container as this JVM. Process ids are valid only within a
    * container.
    */
   private static boolean seesOurProcesses(ProcessHandle process) {
@@ -82,7 +82,7 @@ final class ProcessFamily {
   /** Kills the program and all processes that it has started. Waits until they have ended. */
   void kill(Process program) {
     List<ProcessHandle> descendants = program.descendants().toList();
-    // Process.destroyForcibly would also close the streams and lose the last lines of output.
+    // Kill through the handle: Process.destroyForcibly closes the streams and loses unread output.
     program.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
     killAll(process -> belongs(process, program.pid()));

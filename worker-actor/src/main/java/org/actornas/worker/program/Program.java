@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * folder, and in the environment variable {@code NAS_ARCHITECTURE}. {@code NAS_ARCHITECTURE_FILE}
  * is the path of the file. The program prints a line such as {@code {"reward": 0.9}} or {@code
  * {"loss": 0.3, "accuracy": 0.9}} and ends with exit code 0. All attempts to evaluate an
- * architecture use the same folder, so that a program can continue from its own files. When a
- * program ends, the processes that it has started are killed.
+ * architecture use the same folder, so that a program can resume from files that it saved earlier.
+ * When a program ends, the processes that it has started are killed.
  */
 public final class Program implements EvaluationMethod {
   /** The file with the architecture that a program evaluates. */
@@ -56,9 +56,10 @@ public final class Program implements EvaluationMethod {
    * Finds the program. The command may name files relative to the current folder.
    *
    * @param folder the parent of the evaluations' working folders
-   * @param environment variables for the program, in addition to those of this process
-   * @param progress called every second while the program runs, on the thread that called {@link
-   *     #run}
+   * @param environment the environment variables for the program, in addition to those of this
+   *     process
+   * @param progress a callback that is invoked every second while the program runs. It is invoked
+   *     on the thread that called {@link #run}
    * @throws ProgramMissingException if the program does not exist or is not executable
    */
   public Program(
@@ -92,7 +93,7 @@ public final class Program implements EvaluationMethod {
     Path own = folder(name);
     Path file = own.resolve(ARCHITECTURE);
     ProcessBuilder builder = new ProcessBuilder(command).directory(own.toFile());
-    // Otherwise Python prints intermediate results only when it ends.
+    // Turn off Python's output buffering, so that intermediate results arrive immediately.
     builder.environment().putIfAbsent("PYTHONUNBUFFERED", "1");
     builder.environment().putAll(environment);
     builder.environment().put("NAS_ARCHITECTURE", architectureJson);
@@ -100,7 +101,7 @@ public final class Program implements EvaluationMethod {
     ProcessFamily.killOrphans();
     try {
       if (Files.exists(file) && !Files.readString(file).equals(architectureJson)) {
-        Disk.deleteAll(own); // files of another architecture, from before a crash of the search
+        Disk.deleteAll(own); // stale files from another architecture, left over from a crash
       }
       Files.createDirectories(own);
       Files.writeString(file, architectureJson);
@@ -214,10 +215,7 @@ public final class Program implements EvaluationMethod {
     return " (%s ends with: %s).".formatted(errorFile, end);
   }
 
-  /**
-   * Kills a running program with all processes that it has started. After this, no program can
-   * start.
-   */
+  /** Kills the running program and its descendants, and prevents further evaluations. */
   @Override
   public synchronized void close() {
     closed = true;

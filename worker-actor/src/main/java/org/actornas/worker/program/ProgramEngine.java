@@ -26,9 +26,9 @@ public final class ProgramEngine implements Engine {
   private final long firstRung;
 
   /**
-   * @param json converts an architecture to the JSON that the program reads
-   * @param firstRung the first step of a program at which architectures are compared, to stop bad
-   *     ones early; 0 for no comparisons
+   * @param json a function that converts an architecture to the JSON that the program reads
+   * @param firstRung the first step at which a bad architecture can be stopped early; 0 disables
+   *     early stopping
    */
   public ProgramEngine(
       EvaluationMethod program, Function<Architecture, String> json, long firstRung) {
@@ -53,15 +53,13 @@ public final class ProgramEngine implements Engine {
     return Outcome.Evaluated.byProgram(reports);
   }
 
-  /**
-   * Forwards the first result at or after each {@linkplain Rungs rung} to the engine's listener.
-   */
+  /** Notifies the engine's listener whenever the program reaches a new {@linkplain Rungs rung}. */
   private static final class RungListener implements EvaluationMethod.StepListener {
     private final long first;
     private final Listener listener;
     private int last = -1;
 
-    /** The number of rungs that the program has continued past. */
+    /** The number of rungs that the program has passed. */
     private volatile int passed;
 
     RungListener(long first, Listener listener) {

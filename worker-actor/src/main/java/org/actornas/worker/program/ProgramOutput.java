@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Reads stdout or stderr of a program to its end. Writes the beginning of the output to a file.
+ * Reads stdout or stderr of a program to its end. Saves the output to a file, up to a size limit.
  * Passes each line to a consumer, truncated to 64 KiB to limit memory use.
  */
 final class ProgramOutput implements Runnable {
@@ -30,7 +30,7 @@ final class ProgramOutput implements Runnable {
   /**
    * @param file the file to append the output to
    * @param maxBytes the maximum number of bytes to append
-   * @param lines receives each line that is not empty
+   * @param lines the consumer of all non-blank lines
    */
   ProgramOutput(InputStream stream, Path file, long maxBytes, Consumer<String> lines)
       throws IOException {
@@ -52,7 +52,7 @@ final class ProgramOutput implements Runnable {
         split(bytes, count);
       }
     } catch (IOException e) {
-      // The stream was closed because a process that could not be killed still holds it.
+      // Treat this as the end of the output. It can happen if an unkillable process holds the pipe.
     }
     endLine();
   }

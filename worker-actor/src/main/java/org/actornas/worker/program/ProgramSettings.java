@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a program evaluates an architecture.
+ * Settings for running the user's evaluation program.
  *
  * @param command the program and its arguments, run without a shell. Empty if there is no program
  * @param timeout the time limit of each attempt

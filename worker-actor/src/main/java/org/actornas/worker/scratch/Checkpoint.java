@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The state of a training run. A run that resumes from it gives the same weights as a run that
  * never stopped.
  *
- * @param carry the hidden state before the next minibatch, [B, H] row-major
+ * @param carry the hidden state before the next minibatch, as a row-major matrix with one row per
+ *     stream
  * @param bestScore the score of {@code best} on the validation split
  * @param weights the current weights
  * @param averages the running average of the weights; null before averaging starts

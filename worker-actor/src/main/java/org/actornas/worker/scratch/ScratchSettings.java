@@ -10,11 +10,10 @@ import org.actornas.worker.corpus.Split;
 /**
  * The settings of a training run from scratch.
  *
- * @param weightsRange initial weights are uniform in [-range, range]
- * @param descent learning rate and averaging
- * @param limits when the training ends
- * @param testStreams S, the number of parallel streams in which the validation split and the test
- *     split are scored
+ * @param weightsRange the bound r of the initial weights, which are uniform in [-r, r]
+ * @param descent the settings for the learning rate and for weight averaging
+ * @param limits the conditions that end the training
+ * @param testStreams the number of parallel streams used to score the validation and test splits
  * @param seed the seed of the initial weights and of dropout
  */
 public record ScratchSettings(
@@ -29,26 +28,28 @@ public record ScratchSettings(
   /**
    * The sizes of the model and of a minibatch.
    *
-   * @param embedding E. If E = H, the softmax uses the matrix of the embedding
-   * @param hidden H
+   * @param embedding the embedding size E. If it equals the hidden size, the softmax reuses the
+   *     embedding matrix
+   * @param hidden the hidden size H
    * @param batch B, the number of parallel streams in a minibatch
    * @param steps T, the number of time steps to backpropagate through
    */
   public record Sizes(int embedding, int hidden, int batch, int steps) {}
 
   /**
-   * The settings of stochastic gradient descent, which averages the weights towards the end
-   * (NT-ASGD: Merity et al., "Regularizing and Optimizing LSTM Language Models").
+   * The settings of stochastic gradient descent. When validation stops improving, the trainer
+   * starts to keep a running average of the weights (NT-ASGD: Merity et al., "Regularizing and
+   * Optimizing LSTM Language Models").
    *
    * @param learningRate the initial learning rate
-   * @param decay factor by which the learning rate decays; 1 for no decay
-   * @param decayAfterEpoch the learning rate decays at the end of this epoch and of each later one;
-   *     0 for never
+   * @param decay the factor by which each decay multiplies the learning rate; 1 for no decay
+   * @param decayAfterEpoch the epoch at which scheduled decay begins; 0 for no scheduled decay. The
+   *     learning rate decays after this epoch and after every later one
    * @param decayOnPlateau whether the learning rate also decays after an epoch that did not improve
    *     the validation perplexity
-   * @param averageAfter averaging starts when this many epochs in a row have not improved the
-   *     validation perplexity; 0 for never. From then on, the learning rate stays the same, and the
-   *     averages are scored and exported instead of the weights
+   * @param averageAfter how many epochs in a row must fail to improve the validation perplexity
+   *     before averaging starts; 0 disables averaging. During averaging, the learning rate is
+   *     constant. The averaged weights are then used for scoring and export
    */
   public record Descent(
       float learningRate,
@@ -62,9 +63,9 @@ public record ScratchSettings(
    *
    * @param maxEpochs the maximum number of epochs
    * @param patience the maximum number of epochs in a row that do not improve the validation
-   *     perplexity. The count starts again when averaging starts. 0 for no limit
+   *     perplexity; 0 for no limit. The count is reset when averaging starts
    * @param timeBudget the maximum time. When time runs out, the trainer cuts the epoch short and
-   *     validates
+   *     validates the weights
    */
   public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {}
 

@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * Trains one cell from scratch. Each epoch ends with a validation and a checkpoint. At the end,
  * {@link #finish} scores the best weights once on the test split.
  *
- * <p>Close the trainer to free its native memory. This class is not thread-safe. The same settings,
- * cell, corpus and number of threads give the same weights, bit for bit, even if the training was
- * stopped and resumed. With a time budget, the weights also depend on the speed of the machine.
+ * <p>Close the trainer to free its native memory. This class is not thread-safe. Training is
+ * bit-for-bit reproducible, given the same settings, cell, corpus and thread count. Stopping and
+ * resuming does not change the result. With a time budget, the weights also depend on the speed of
+ * the machine.
  */
 public final class ScratchTrainer implements AutoCloseable {
   /** The number of steps between two reports to the listener. */
@@ -124,7 +125,8 @@ public final class ScratchTrainer implements AutoCloseable {
   /**
    * Trains until a limit is reached or a stop is requested. Call this method again to continue.
    *
-   * @param checkpoints saves a checkpoint after each epoch and after a stop; null to save none
+   * @param checkpoints the place to save a checkpoint after each epoch and after a stop; null to
+   *     save none
    * @param stopRequested polled before each step
    * @throws UncheckedIOException if a checkpoint cannot be written
    */

@@ -7,13 +7,13 @@ import org.actornas.worker.scratch.model.CellModel;
 
 /**
  * The score of a whole split, read in S parallel streams. The hidden state is zero at the beginning
- * of the streams and is never reset. Each token of a stream except the first is a target, and
- * counts once.
+ * of the streams and is never reset. Every token is scored once, except the first token of each
+ * stream.
  *
- * @param totalLoss the sum over all targets, in nats
+ * @param totalLoss the sum of the losses of all targets, in nats
  * @param tokensScored the number of targets
- * @param tokensLeftOut the number of tokens at the end of the split that are in no stream, fewer
- *     than S
+ * @param tokensLeftOut the number of tokens left over after dividing the split into equal streams;
+ *     less than S
  */
 public record SplitScore(double totalLoss, long tokensScored, int tokensLeftOut) {
   /** The number of positions that are scored at once. It affects only the speed. */

@@ -9,8 +9,9 @@ import org.actornas.worker.scratch.model.WeightSet;
  * The result of training a cell from scratch: the weights with the best score on the validation
  * split.
  *
- * @param weights the best weights, or the best averages if averaging had started
- * @param maxHiddenNorm maximum L2 norm of each row of h_t; infinity for no limit
+ * @param weights the weights from the best epoch. If averaging had started by then, these are the
+ *     averaged weights
+ * @param maxHiddenNorm the maximum L2 norm of each row of the hidden state; infinity for no limit
  * @param seed the seed of the initial weights and of dropout
  * @param epochs the number of epochs; the last one may be incomplete
  */
@@ -29,9 +30,8 @@ public record TrainedCell(
    * @param valid the score on the validation split
    * @param test the score on the test split
    * @param streams the number of parallel streams for both scores
-   * @param unigramPerplexity the perplexity of a model that knows only word frequencies, on the
-   *     validation split
-   * @param unknownWords the shares of unknown words in the text
+   * @param unigramPerplexity the validation perplexity of a model that knows only word frequencies
+   * @param unknownWords the fraction of unknown words in each split
    */
   public record Scores(
       SplitScore valid,

@@ -21,9 +21,9 @@ import org.actornas.worker.scratch.model.WeightSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoints of a training run. The part {@code state} of a checkpoint is JSON. The parts
- * {@code weights}, {@code averages} and {@code best} each contain one set of weights as
- * concatenated arrays.
+ * The checkpoints of a training run. A checkpoint consists of named parts. The {@code state} part
+ * is JSON. The parts {@code weights}, {@code averages} and {@code best} each contain one set of
+ * weights as concatenated arrays.
  */
 public final class TrainingCheckpoints {
   private static final int FORMAT = 4;
@@ -40,7 +40,7 @@ public final class TrainingCheckpoints {
   /**
    * The content of the part {@code state}.
    *
-   * @param shapes the shapes of all arrays, by set of weights and by name
+   * @param shapes the shapes of all arrays, keyed by weight set and then by array name
    */
   private record State(
       Identity identity,
@@ -49,9 +49,9 @@ public final class TrainingCheckpoints {
       Map<String, Map<String, int[]>> shapes) {}
 
   /**
-   * @param folder created when the first checkpoint is saved
-   * @param identity identifies the training run. The limits are not part of the identity, so you
-   *     can change them
+   * @param folder the checkpoint folder, which is created when the first checkpoint is saved
+   * @param identity the identity of the training run. It excludes the {@linkplain
+   *     ScratchSettings.Limits training limits}, so they may change when the run resumes
    */
   public TrainingCheckpoints(Path folder, Identity identity) {
     this.folder = new CheckpointFolder(folder, FORMAT);

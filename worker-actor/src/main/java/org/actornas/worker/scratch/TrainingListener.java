@@ -23,8 +23,9 @@ public interface TrainingListener {
    * @param epoch the 1-based epoch number
    * @param learningRate the learning rate of this epoch
    * @param tokensPerSecond the speed of training, without the validation
-   * @param averaging whether the averages were validated
-   * @param secondsSpent time of training and validation since the start of the run, in seconds
+   * @param averaging whether validation used the averaged weights
+   * @param secondsSpent the time spent on training and validation since the start of the run, in
+   *     seconds
    */
   record Epoch(
       int epoch,

@@ -1,13 +1,13 @@
 package org.actornas.worker.scratch;
 
 /**
- * The progress of a training run, immutable. This class also decides how the learning rate changes
- * and when averaging starts.
+ * An immutable snapshot of a training run's progress. This class also decides how the learning rate
+ * changes and when averaging starts.
  *
  * @param epoch the current epoch, from 1
- * @param learningRate learning rate of this epoch
- * @param secondsSpent time of training and validation, including the time before the run was
- *     resumed
+ * @param learningRate the learning rate of this epoch
+ * @param secondsSpent the time spent on training and validation, including the time before the run
+ *     was resumed
  */
 public record TrainingProgress(
     int epoch, Pass pass, Steps steps, float learningRate, Best best, double secondsSpent) {
@@ -16,16 +16,16 @@ public record TrainingProgress(
    * The current pass over the training split.
    *
    * @param position the position in the streams at which the next step starts
-   * @param lossSum the sum of the losses of all tokens in this epoch, without dropped steps, in
-   *     nats
+   * @param lossSum the total loss in this epoch in nats, excluding dropped steps
    * @param tokens the number of tokens in this epoch, without dropped steps
    */
   public record Pass(int position, double lossSum, long tokens) {}
 
   /**
-   * The steps of the whole run.
+   * Step counts for the whole run.
    *
-   * @param taken the number of steps since the start of the run; it selects the dropout masks
+   * @param taken the number of steps since the start of the run. This number also seeds the dropout
+   *     masks
    * @param dropped the number of steps whose loss or gradient was not finite
    * @param averaged the number of steps whose weights are in the running average; 0 before
    *     averaging starts
@@ -52,7 +52,7 @@ public record TrainingProgress(
         0);
   }
 
-  /** Whether the running average is scored instead of the weights. */
+  /** Whether weight averaging has started. If so, validation uses the averaged weights. */
   public boolean averaging() {
     return steps.averaged() > 0;
   }
@@ -69,8 +69,8 @@ public record TrainingProgress(
   /**
    * The progress after a step.
    *
-   * @param positions the number of positions in the streams that the step trained on
-   * @param loss the mean over the tokens of the step
+   * @param positions how far the step advanced in the streams
+   * @param loss the step's mean loss per token
    */
   TrainingProgress step(int positions, long stepTokens, double loss, boolean applied) {
     int position = pass.position() + positions;

@@ -19,8 +19,8 @@ import org.actornas.worker.scratch.model.FloatArray;
 import org.actornas.worker.scratch.model.WeightSet;
 
 /**
- * One cell in a model of either wiring. Its weights are lists in the order of {@link
- * WeightsShape#touchedBy}.
+ * A model of one cell. The cell is either an input of the graph or built into the graph. Weights
+ * are listed in the order of {@link WeightsShape#touchedBy}.
  */
 record CellOfModel(
     Consumer<List<float[]>> weights,
@@ -38,7 +38,7 @@ record CellOfModel(
     MinibatchScore evaluate(Minibatch minibatch, float[] carry);
   }
 
-  /** Opens a model whose graph looks the cell up in an input. */
+  /** Opens a model whose graph takes the cell as an input. */
   static CellOfModel fed(RecurrentCell cell, WeightsShape shape, Regularization regularization) {
     SharedModel model =
         new SharedModel(

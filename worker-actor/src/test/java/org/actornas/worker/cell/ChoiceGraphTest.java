@@ -60,7 +60,10 @@ class ChoiceGraphTest {
     assertThat(left).isEmpty();
   }
 
-  /** The derivative of the loss by the share of another choice, by finite differences. */
+  /**
+   * Estimates by finite differences how fast the loss changes as an alternative choice is mixed
+   * into the cell.
+   */
   private static double slope(WeightsShape shape, RecurrentCell cell, int step, int choice) {
     double share = 1e-5;
     return (loss(shape, cell, step, choice, share) - loss(shape, cell, step, choice, -share))

@@ -29,7 +29,7 @@ public final class Drawn {
         CellOutput.LEAVES);
   }
 
-  /** Values of weights; biases too are other than zero, so that nothing hides behind zeros. */
+  /** Returns random weights. Biases are nonzero as well, because zeros could hide errors. */
   public static float[] weights(long counter, int size) {
     RandomGenerator draws = RANDOM.at(Purpose.INITIAL_WEIGHTS, counter);
     float[] values = new float[size];

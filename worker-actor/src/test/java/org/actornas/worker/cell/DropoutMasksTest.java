@@ -37,7 +37,7 @@ class DropoutMasksTest {
         assertThat(value).isEqualTo(1 / (1 - rate));
       }
     }
-    // four standard deviations
+    // the tolerance is four standard deviations
     double deviation = Math.sqrt(rate * (1 - rate) / size);
     assertThat((double) zeros / size).isCloseTo(rate, within(4 * deviation));
   }

@@ -43,7 +43,7 @@ class GradientTest {
     }
   }
 
-  /** All dropouts and penalties, and a norm that some hidden states reach and others do not. */
+  /** All dropouts and penalties, and a norm limit that clips only some hidden states. */
   private static final Regularization ALL =
       new Regularization(
           new Dropouts(0.2f, 0.3f, 0.25f, 0.4f, 0.3f),
@@ -53,7 +53,7 @@ class GradientTest {
 
   /**
    * One node, a chain, a star, siblings with different activations, and a cell as large as the
-   * paper's; with both outputs.
+   * paper's. Each appears with both kinds of output.
    */
   private static final List<RecurrentCell> CELLS =
       Stream.of(CellOutput.values())
@@ -80,7 +80,7 @@ class GradientTest {
     return cases;
   }
 
-  /** Both forms and both wirings meet a softmax that is tied and one that is not. */
+  /** Alternates tied and untied softmax weights, so each form and wiring is tested with both. */
   private static WeightsShape shape(NodeForm form, RecurrentCell cell) {
     boolean tied = (CELLS.indexOf(cell) % 2 == 0) == (form == NodeForm.HIGHWAY);
     return Drawn.shape(form, cell.nodes(), tied);
@@ -108,7 +108,7 @@ class GradientTest {
     try (CellOfModel model = wired.open(cell, shape, ALL)) {
       checkStep(model, cell, shape, Drawn.minibatch(1), 1);
       checkStep(model, cell, shape, Drawn.minibatch(2), 2);
-      // with one time step the temporal penalty has nothing to compare
+      // edge case: a single time step, so the temporal penalty has no consecutive states to compare
       checkStep(model, cell, shape, Drawn.minibatch(3, 1, Drawn.BATCH), 3);
     }
   }
@@ -136,7 +136,7 @@ class GradientTest {
     List<BlockName> blocks = shape.touchedBy(List.of(cell.architecture()));
     for (int i = 0; i < blocks.size(); i++) {
       double largest = Arrays.stream(gradients.get(i)).map(Math::abs).max().orElseThrow();
-      // every seventh value, so that the sample has values of both halves of a highway node
+      // checks every seventh weight, which samples both halves of a highway node's matrix
       for (int j = 0; j < weights.get(i).length; j += 7) {
         assertThat(gradients.get(i)[j])
             .as("gradient of value %d of %s", j, blocks.get(i))
@@ -150,7 +150,7 @@ class GradientTest {
     }
   }
 
-  /** The derivative of a function by one of the values that it reads, by finite differences. */
+  /** Estimates the derivative with respect to {@code values[i]}, using finite differences. */
   private static double slope(double[] values, int i, DoubleSupplier function) {
     double epsilon = 1e-6;
     double value = values[i];
@@ -162,7 +162,7 @@ class GradientTest {
     return (above - below) / (2 * epsilon);
   }
 
-  /** {@code (before - after) / lr}. */
+  /** Recovers the gradients from one update, as {@code (before - after) / lr}. */
   private static List<double[]> gradients(List<float[]> before, List<float[]> after) {
     List<double[]> gradients = new ArrayList<>();
     for (int i = 0; i < before.size(); i++) {

@@ -24,9 +24,9 @@ final class ReferenceModel {
   private final @Nullable Detour detour;
 
   /**
-   * Another choice, which has a share of a node's value.
+   * An alternative choice that contributes a share of a node's value.
    *
-   * @param parent that it reads, and the matrix with which it does so; of no meaning for node 0
+   * @param parent the node that is read through {@code matrix}; ignored for node 0
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Detour(int node, Activation activation, int parent, double[] matrix, double share) {}
@@ -47,9 +47,9 @@ final class ReferenceModel {
   }
 
   /**
-   * @param loss mean, nats per token
+   * @param loss the mean loss in nats per token
    * @param objective the loss with all penalties
-   * @param carry h_T
+   * @param carry the final hidden state
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Outcome(double loss, double objective, double[] carry) {}

@@ -32,7 +32,7 @@ class CorpusFolderTest {
 
     Corpus corpus = load();
 
-    // b, <eos> and a occur twice: b appears before the first line's end, a before it too
+    // b, a and <eos> each occur twice, and first appear in that order
     assertThat(corpus.vocabulary().words()).containsExactly("b", "a", "<eos>", "c", "d");
     assertThat(corpus.tokens(Split.TRAIN)).containsExactly(3, 0, 1, 0, 2, 1, 4, 2);
   }
@@ -104,7 +104,7 @@ class CorpusFolderTest {
 
     Corpus corpus = load(4);
 
-    // <unk> stands for c, d and e, so it is as frequent as b and appears later
+    // <unk> replaces c, d and e, so it is as frequent as b; b wins the tie because it occurs first
     assertThat(corpus.vocabulary().words()).containsExactly("b", "<unk>", "a", "<eos>");
     assertThat(text(corpus, Split.TRAIN)).isEqualTo("a b b <unk> a <eos> <unk> b <unk> <eos>");
     assertThat(text(corpus, Split.VALID)).isEqualTo("<unk> a b <eos>");

@@ -61,7 +61,7 @@ class CorpusTest {
   void unigram_perplexity_scores_a_split_by_the_frequencies_of_train_plus_one() {
     Corpus corpus = corpus(new int[] {0, 0, 0, 2, 2}, new int[] {0, 2}, new int[] {1});
 
-    // of 5 + 3: a has 4, ß 1 and <eos> 3
+    // after add-one smoothing, the counts are 4 for "a", 1 for "ß" and 3 for <eos>, 8 in total
     assertThat(corpus.unigramPerplexity(Split.VALID))
         .isCloseTo(Math.sqrt(8.0 / 4 * 8 / 3), within(1e-12));
     assertThat(corpus.unigramPerplexity(Split.TEST)).isCloseTo(8, within(1e-12));

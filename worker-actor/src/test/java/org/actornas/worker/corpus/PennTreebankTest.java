@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The Penn Treebank is licensed text and no part of the product: where it lies is told by the
- * environment variable {@code NAS_PTB}, by default {@code ../shared/data/ptb} beside the
- * repository.
+ * The Penn Treebank is licensed, so it is not distributed with the product. The environment
+ * variable {@code NAS_PTB} gives its location. The default is {@code ../shared/data/ptb}, relative
+ * to the repository.
  */
 class PennTreebankTest {
   private static final Path FOLDER =

@@ -17,7 +17,7 @@ class StreamsTest {
 
     Minibatch all = streams.at(0, 3);
 
-    // streams 0..3, 4..7 and 8..11; 12 and 13 fill none
+    // the streams are 0..3, 4..7 and 8..11; tokens 12 and 13 are left over
     assertThat(streams.leftOut()).isEqualTo(2);
     assertThat(streams.length()).isEqualTo(3);
     assertThat(streams.targets()).isEqualTo(9);

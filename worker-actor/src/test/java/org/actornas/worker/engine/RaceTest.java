@@ -7,7 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RaceTest {
-  /** Some minibatches are harder than others, for every cell. */
+  /**
+   * The base loss of each minibatch. Some minibatches are harder than others, whatever the cell.
+   */
   private static final double[] TEXT = {9, 5, 7, 4, 8, 6, 9, 5, 7, 6};
 
   @Test
@@ -48,7 +50,7 @@ final class RaceTest {
     assertThat(race.loss(1)).isEqualTo(306);
   }
 
-  /** The losses of a cell that is worse by these numbers in turn. */
+  /** Returns {@link #TEXT} with one offset added at even indices and another at odd indices. */
   private static double[] text(double even, double odd) {
     double[] losses = TEXT.clone();
     for (int i = 0; i < losses.length; i++) {

@@ -48,7 +48,7 @@ class ReplicaTest {
   void a_delta_on_a_version_that_others_have_moved_makes_the_replica_forget_the_block() {
     replica.install(List.of(block(EDGE, 4, 1)));
 
-    // a staleness exponent of 0 takes the deltas of one worker whole, however late
+    // with a staleness exponent of 0, even a stale delta is applied in full
     replica.advance(Map.of(EDGE, 6L), Map.of(EDGE, 1f), List.of(block(EDGE, 4, 1.5f)));
 
     assertThat(replica.known(List.of(EDGE))).isEqualTo(Map.of(EDGE, -1L));

@@ -60,7 +60,10 @@ class WorkerEngineTest {
           STEPS,
           new Regularization(new Dropouts(0, 0, 0.3f, 0, 0), Penalties.NONE, 25, 0.25f));
 
-  /** Streams of 14 tokens in training, of 8 in evaluation and of 11 in scoring. */
+  /**
+   * Settings that split {@code CORPUS} into streams of 14 tokens for training, 8 for evaluation and
+   * 11 for scoring.
+   */
   private static final EngineSettings SETTINGS = settings(CellOutput.LEAVES, 3);
 
   private static final Corpus CORPUS = corpus(2 * 14, 4 * 8 + 1);
@@ -89,8 +92,8 @@ class WorkerEngineTest {
             .isEqualTo(stored.get(i).values())
             .isNotEqualTo(base.get(i).values());
       }
-      // a test cannot read the model's weights, so compare its next training with that of a model
-      // with the stored blocks
+      // The test cannot read the model's weights. Instead, it installs the stored blocks in a
+      // second model and checks that both models train identically.
       other.install(stored);
       StreamCursor next = training.outcome().next();
       assertThat(trained.train(work(next, 3, STAR), stored, () -> {}).deltas())
@@ -164,7 +167,7 @@ class WorkerEngineTest {
       engine.install(base);
       Engine.Training fromStart = engine.train(work(start(), 0, CHAIN), base, () -> {});
       engine.install(base);
-      // 13 positions: two are left at 11, too few for a minibatch
+      // the cursor wraps around, because too few tokens remain for a minibatch at position 11 of 13
       Engine.Training wrapped =
           engine.train(work(new StreamCursor(0, 11, carry), 0, CHAIN), base, () -> {});
 
@@ -193,7 +196,7 @@ class WorkerEngineTest {
   @Test
   void a_step_that_could_not_be_applied_leaves_the_loss_of_the_others() {
     List<BlockValue> sound = initial(CHAIN);
-    // an edge that the second cell alone reads
+    // an edge that only the second cell uses
     List<BlockValue> base = withNaN(initial(CHAIN, STAR), BlockName.edge(0, 2));
     try (WorkerEngine engine = engine()) {
       engine.install(sound);
@@ -262,7 +265,7 @@ class WorkerEngineTest {
     try (WorkerEngine engine = engine()) {
       engine.install(initial(CHAIN));
 
-      // 7 positions are minibatches of 3 and 3; the last position is in none
+      // 7 positions give two minibatches of 3, with one position left over
       assertThat(evaluate(engine, 0).tokens()).isEqualTo(4 * 3);
       assertThat(evaluate(engine, 1).tokens()).isEqualTo(4 * 3);
       assertThat(evaluate(engine, 2)).isEqualTo(evaluate(engine, 0));
@@ -327,7 +330,7 @@ class WorkerEngineTest {
     try (WorkerEngine engine = engine(settings(CellOutput.LEAVES, 12))) {
       engine.install(initial(CHAIN));
 
-      // 33 tokens in 12 streams: one token and its target in each
+      // 33 tokens are split into 12 streams, so each stream has just one token and its target
       assertThat(engine.score(new Work.Score(List.of(CHAIN)), 0, () -> {}).tokens()).isEqualTo(12);
     }
   }
@@ -347,7 +350,8 @@ class WorkerEngineTest {
       assertThat(after).isEqualTo(before);
       assertThat(before.perplexities().get(0)).isBetween(1.0, (double) VOCABULARY);
       assertThat(nearlyDone).hasValue(1);
-      assertThat(progress.get()).isGreaterThan(2 * before.tokens()); // validation counts, too
+      // the progress count also includes the validation tokens
+      assertThat(progress.get()).isGreaterThan(2 * before.tokens());
     }
   }
 
@@ -370,7 +374,7 @@ class WorkerEngineTest {
               () -> engine.trainFromScratch(new Work.TrainFromScratch(List.of(CHAIN)), () -> {}))
           .isInstanceOf(CancellationException.class);
     } finally {
-      Thread.interrupted(); // for later tests
+      Thread.interrupted(); // clears the interrupt flag for later tests
     }
   }
 

@@ -107,7 +107,8 @@ class WorkerCoreTest {
     actions();
     Lease again = new Lease(new LeaseId(1, 2, 1), TIMEOUT, training(1, CHAIN).work(), 0, 0);
 
-    // this lease answers the request for the next task, so the worker requests again
+    // the repeated lease uses up the worker's request for its next task, so the worker sends a new
+    // request
     assertThat(grant(again)).containsExactly(new Request(Optional.of(again.id())));
     assertThat(finish(computing, 6, 1f)).contains(new Report(again.id(), TRAINED));
   }
@@ -279,7 +280,8 @@ class WorkerCoreTest {
     core.onMessage(new LeaseRevoked(training(1, CHAIN).id()));
     core.onMessage(new LeaseRevoked(training(2, CHAIN).id()));
 
-    assertThat(actions()).containsExactly(new WorkerAction.Interrupt()); // TensorFlow ignores it
+    // the running task still finishes, because TensorFlow ignores interrupts
+    assertThat(actions()).containsExactly(new WorkerAction.Interrupt());
     assertThat(finish(computing, 6, 1f))
         .containsExactly(
             new Report(training(1, CHAIN).id(), TRAINED), new Request(Optional.empty()));
@@ -382,9 +384,10 @@ class WorkerCoreTest {
     core.onTrained(computing.task(), trained(computing));
     actions();
 
-    assertThat(due("answer 1")).isEmpty(); // this one was answered
+    assertThat(due("answer 1")).isEmpty(); // request 1 was already answered
     for (int part = 1; part < 4; part++) {
-      assertThat(due("answer 2")).isEmpty(); // the process may have been suspended
+      // the worker keeps waiting, because its own process may have been suspended
+      assertThat(due("answer 2")).isEmpty();
     }
     assertThat(due("answer 2"))
         .containsExactly(
@@ -461,7 +464,7 @@ class WorkerCoreTest {
     assertThat(finish(answerPull(3), 7, 1f)).endsWith(new End(Optional.empty()));
   }
 
-  // ---- the worker's partners
+  // ---- helpers
 
   /** Returns the core's actions since the last call, and collects its reminders separately. */
   private List<WorkerAction> actions() {
@@ -494,7 +497,8 @@ class WorkerCoreTest {
   private List<WorkerAction> grant(Lease lease) {
     core.onMessage(new LeaseGranted(lease));
     List<WorkerAction> actions = actions();
-    actions.remove(new Request(Optional.empty())); // the first one, if nobody looked at it
+    // ignores the worker's initial request, if it is still pending
+    actions.remove(new Request(Optional.empty()));
     return actions;
   }
 
@@ -553,7 +557,7 @@ class WorkerCoreTest {
     return versions;
   }
 
-  /** Every value of a block is its version. */
+  /** Returns blocks whose elements all equal {@code version}. */
   private static List<BlockValue> blocks(List<BlockName> names, long version) {
     return names.stream()
         .map(name -> new BlockValue(name, version, values(name, version)))

@@ -142,7 +142,10 @@ class SharedModelTest {
     }
   }
 
-  /** Steps {@code from} to {@code from + steps - 1} of streams that repeat the text. */
+  /**
+   * Returns a minibatch of {@code steps} time steps, starting at {@code from}. Each stream repeats
+   * the text.
+   */
   private static Minibatch repeating(int[] text, int from, int steps, int batch) {
     int[] inputs = new int[steps * batch];
     int[] targets = new int[steps * batch];
@@ -259,7 +262,8 @@ class SharedModelTest {
 
       double total = model.evaluate(CELL, minibatch, carry).totalLoss();
 
-      // one of 11 words is gone, the two other targets gain a little
+      // the loss rises by just under 500, because suppressing word 3 makes the other two targets
+      // slightly more likely
       assertThat(total - before).isBetween(499.0, 500.0);
       assertThat(model.train(CELL, minibatch, carry, 0, 0).applied()).isTrue();
     }

@@ -23,10 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The worker nodes of these tests have different folders. */
+/** Tests evaluations that move between worker nodes without a shared folder. */
 @Timeout(60)
 class PortableProgramTest {
-  /** Counts to 30, continues from its own file, and reports where it began. */
+  /**
+   * A program that counts to 30 and reports the count at which it started. It saves its count in a
+   * file and resumes from there.
+   */
   private static final String COUNTING =
       """
       from=$(cat count || echo 0)
@@ -76,7 +79,7 @@ class PortableProgramTest {
         System::nanoTime);
   }
 
-  /** Runs the program on a node that is lost at a step. */
+  /** Runs the program and simulates the loss of its node at the given step. */
   private void lose(String node, int step) {
     PortableProgram lost = on(node, Duration.ZERO);
     assertThatThrownBy(
@@ -103,7 +106,7 @@ class PortableProgramTest {
     lose("node-1", 10);
     lose("node-2", 20);
 
-    // node-1 has a folder too, but from an earlier time
+    // node-1 still has an outdated folder
     assertThat(end("node-1").reward()).isBetween(11.0, 20.0);
   }
 

@@ -53,7 +53,7 @@ class ProgramTest {
     return dir.resolve("task-1").resolve(name);
   }
 
-  /** Whether the process whose number is in a file still runs. A zombie has ended. */
+  /** Whether the process named in a PID file is still running. A zombie counts as terminated. */
   private boolean runs(String fileWithPid) throws IOException {
     return runs(Long.parseLong(Files.readString(file(fileWithPid)).strip()));
   }
@@ -217,7 +217,7 @@ class ProgramTest {
     other.destroyForcibly();
   }
 
-  /** Starts a program like one that another process of nas has started. */
+  /** Starts a process that looks like an evaluation launched by the nas process {@code owner}. */
   private Process evaluationOf(long owner) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("sleep", "1000");
     builder.environment().put("NAS_MARK", owner + " 1-2-3");

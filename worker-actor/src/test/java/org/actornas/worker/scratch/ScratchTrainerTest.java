@@ -34,7 +34,7 @@ class ScratchTrainerTest {
       assertThat(lowest).isLessThan(0.8 * SmallTraining.CORPUS.unigramPerplexity(Split.VALID));
       assertThat(trained.scores().valid().perplexity()).isEqualTo(lowest);
       assertThat(trained.scores().test().perplexity()).isCloseTo(lowest, within(0.5 * lowest));
-      // 211 tokens are three streams of 70, of which each predicts 69
+      // 211 tokens give three streams of 70, with 69 predictions each
       assertThat(trained.scores().test().tokensScored()).isEqualTo(207);
       assertThat(trained.scores().test().tokensLeftOut()).isEqualTo(1);
       assertThat(trained.epochs()).isEqualTo(6);
@@ -55,12 +55,12 @@ class ScratchTrainerTest {
     assertThat(trained.get(1)).isEqualTo(trained.get(0));
   }
 
-  /** Stopped in the first epoch, at its last step, and in epochs that average. */
+  /** Stops during the first epoch, at its last step, and during weight averaging. */
   @ParameterizedTest
   @ValueSource(ints = {3, 34, 40, 75, 130, 180})
   void a_training_that_was_stopped_and_resumed_agrees_to_the_bit(int stopAfter, @TempDir Path dir)
       throws IOException {
-    // so long a step that epochs bring nothing: averaging starts
+    // the learning rate is too high for any improvement, so averaging starts
     ScratchSettings settings = SmallTraining.settings(6, 60, 1);
     Notes whole = new Notes();
     Checkpoint expected;
@@ -103,7 +103,7 @@ class ScratchTrainerTest {
           }
         };
 
-    // the first step goes too far, and nothing is finite after it
+    // the first step overflows, and no value is finite afterwards
     ScratchSettings settings = SmallTraining.settings(1, Float.MAX_VALUE, 0);
     try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
       trainer.train(listener, null, () -> false);

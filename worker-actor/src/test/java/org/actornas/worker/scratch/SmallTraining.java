@@ -17,7 +17,7 @@ import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Split;
 import org.actornas.worker.corpus.Vocabulary;
 
-/** A training of a few dozen steps on a text in which most words follow from the one before. */
+/** A training run of a few dozen steps on a text in which most words determine the next one. */
 public final class SmallTraining {
   public static final int WORDS = 12;
   public static final Corpus CORPUS =

@@ -20,7 +20,7 @@ class TrainingCheckpointsTest {
 
   @TempDir private Path dir;
 
-  /** One whose numbers say which it is. */
+  /** Returns a checkpoint whose values are derived from {@code number}. */
   private static Checkpoint checkpoint(int number) {
     return new Checkpoint(
         new TrainingProgress(

@@ -8,10 +8,11 @@ import java.util.stream.DoubleStream;
  * An axis of a figure.
  *
  * @param title the title, including the unit
- * @param categories names of the positions 0, 1, ...; empty for an axis of numbers
- * @param logarithmic whether to use a logarithmic scale when the values span a factor of 10
- * @param covered numbers that the axis always includes, so that readers can compare figures with
- *     different values
+ * @param categories the labels at positions 0, 1 and so on; empty for a numeric axis
+ * @param logarithmic whether to use a logarithmic scale when the values span at least one order of
+ *     magnitude
+ * @param covered the numbers that the axis always includes, so that readers can compare figures
+ *     with different values
  */
 public record Axis(
     String title,

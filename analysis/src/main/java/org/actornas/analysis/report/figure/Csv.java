@@ -3,7 +3,7 @@ package org.actornas.analysis.report.figure;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes comma-separated values as in RFC 4180, but with line feeds. */
+/** Writes comma-separated values as in RFC 4180, but with LF line endings. */
 public final class Csv {
   private Csv() {}
 

@@ -3,8 +3,8 @@ package org.actornas.analysis.report.figure;
 import java.io.IOException;
 
 /**
- * A figure of the report. Jackson writes the record into the page, where report.js draws an
- * interactive chart from it. The picture and the CSV show the same numbers.
+ * A figure of the report. It is embedded in the page as JSON, and report.js renders it as an
+ * interactive chart. The picture and the CSV show the same numbers.
  */
 public sealed interface Figure permits XyFigure, HeatMapFigure {
 
@@ -19,7 +19,7 @@ public sealed interface Figure permits XyFigure, HeatMapFigure {
   /** Describes the figure for readers who can't see it. */
   String alternative();
 
-  /** The picture, at twice the size at which the page shows it. */
+  /** Renders the figure at twice its display size. */
   byte[] png() throws IOException;
 
   /** The numbers at full precision. */

@@ -20,9 +20,10 @@ import org.knowm.xchart.style.Styler.LegendLayout;
  *
  * @param columns the title of the columns
  * @param rows the title of the rows
- * @param values [rows, columns], not empty; callers must not change the array
- * @param limit the value with the darkest red; {@code -limit} has the darkest blue. Readers can
- *     compare the colours of figures with the same limit
+ * @param values a non-empty matrix, indexed by row and then by column. Callers must not change the
+ *     array
+ * @param limit the bound of the colour scale, which runs from {@code -limit} (darkest blue) to
+ *     {@code limit} (darkest red). Readers can compare the colours of figures with the same limit
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record HeatMapFigure(
@@ -49,7 +50,7 @@ public record HeatMapFigure(
 
   /**
    * The values to embed in the page. They are rounded to four decimals, which keeps the page small.
-   * Colours do not show smaller differences.
+   * Smaller differences would be invisible anyway.
    */
   @JsonProperty
   double[][] matrix() {

@@ -6,14 +6,13 @@ import java.awt.Color;
 /**
  * The style of a series.
  *
- * @param colour #rrggbb
+ * @param colour the colour in the form {@code #rrggbb}
  * @param width the width of the line, in CSS pixels
  * @param opacity the opacity of the line, 0 to 1
  * @param marker the shape of points, so that readers can tell series apart without colour
  */
 public record Look(String colour, boolean dashed, double width, double opacity, Marker marker) {
 
-  /** A shape of points. */
   public enum Marker {
     CIRCLE("circle"),
     TRIANGLE("triangle"),
@@ -26,7 +25,7 @@ public record Look(String colour, boolean dashed, double width, double opacity, 
       this.symbol = symbol;
     }
 
-    /** The name in ECharts. */
+    /** The ECharts symbol name. */
     @JsonValue
     String symbol() {
       return symbol;

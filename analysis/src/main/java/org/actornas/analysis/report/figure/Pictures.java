@@ -13,7 +13,10 @@ import org.knowm.xchart.style.AxesChartStyler;
 import org.knowm.xchart.style.Styler.LegendLayout;
 import org.knowm.xchart.style.Styler.LegendPosition;
 
-/** The common style of all pictures. Sizes are about twice those of the page, for sharp print. */
+/**
+ * The common style of all pictures. They are rendered at about twice their display size, so that
+ * they print sharply.
+ */
 final class Pictures {
   private static final String FONT = Font.SANS_SERIF;
   private static final Color INK = new Color(0x222222);

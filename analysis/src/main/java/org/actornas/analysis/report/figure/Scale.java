@@ -55,14 +55,14 @@ record Scale(double min, double max, double step, @JsonProperty boolean logarith
   }
 
   /**
-   * The number of powers of 10 between two labels of a logarithmic axis. It can exceed 1, because a
-   * search that diverged can have perplexities of 300 digits.
+   * The spacing of the labels on a logarithmic axis, in orders of magnitude. There may not be room
+   * to label every power of 10, because a diverged search can reach perplexities of 1e300.
    */
   int decadesPerLabel() {
     return logarithmic ? (int) Math.ceil(Math.log10(max / min) / MOST_LABELS) : 1;
   }
 
-  /** The distance between two ticks as a share of the axis. */
+  /** The distance between two ticks as a fraction of the axis length. */
   double stepShare() {
     return step / (max - min);
   }

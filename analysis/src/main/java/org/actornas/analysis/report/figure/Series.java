@@ -21,8 +21,8 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
   /** How the points are joined. */
   public enum Form {
     /**
-     * Straight lines join the points. If points have a low and a high end, there is a band around
-     * the lines.
+     * Straight lines join the points. A band shows the range from {@code low} to {@code high}, if
+     * any.
      */
     LINE,
     /** The points are the outline of a histogram: y is constant up to the x of the next point. */
@@ -35,8 +35,8 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
    * A point.
    *
    * @param y a finite value
-   * @param low lower end of the band; y if there is no band
-   * @param high upper end of the band; y if there is no band
+   * @param low the lower end of the band; equal to y if there is no band
+   * @param high the upper end of the band; equal to y if there is no band
    * @param note a text that is shown with the point; may be empty
    */
   public record Point(double x, double y, double low, double high, String note) {

@@ -54,7 +54,7 @@ public record XyFigure(
     return series.stream().flatMap(one -> one.points().stream());
   }
 
-  /** {@inheritDoc} The columns low, high and note appear only if a point has them. */
+  /** {@inheritDoc} The columns low, high and note are omitted if no point uses them. */
   @Override
   public String csv() {
     boolean bands = series.stream().anyMatch(Series::hasBand);

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Exports a trained cell to {@code architecture.json}, {@code vocabulary.txt}, {@code weights.npz},
  * {@code saved_model/} and, last, {@code result.json}. Other programs can compute the same
- * perplexity from these files. The vocabulary has one word a line, in the order of the token ids
- * from 0.
+ * perplexity from these files. The vocabulary has one word per line, ordered by token id.
  */
 public final class BestCellFolder {
   private static final String RESULT = "result.json";

@@ -17,12 +17,12 @@ import org.actornas.worker.scratch.model.WeightSet;
 
 /**
  * Writes NumPy's archive of named arrays: an uncompressed zip with a file {@code <name>.npy} for
- * each array. Equal arrays give equal bytes.
+ * each array. The output is deterministic.
  */
 final class Npz {
   private static final byte[] MAGIC = {(byte) 0x93, 'N', 'U', 'M', 'P', 'Y', 1, 0};
   private static final int ALIGNMENT = 64;
-  // The time of all files in the archive. It is fixed, so that equal arrays give equal bytes.
+  // A fixed timestamp for all entries keeps the output deterministic.
   private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
   private Npz() {}

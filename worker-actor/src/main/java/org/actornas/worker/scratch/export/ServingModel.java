@@ -30,8 +30,10 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * Writes a trained cell as a TensorFlow SavedModel with the signature {@code serving_default}. The
- * weights are constants, so the model is one file, {@code saved_model.pb}.
+ * Writes a trained cell as a TensorFlow SavedModel with the signature {@code serving_default}. In
+ * the signature's shapes, B is the batch size and T is the number of time steps. H is the hidden
+ * size and V is the vocabulary size. The weights are constants, so the model is one file, {@code
+ * saved_model.pb}.
  */
 final class ServingModel {
   /** Input: token ids, int32 [B, T]. */
@@ -123,7 +125,7 @@ final class ServingModel {
                 .transpose(byStep, tf.constant(new int[] {1, 0, 2})))
         .output(
             NEXT_STATE,
-            // the loop over the time steps loses the shape of the state
+            // Reshape to restore the static shape, which TensorFlow loses in the time loop.
             tf.withName(NEXT_STATE).reshape(model.carry(), tf.constant(new int[] {-1, hidden})))
         .build();
   }

@@ -27,9 +27,9 @@ import org.tensorflow.types.TFloat32;
  * The language model of one fixed cell: its weights, their running average, and a graph that trains
  * and scores them.
  *
- * <p>Close the model to free its native memory. Write both sets of weights before you use them.
- * Only one thread may use the model at a time. The same weights, calls and number of threads give
- * the same results, bit for bit.
+ * <p>Close the model to free its native memory. Initialize the current and averaged weights with
+ * {@link #write} before use. Only one thread may use the model at a time. Results are bit-for-bit
+ * reproducible, given the same weights, calls and thread count.
  */
 public final class CellModel implements AutoCloseable {
   private final CellShape shape;
@@ -40,10 +40,9 @@ public final class CellModel implements AutoCloseable {
   private final TrainingGraph training;
   private final EvaluationGraph scoring;
   private final EvaluationGraph scoringOfAverages;
-  private final Operand<TFloat32> averageShare; // 1 / k for k sets of weights in the average
+  private final Operand<TFloat32> averageShare; // 1 / k when averaging over k steps
   private final List<Op> averaging = new ArrayList<>();
 
-  /** The two sets of weights. */
   public enum Weights {
     /** The weights that training changes. */
     CURRENT,
@@ -54,7 +53,7 @@ public final class CellModel implements AutoCloseable {
   /**
    * Builds the graph and opens a session on it.
    *
-   * @param random draws the dropout masks; created with the run's seed
+   * @param random the run's seeded generator, used for dropout masks
    */
   public CellModel(
       CellShape shape,
@@ -93,7 +92,7 @@ public final class CellModel implements AutoCloseable {
     }
   }
 
-  /** {@code a += (w - a) / k}. */
+  /** Updates a running average over k steps: {@code average += (weight - average) / k}. */
   private Op average(Ops tf, Variable weight, Variable average) {
     Operand<TFloat32> distance = tf.math.sub(weight.value(), average.value());
     return tf.assignAddVariableOp(average.handle(), tf.math.mul(distance, averageShare));
@@ -106,8 +105,10 @@ public final class CellModel implements AutoCloseable {
   /**
    * Trains the current weights on a minibatch.
    *
-   * @param carry the hidden state before the minibatch, [B, H] row-major
-   * @param counter selects the dropout masks; must be different for each step of a run
+   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
+   *     stream
+   * @param counter a number that seeds the dropout masks. It must be different for each step of a
+   *     run
    */
   public TrainingStep train(Minibatch minibatch, float[] carry, float learningRate, long counter) {
     try (Feeds run = new Feeds(session)) {
@@ -118,7 +119,7 @@ public final class CellModel implements AutoCloseable {
   /**
    * Adds the current weights to their running average.
    *
-   * @param count the number of sets of weights in the new average; 1 replaces the old average
+   * @param count the number of steps averaged, including this one; pass 1 to restart the average
    */
   public void average(long count) {
     try (Feeds run = new Feeds(session).scalar(averageShare, 1f / count)) {
@@ -130,7 +131,8 @@ public final class CellModel implements AutoCloseable {
   /**
    * Scores a minibatch of any size, without dropout.
    *
-   * @param carry the hidden state before the minibatch, [B, H] row-major
+   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
+   *     stream
    */
   public MinibatchScore evaluate(Weights which, Minibatch minibatch, float[] carry) {
     try (Feeds run = new Feeds(session)) {

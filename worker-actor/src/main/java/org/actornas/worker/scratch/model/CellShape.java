@@ -14,27 +14,28 @@ import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
 /**
- * One cell and the names and sizes of its weights.
+ * One cell and the names and sizes of its weights. The shapes below use the symbols defined in
+ * {@link org.actornas.worker.cell}.
  *
- * @param sizes V, E, H, N and the node form
+ * @param sizes the model's dimensions and its node form (highway or plain)
  */
 public record CellShape(RecurrentCell cell, WeightsShape sizes) {
-  /** [V, E]. */
+  /** The embedding matrix, [V, E]. */
   static final String EMBEDDING = "embedding";
 
-  /** [V]. */
+  /** The softmax bias, [V]. */
   static final String SOFTMAX_BIAS = "softmax_bias";
 
-  /** [V, H]; exists only if E differs from H. */
+  /** The decoder matrix, [V, H]; exists only if E differs from H. */
   static final String DECODER = "decoder";
 
-  /** W_x, [E, C]. */
+  /** The matrix W_x of the input projection, [E, C]. */
   static final String INPUT = "w_input";
 
-  /** b, [C]. */
+  /** The bias b of the input projection, [C]. */
   static final String INPUT_BIAS = "b_input";
 
-  /** The name of the matrix, [H, C], that a node applies to its input. */
+  /** Returns the name of a node's [H, C] weight matrix. */
   static String matrix(int node) {
     return node == 0 ? "w_recurrent" : "edge_" + node;
   }
@@ -73,7 +74,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
 
   /**
    * Draws the weights at the start of a training run. Matrices are uniform in [-range, range], and
-   * biases are zero. Each matrix depends only on the seed and its name.
+   * biases are zero. A matrix's values depend only on its name and the seed.
    */
   public WeightSet initialWeights(CounterRandom random, float range) {
     Map<String, FloatArray> arrays = new LinkedHashMap<>();

@@ -7,7 +7,7 @@ import org.tensorflow.ndarray.Shape;
  * An array of any rank.
  *
  * @param shape its dimensions
- * @param values row-major; do not change the array
+ * @param values the elements in row-major order; do not change the array
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
 public record FloatArray(int[] shape, float[] values) {
@@ -31,7 +31,7 @@ public record FloatArray(int[] shape, float[] values) {
     return Shape.of(Arrays.stream(dimensions).asLongStream().toArray());
   }
 
-  /** Whether shapes and values are equal, to the bit. */
+  /** Compares shapes and values exactly. */
   @Override
   public boolean equals(Object other) {
     return other instanceof FloatArray that

@@ -47,7 +47,7 @@ import org.tensorflow.types.TInt32;
 class BestCellFolderTest {
   @TempDir private Path dir;
 
-  /** A text of short lines in which a word mostly follows from the one before. */
+  /** A text of short lines in which most words determine the next one. */
   private Corpus corpus() throws IOException {
     RandomGenerator draws = new CounterRandom(8).at(Purpose.BUFFER_SAMPLE, 1);
     for (String name : List.of("train", "valid", "test")) {
@@ -112,7 +112,7 @@ class BestCellFolderTest {
     PlainRecomputation plain = new PlainRecomputation(best);
     double test = result.get("test_perplexity").asDouble();
     assertThat(plain.perplexity(dir.resolve("test.txt"))).isCloseTo(test, within(1e-5 * test));
-    // it has learned something, so that there is something to be found
+    // the comparison is only meaningful if the model has learned something
     assertThat(test).isLessThan(0.8 * corpus.unigramPerplexity(Split.TEST));
   }
 
@@ -182,7 +182,7 @@ class BestCellFolderTest {
           .containsEntry(
               ServingModel.LOG_PROBABILITIES, "[-1, -1, %d]".formatted(corpus.vocabulary().size()));
       float[][] state = new float[3][7];
-      // in two pieces, the state carried
+      // feeds the text in two chunks, carrying the state over
       for (int from = 0, to = 40; from < length - 1; from = to, to = length - 1) {
         int[][] tokens = new int[3][to - from];
         for (int stream = 0; stream < 3; stream++) {

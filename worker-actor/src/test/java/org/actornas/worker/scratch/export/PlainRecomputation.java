@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.zip.ZipInputStream;
 
 /**
- * The perplexity of a text, from a folder of exported files alone: what a stranger would write who
- * has the files' description and nothing of the product.
+ * Computes a text's perplexity from the exported files alone. It relies only on the documented file
+ * formats and uses no product code.
  */
 final class PlainRecomputation {
   private final Map<String, float[]> weights = new HashMap<>();
@@ -74,7 +74,7 @@ final class PlainRecomputation {
     return values;
   }
 
-  /** Perplexity of the lines of a text, an end-of-sentence word after each. */
+  /** Returns the perplexity of a text, with an end-of-sentence token appended to each line. */
   double perplexity(Path text) {
     List<Integer> tokens = new ArrayList<>();
     try {

@@ -12,18 +12,18 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** An authority and its certificates, made by the JDK's keytool in one keystore. */
-final class Certificates {
+final class TransferCertificates {
   private static final String PASSWORD = "secret";
 
   private final Path file;
 
-  private Certificates(Path file) {
+  private TransferCertificates(Path file) {
     this.file = file;
   }
 
   /** A new authority, and a node whose certificate it has signed. */
-  static Certificates create(Path file) throws IOException, InterruptedException {
-    Certificates certificates = new Certificates(file);
+  static TransferCertificates create(Path file) throws IOException, InterruptedException {
+    TransferCertificates certificates = new TransferCertificates(file);
     certificates.generate("authority", "-ext", "bc:c");
     certificates.generate("node", "-signer", "authority");
     return certificates;
@@ -43,8 +43,8 @@ final class Certificates {
     }
   }
 
-  /** For a node that has the certificate of this authority and trusts another one. */
-  SSLContext trusting(Certificates other) throws IOException, GeneralSecurityException {
+  /** Returns a context that presents this authority's node certificate but trusts {@code other}. */
+  SSLContext trusting(TransferCertificates other) throws IOException, GeneralSecurityException {
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(only("node"), PASSWORD.toCharArray());
     KeyStore trusted = empty();

@@ -9,11 +9,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the machine offers to tests. */
-public final class Machine {
-  private Machine() {}
+/** Finds free ports and installed programs. */
+public final class TestMachine {
+  private TestMachine() {}
 
-  /** Returns a free port. */
   public static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
