@@ -2,6 +2,7 @@ package org.actornas.checkpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -139,5 +140,34 @@ class FenceTest {
 
   private static byte[] bytes(String text) {
     return text.getBytes(UTF_8);
+  }
+
+  @Test
+  void a_failed_deletion_means_a_new_leader_only_if_there_is_one(@TempDir Path shared)
+      throws IOException {
+    Disk stale =
+        new Disk() {
+          @Override
+          public void move(Path from, Path to) throws IOException {
+            throw new IOException("Stale file handle");
+          }
+        };
+    Fence former = Fence.take(shared, stale);
+    Path file = shared.resolve("part");
+    assertThatThrownBy(() -> former.delete(file)).hasMessage("Stale file handle");
+
+    Fence.take(shared, Disk.local());
+    assertThatThrownBy(() -> former.delete(file)).isInstanceOf(FencedOffException.class);
+  }
+
+  @Test
+  void an_unreadable_leader_folder_does_not_mean_a_new_leader(@TempDir Path shared)
+      throws IOException {
+    Fence leader = Fence.take(shared, Disk.local());
+    Path own = leader.run().resolve("leader").resolve(Long.toString(leader.term()));
+    Files.delete(own);
+    Files.createFile(own);
+
+    assertThatCode(leader::require).doesNotThrowAnyException();
   }
 }
