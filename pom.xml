@@ -445,6 +445,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <environmentVariables>
               <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
+              <TF_ENABLE_ONEDNN_OPTS>1</TF_ENABLE_ONEDNN_OPTS>
             </environmentVariables>
           </configuration>
         </plugin>

@@ -21,7 +21,7 @@ final class BackwardPass {
   private final Ops tf;
   private final ForwardPass.Trace trace;
   private final Operand<TFloat32> dStates; // [T, B, H]
-  private final List<Operand<TFloat32>> transposed; // each group's matrix, laid out for RowProducts
+  private final List<Operand<TFloat32>> transposed; // W^T of each group, [k C, H]
 
   // initial values of the loop variables:
   private final Operand<TFloat32> dState; // gradient of h_t from step t+1, [B, H]
@@ -57,7 +57,10 @@ final class BackwardPass {
     // Transpose W outside the loop. With H = 1000, transposing it in every step would
     // take twice as long.
     this.transposed =
-        cell.matrices().stream().map(matrix -> cell.products().byTransposed(tf, matrix)).toList();
+        cell.matrices().stream()
+            .<Operand<TFloat32>>map(
+                matrix -> tf.linalg.transpose(matrix, tf.constant(new int[] {1, 0})))
+            .toList();
     this.dState = tf.zerosLike(trace.last());
     this.dz = cell.nodeList();
   }
@@ -139,8 +142,7 @@ final class BackwardPass {
         Operand<TFloat32> side = Recurrence.beside(body, parts); // [B, k C]
         step.set(dz, first, side);
         // The parent's gradient is dz W^T plus the highway gradients in the list "viaHighway".
-        Operand<TFloat32> through =
-            cell.products().times(body, side, step.get(transposed.get(group)));
+        Operand<TFloat32> through = body.linalg.matMul(side, step.get(transposed.get(group)));
         if (group > 0) {
           gradients.addToParent(group, through, viaHighway);
         } else {

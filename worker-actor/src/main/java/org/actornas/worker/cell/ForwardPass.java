@@ -10,7 +10,6 @@ import org.tensorflow.types.TInt32;
 final class ForwardPass {
   private final Recurrence cell;
   private final Operand<TFloat32> projection; // x_t W_x + b, [T, B, C]
-  private final List<Operand<TFloat32>> factors; // each group's matrix, laid out for RowProducts
   private final boolean traced;
   private final Trace trace; // initial values of the loop variables
 
@@ -44,7 +43,6 @@ final class ForwardPass {
     this.projection = projection;
     this.traced = traced;
     Ops tf = cell.scope().tf();
-    this.factors = cell.matrices().stream().map(matrix -> cell.products().by(tf, matrix)).toList();
     this.trace =
         new Trace(
             cell.text().carry(),
@@ -59,7 +57,7 @@ final class ForwardPass {
   Trace run() {
     TimeLoop loop = cell.loop();
     loop.in(projection, trace.last());
-    factors.forEach(loop::in);
+    cell.matrices().forEach(loop::in);
     loop.in(trace.states());
     if (traced) {
       loop.in(trace.clipScales(), trace.parents(), trace.activated(), trace.gates());
@@ -109,7 +107,7 @@ final class ForwardPass {
     }
 
     private Operand<TFloat32> product(Operand<TFloat32> parent, int group) {
-      return cell.products().times(tf, parent, step.get(factors.get(group)));
+      return tf.linalg.matMul(parent, step.get(cell.matrices().get(group)));
     }
 
     /**

@@ -28,10 +28,6 @@ record Recurrence(
     TextInput text,
     @Nullable Operand<TFloat32> stateMask) {
 
-  RowProducts products() {
-    return RowProducts.of(text.hidden());
-  }
-
   /** Creates a loop over the time steps, and passes the architecture and the dropout mask to it. */
   TimeLoop loop() {
     TimeLoop loop = new TimeLoop(scope, text.steps());
