@@ -145,7 +145,11 @@ public final class FinishedRun {
         EvaluatedArchitecture.best(candidates, RANKED).stream()
             .flatMap(line -> line.report().stream().map(report -> ranked(line, report)))
             .toList(),
-        Summary.Samples.of(candidates, parts.config().search().candidates().count()),
+        Summary.Samples.of(
+            candidates,
+            parts.config().search().candidates().count(),
+            parts.sharedCorpus().isPresent()
+                && parts.config().search().candidates().raceSize() > 1),
         parts
             .sharedCorpus()
             .map(

@@ -86,11 +86,14 @@ public record Summary(
    * @param planned the number of architectures that should have been evaluated
    * @param distinct the number of distinct architectures evaluated
    * @param infinite the number of distinct architectures without a finite result
+   * @param estimated whether a race has estimated the results of cells that could not win
    */
-  public record Samples(int scored, int planned, int distinct, int infinite, Results results) {
+  public record Samples(
+      int scored, int planned, int distinct, int infinite, Results results, boolean estimated) {
 
     /** Summarises the architectures that were evaluated. */
-    public static Samples of(List<EvaluatedArchitecture> candidates, int planned) {
+    public static Samples of(
+        List<EvaluatedArchitecture> candidates, int planned, boolean estimated) {
       Map<Architecture, Double> cells = new HashMap<>();
       for (EvaluatedArchitecture cell : candidates) {
         if (cell.report().isEmpty()) {
@@ -113,7 +116,8 @@ public record Summary(
           planned,
           cells.size(),
           cells.size() - finite.length,
-          Results.of(finite));
+          Results.of(finite),
+          estimated);
     }
   }
 

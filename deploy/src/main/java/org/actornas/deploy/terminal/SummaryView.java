@@ -137,6 +137,11 @@ final class SummaryView {
         corpus.unigramPerplexity(),
         corpus,
         isOnMinibatch ? "on the whole split" : "");
+    if (samples.estimated() && samples.distinct() > 2) {
+      lines.addAll(
+          WordWrap.lines(
+              "  Cells that could not win have estimated perplexities.", style.width(), 2));
+    }
   }
 
   private void perplexity(String name, double value, CorpusEvidence corpus, String note) {

@@ -57,9 +57,9 @@ class SummaryViewTest {
         best,
         List.of(),
         samples == 0
-            ? Summary.Samples.of(List.of(), 100)
+            ? Summary.Samples.of(List.of(), 100, false)
             : new Summary.Samples(
-                samples, 100, samples, 0, new Summary.Results(44.1, 43, 41.27, 58.91)),
+                samples, 100, samples, 0, new Summary.Results(44.1, 43, 41.27, 58.91), false),
         Optional.of(TEXT),
         new Summary.Cost(12_345_678, PHASES),
         FILES);
@@ -112,7 +112,7 @@ class SummaryViewTest {
                 new Summary.Ranked(
                     new TreeMap<>(Map.of("layers", 2, "units", 16)),
                     reported(-0.25).report().orElseThrow())),
-            Summary.Samples.of(List.of(reported(-0.25), reported(Double.NaN)), 0),
+            Summary.Samples.of(List.of(reported(-0.25), reported(Double.NaN)), 0, false),
             Optional.empty(),
             new Summary.Cost(0, Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9))),
             Map.of());
@@ -163,7 +163,7 @@ class SummaryViewTest {
             new Summary.Run("b", "enas", 1, 3, false, Path.of("my runs/b")),
             Optional.empty(),
             List.of(),
-            Summary.Samples.of(List.of(), 100),
+            Summary.Samples.of(List.of(), 100, false),
             Optional.of(TEXT),
             new Summary.Cost(0, PHASES),
             FILES);
@@ -210,10 +210,11 @@ class SummaryViewTest {
     Summary.Samples samples =
         Summary.Samples.of(
             List.of(cell("0 0 1", 40), cell("0 0 1", 40), cell("1 0 1", 70), cell("2 0 1", NaN)),
-            4);
+            4,
+            false);
 
     assertThat(samples)
-        .isEqualTo(new Summary.Samples(4, 4, 3, 1, new Summary.Results(55, 55, 40, 70)));
+        .isEqualTo(new Summary.Samples(4, 4, 3, 1, new Summary.Results(55, 55, 40, 70), false));
     assertThat(lines(best(40, DERIVATION), samples))
         .contains(
             "  mean of 2 cells           55.00  ##############  40.00 to 70.00",
@@ -224,7 +225,8 @@ class SummaryViewTest {
 
   @Test
   void a_collapsed_policy_is_named() {
-    Summary.Samples samples = Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7);
+    Summary.Samples samples =
+        Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7, false);
 
     assertThat(lines(best(40, DERIVATION), samples))
         .contains(
@@ -234,7 +236,7 @@ class SummaryViewTest {
 
   @Test
   void a_diverged_search_is_named_with_the_keys_to_lower() {
-    Summary.Samples samples = Summary.Samples.of(List.of(cell("0 0 1", 1.49e39)), 1);
+    Summary.Samples samples = Summary.Samples.of(List.of(cell("0 0 1", 1.49e39)), 1, false);
 
     assertThat(lines(best(1.49e39, DERIVATION), samples))
         .contains(
@@ -247,7 +249,8 @@ class SummaryViewTest {
 
   @Test
   void a_cell_that_is_worse_than_word_frequencies_is_named() {
-    assertThat(String.join(" ", lines(best(101, DERIVATION), Summary.Samples.of(List.of(), 1))))
+    assertThat(
+            String.join(" ", lines(best(101, DERIVATION), Summary.Samples.of(List.of(), 1, false))))
         .contains("(perplexity 101.00) is worse than word frequencies alone");
   }
 
@@ -259,7 +262,7 @@ class SummaryViewTest {
             new Summary.Run("a", "enas-memory", 123_456_789, 150, true, RUN),
             best(1e39, DERIVATION),
             List.of(),
-            Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7),
+            Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7, false),
             Optional.of(TEXT),
             new Summary.Cost(12_345_678, PHASES),
             FILES);
@@ -309,8 +312,20 @@ class SummaryViewTest {
   @Test
   void one_unstable_cell_changes_the_mean_but_not_the_median() {
     Summary.Samples samples =
-        Summary.Samples.of(List.of(cell("0 0 1", 40), cell("1 0 1", 8910), cell("2 0 1", 50)), 3);
+        Summary.Samples.of(
+            List.of(cell("0 0 1", 40), cell("1 0 1", 8910), cell("2 0 1", 50)), 3, false);
 
     assertThat(samples.results()).isEqualTo(new Summary.Results(3000, 50, 40, 8910));
+  }
+
+  @Test
+  void only_the_results_of_a_race_are_called_estimates() {
+    List<EvaluatedArchitecture> cells =
+        List.of(cell("0 0 1", 40), cell("1 0 1", 45), cell("2 0 1", 50));
+    String note = "  Cells that could not win have estimated perplexities.";
+
+    assertThat(lines(best(40, DERIVATION), Summary.Samples.of(cells, 3, true))).contains(note);
+    assertThat(lines(best(40, DERIVATION), Summary.Samples.of(cells, 3, false)))
+        .doesNotContain(note);
   }
 }

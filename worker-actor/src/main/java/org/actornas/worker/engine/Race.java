@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
  * Finds the best of several cells on a text, without scoring every cell on the whole text. Each
  * round scores the remaining cells on one more minibatch. The leader is the best cell so far. A
  * cell is dropped when it is behind the leader by more than {@value #ERRORS} standard errors. The
- * confidence level of this test is at least 98 %. The winner is scored on the whole text.
+ * two best cells are never dropped. If the leader diverges later in the text, the second cell takes
+ * its place, and dropped cells can return.
  *
  * <p>Two cells are always compared on the same minibatches, because the loss varies more between
  * minibatches than between cells.
@@ -19,21 +20,27 @@ final class Race {
   /** The minimum number of minibatches before a cell can be dropped. */
   private static final int FEWEST = 4;
 
+  private final int[] tokens; // indexed by minibatch
   private final int minibatches;
   private final double[][] losses; // indexed by cell and minibatch
   private final int[] scored; // number of minibatches on which each cell was scored
 
-  Race(int cells, int minibatches) {
-    this.minibatches = minibatches;
+  /**
+   * @param tokens the number of tokens in each minibatch of the text
+   */
+  Race(int cells, int[] tokens) {
+    this.tokens = tokens.clone();
+    this.minibatches = tokens.length;
     this.losses = new double[cells][minibatches];
     this.scored = new int[cells];
   }
 
   /** Returns the cells to score in the next round, or an empty list if the race is over. */
   List<Integer> round() {
-    int leader = leader();
+    List<Integer> best = best(2);
     return IntStream.range(0, scored.length)
-        .filter(cell -> scored[cell] < minibatches && !isBeaten(cell, leader))
+        .filter(cell -> scored[cell] < minibatches && !hasDiverged(cell))
+        .filter(cell -> best.contains(cell) || !isBeaten(cell, best.get(0)))
         .boxed()
         .toList();
   }
@@ -53,21 +60,36 @@ final class Race {
    * minibatches on which both this cell and the winner were scored.
    */
   double loss(int cell) {
-    int winner = leader();
     int seen = scored[cell];
-    return seen == minibatches
-        ? sum(cell, seen)
-        : sum(winner, minibatches) + (sum(cell, seen) - sum(winner, seen)) * minibatches / seen;
+    if (seen == minibatches || hasDiverged(cell)) {
+      return sum(cell, seen);
+    }
+    int winner = best(1).get(0);
+    double behindPerToken = (sum(cell, seen) - sum(winner, seen)) / tokens(seen);
+    return sum(winner, minibatches) + behindPerToken * tokens(minibatches);
   }
 
-  /** Returns the cell with the lowest loss among those that were scored on the most minibatches. */
-  private int leader() {
-    int most = IntStream.of(scored).max().orElseThrow();
+  /**
+   * Returns the best cells that have not diverged. Cells are ordered by their progress, then by
+   * their loss.
+   */
+  private List<Integer> best(int count) {
     return IntStream.range(0, scored.length)
-        .filter(cell -> scored[cell] == most)
+        .filter(cell -> !hasDiverged(cell))
         .boxed()
-        .min(Comparator.comparingDouble(cell -> sum(cell, most)))
-        .orElseThrow();
+        .sorted(
+            Comparator.<Integer>comparingInt(cell -> -scored[cell])
+                .thenComparingDouble(cell -> sum(cell, scored[cell])))
+        .limit(count)
+        .toList();
+  }
+
+  private boolean hasDiverged(int cell) {
+    return !Double.isFinite(sum(cell, scored[cell]));
+  }
+
+  private long tokens(int first) {
+    return IntStream.of(tokens).limit(first).asLongStream().sum();
   }
 
   private double sum(int cell, int first) {
@@ -85,9 +107,7 @@ final class Race {
       return false;
     }
     double behind = (sum(cell, seen) - sum(leader, seen)) / seen;
-    if (!Double.isFinite(behind)) {
-      return Double.isFinite(sum(leader, seen));
-    }
+
     double squares = 0;
     for (int i = 0; i < seen; i++) {
       double deviation = losses[cell][i] - losses[leader][i] - behind;

@@ -177,11 +177,14 @@ public final class WorkerEngine implements Engine {
             .toList();
     List<float[]> carries = new ArrayList<>(Collections.nCopies(cells.size(), zeroState(scoring)));
     List<Minibatch> text = scoring.pass(steps);
-    Race race = new Race(cells.size(), text.size());
+    Race race =
+        new Race(
+            cells.size(),
+            text.stream().mapToInt(minibatch -> minibatch.targets().length).toArray());
     long tokens = 0;
     boolean isNearlyDone = false;
     for (List<Integer> round = race.round(); !round.isEmpty(); round = race.round()) {
-      if (!isNearlyDone && (round.size() == 1 || race.next(round.get(0)) == text.size() - 1)) {
+      if (!isNearlyDone && (round.size() <= 2 || race.next(round.get(0)) == text.size() - 1)) {
         isNearlyDone = true;
         listener.nearlyDone();
       }
