@@ -83,6 +83,11 @@ public final class Benchmarks implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (parts.contains(Part.PYTORCH) && !PyTorch.isInstalled()) {
+      err.println(
+          "benchmarks: PyTorch was not found. Install the Debian packages python3-torch and libopenblas0-openmp.");
+      return 1;
+    }
     Files.createDirectories(directory);
     Map<String, String> conditions =
         BenchmarkMachine.conditions(System.getProperty("benchmarks.commit", "unknown"));

@@ -5,12 +5,9 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,17 +93,17 @@ final class CheckpointProcess {
   private List<Result> saves(int rounds, Path run) throws Exception {
     int bytes = Math.toIntExact(parts.shape().orElseThrow().bytes());
     String size = "%d MiB of weights".formatted(bytes >> 20);
-    ByteBuffer content = ByteBuffer.allocateDirect(bytes);
+
     Path plain = run.resolve("plain");
     // fill the folder first, so that both sides delete old files in every round
     for (int i = 0; i < 2; i++) {
-      var unused = replace(plain, content) + save();
+      var unused = dd(plain, bytes) + save();
     }
     List<Result> results =
         new ArrayList<>(
             Rounds.compare(
                 rounds,
-                new Timed("replacing a plain file", () -> replace(plain, content)),
+                new Timed("dd with fsync", () -> dd(plain, bytes)),
                 new Timed("checkpoint of " + size, this::save)));
     results.addAll(
         Rounds.compare(
@@ -118,18 +115,24 @@ final class CheckpointProcess {
     return results;
   }
 
-  /** Times the replacement of a file. Saving a checkpoint also deletes an older one. */
-  private static double replace(Path file, ByteBuffer content) throws Exception {
+  /** Times how long dd takes to replace a file. Saving a checkpoint also deletes an older one. */
+  private static double dd(Path file, int bytes) throws Exception {
+    Path next = file.resolveSibling("next");
+    ProcessBuilder dd =
+        new ProcessBuilder(
+                "dd",
+                "if=/dev/zero",
+                "of=" + next,
+                "bs=1M",
+                "count=" + bytes,
+                "iflag=count_bytes",
+                "conv=fsync",
+                "status=none")
+            .inheritIO();
     return Rounds.seconds(
         () -> {
-          Path next = file.resolveSibling("next");
-          try (FileChannel channel =
-              FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            content.clear();
-            while (content.hasRemaining()) {
-              channel.write(content);
-            }
-            channel.force(true);
+          if (dd.start().waitFor() != 0) {
+            throw new IOException("dd could not write " + next);
           }
           Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
         });

@@ -66,6 +66,19 @@ final class PyTorch implements AutoCloseable {
         : "python3";
   }
 
+  /** Whether Python is installed and can import PyTorch. */
+  static boolean isInstalled() throws InterruptedException {
+    try {
+      return new ProcessBuilder(python(), "-c", "import torch")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start()
+              .waitFor()
+          == 0;
+    } catch (IOException noPython) {
+      return false;
+    }
+  }
+
   String version() {
     return version;
   }
@@ -79,8 +92,7 @@ final class PyTorch implements AutoCloseable {
   private String answer() throws IOException {
     String line = answers.readLine();
     if (line == null) {
-      throw new IOException(
-          "PyTorch's program has ended. It needs Python 3 with PyTorch: the Debian packages python3-torch and libopenblas0-openmp.");
+      throw new IOException("The PyTorch script has ended unexpectedly.");
     }
     return line;
   }
