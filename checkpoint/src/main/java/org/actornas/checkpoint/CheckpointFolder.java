@@ -136,12 +136,13 @@ public final class CheckpointFolder {
    * retries.
    */
   private void deleteOthers(FileChanges changes) {
-    if (whole.isEmpty()) {
-      return; // delete nothing, because the folder may hold valid checkpoints that were not read
-    }
+
     Set<Path> needed = new HashSet<>();
     whole.forEach(saved -> needed.addAll(saved.files()));
     try {
+      if (whole.isEmpty() && newest().isPresent()) {
+        return; // the folder may hold valid checkpoints that were not read
+      }
       for (Path file : Disk.list(folder)) {
         if (!needed.contains(file) && isOurs(file.getFileName().toString())) {
           changes.delete(file);

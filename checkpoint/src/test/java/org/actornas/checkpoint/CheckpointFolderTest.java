@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges.Content;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckpointFolderTest {
   private static final float[] SHARED = {1.5f, -0f, Float.NaN};
@@ -154,9 +156,13 @@ class CheckpointFolderTest {
     assertThat(restored(folder()).value()).isEqualTo("number 1");
   }
 
-  @Test
-  void a_failed_save_leaves_the_previous_checkpoints_and_nothing_else() throws IOException {
-    save(folder(), 1);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_failed_save_leaves_the_previous_checkpoints_and_nothing_else(boolean isFirst)
+      throws IOException {
+    if (!isFirst) {
+      save(folder(), 1);
+    }
     List<Path> before = files(".*");
     int[] left = {0};
     Disk full =
@@ -171,7 +177,7 @@ class CheckpointFolderTest {
         };
     for (int moves = 0; moves < 3; moves++) {
       CheckpointFolder folder = folder();
-      restored(folder);
+      folder.restore(parts -> parts);
       left[0] = moves;
 
       assertThatThrownBy(() -> folder.save(parts(2), FileChanges.unfenced(full)))

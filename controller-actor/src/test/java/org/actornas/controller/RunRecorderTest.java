@@ -118,7 +118,7 @@ class RunRecorderTest {
   }
 
   @Test
-  void an_error_in_any_disk_operation_is_reported_and_the_next_checkpoint_loses_nothing()
+  void each_failed_write_sync_or_rename_is_reported_and_the_next_checkpoint_loses_nothing()
       throws IOException {
     FlakyDisk disk = new FlakyDisk();
     ActorRef<RunRecorder.Command> recorder =
@@ -132,6 +132,7 @@ class RunRecorderTest {
       recorder.tell(new RunRecorder.RecordHistory(List.of(LINE)));
       recorder.tell(save);
       failure = answers.receiveMessage().failure();
+      assertThat(failure.isPresent()).isEqualTo(disk.operationsLeft.get() < 0);
       failure.ifPresent(reason -> assertThat(reason).contains("Input/output error"));
 
       disk.operationsLeft.set(Integer.MAX_VALUE);
@@ -181,7 +182,10 @@ class RunRecorderTest {
 
     @Override
     public void move(Path from, Path to) throws IOException {
-      count();
+      // The fence also renames the files that it deletes. Failed deletions are not reported.
+      if (!from.getParent().endsWith("checkpoints")) {
+        count();
+      }
       super.move(from, to);
     }
 

@@ -106,7 +106,7 @@ public final class PolicyNetwork implements AutoCloseable {
    * times the mean entropy of the K architectures is subtracted from L. Otherwise the advantages
    * already contain the entropy.
    *
-   * <p>If the loss or the gradient is not finite, the policy does not change.
+   * <p>If L_PG or the gradient of L is not finite, the policy does not change.
    *
    * @param sampled the K architectures to learn from; must not be empty
    * @param advantages each architecture's reward minus the baseline

@@ -294,20 +294,20 @@ public final class LeaseDesk<W> {
       }
       String id = worker.get().description.id();
       workers.waitsNoMore(id);
-      leases.grant(id, now).ifPresent(granted -> give(worker.get(), granted));
+      leases.grant(id, now).ifPresent(leased -> give(worker.get(), leased));
     }
   }
 
-  private void give(Workers.Entry<W> worker, Leases.Granted granted) {
+  private void give(Workers.Entry<W> worker, Leases.LeasedTask leased) {
     Lease lease =
         new Lease(
-            granted.id(),
+            leased.id(),
             rules.leaseTimeout(),
-            search.workFor(granted.task()),
-            granted.task().policyVersion(),
+            search.workFor(leased.task()),
+            leased.task().policyVersion(),
             search.weightsVersion());
     search.tell(worker.ref, new WorkerProtocol.LeaseGranted(lease));
-    log.leaseGranted(granted, worker.description.id());
+    log.leaseGranted(leased, worker.description.id());
   }
 
   /** Ends all leases and tells all workers that the search has ended. */

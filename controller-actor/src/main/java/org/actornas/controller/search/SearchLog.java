@@ -75,16 +75,16 @@ public final class SearchLog {
     log(LogEvent.SEARCH_STOPPED, state.epoch(), state.phase().label(), reason);
   }
 
-  void leaseGranted(Leases.Granted granted, String worker) {
-    long task = granted.id().taskId();
-    int attempt = granted.id().attempt();
+  void leaseGranted(Leases.LeasedTask leased, String worker) {
+    long task = leased.id().taskId();
+    int attempt = leased.id().attempt();
     log(
         LogEvent.LEASE_GRANTED,
         task,
         attempt,
         worker,
-        granted.task().kind(),
-        granted.task().architectures().size());
+        leased.task().kind(),
+        leased.task().architectures().size());
     if (attempt > 1) {
       log(LogEvent.LEASE_REISSUED, task, attempt, worker);
     }

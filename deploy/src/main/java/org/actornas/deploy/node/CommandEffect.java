@@ -17,7 +17,7 @@ import org.actornas.protocol.cluster.SearchStage;
 record CommandEffect(
     Optional<HostedSearch> search, Optional<ControllerProtocol> forward, Answered answer) {
 
-  private static CommandEffect granted(
+  private static CommandEffect accepted(
       HostedSearch next, Optional<ControllerProtocol> forward, String text) {
     return new CommandEffect(Optional.of(next), forward, new Answered(true, text));
   }
@@ -36,13 +36,13 @@ record CommandEffect(
     if (command instanceof HostProtocol.Stop stop) {
       return stop(search, now, hasBegun, stop.reason());
     } else if (command instanceof HostProtocol.Prioritize change) {
-      return granted(
+      return accepted(
           search.withPriority(change.priority()),
           Optional.empty(),
           "%s has priority %d".formatted(search.run(), change.priority()));
     }
     if (command instanceof HostProtocol.Weigh change) {
-      return granted(
+      return accepted(
           search.withWeight(change.weight()),
           Optional.empty(),
           "%s has weight %d".formatted(search.run(), change.weight()));
@@ -51,13 +51,13 @@ record CommandEffect(
     if (command instanceof HostProtocol.Pause) {
       return isPaused
           ? unchanged(false, "search %s is paused already".formatted(search.run()))
-          : granted(
+          : accepted(
               search.at(SearchStage.PAUSED),
               Optional.of(new ControllerProtocol.PauseSearch()),
               search.run() + " is paused");
     }
     return isPaused
-        ? granted(
+        ? accepted(
             search.at(SearchStage.RUNNING),
             Optional.of(new ControllerProtocol.ContinueSearch()),
             search.run() + " is resumed")
@@ -71,13 +71,13 @@ record CommandEffect(
   private static CommandEffect stop(
       HostedSearch search, Hosting now, boolean hasBegun, String reason) {
     if (now == Hosting.WAITING || (now == Hosting.QUEUED && !hasBegun)) {
-      return granted(
+      return accepted(
           search.over(SearchStage.STOPPED, reason), Optional.empty(), search.run() + " is stopped");
     }
     if (now == Hosting.ENDING || !search.stop().isEmpty()) {
       return unchanged(true, search.run() + " is ending already");
     }
-    return granted(
+    return accepted(
         search.stopping(reason),
         Optional.of(new ControllerProtocol.StopSearch(reason)),
         search.run() + " is stopping; it saves its results so far");

@@ -154,7 +154,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
       switch (action) {
         case PREPARE_CREW -> prepare(core.assigned().orElseThrow());
         case DRAIN_CREW -> crew.orElseThrow().ref().tell(new WorkerCrew.Drain());
-        case STOP_CREW -> stopCrew();
+        case STOP_CREW -> getContext().stop(crew.orElseThrow().ref());
         case RETRY_LATER -> timers.startSingleTimer(new Retry(), RETRY_DELAY);
         case CANCEL_RETRY -> timers.cancel(new Retry());
         case LEAVE_CLUSTER -> partners.leaveCluster().run();
@@ -162,10 +162,6 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
       }
     }
     return this;
-  }
-
-  private void stopCrew() {
-    getContext().stop(crew.orElseThrow().ref());
   }
 
   private void prepare(NodeProtocol.Assigned search) {
@@ -187,6 +183,8 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
       getContext().watch(ref);
       getContext().watch(message.search().controller());
       crew = Optional.of(new Crew(ref, message.search(), message.prepared()));
+    } else {
+      background.close(message.prepared().natives());
     }
     return this;
   }
@@ -202,7 +200,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
       return onCrewEnded(terminated);
     }
     if (crew.filter(of -> of.search().controller().equals(ended)).isPresent()) {
-      stopCrew(); // the crew cannot work without its controller
+      return act(core.onControllerEnded());
     }
     return this;
   }

@@ -33,10 +33,11 @@ final class WorkerHostCore {
   private final Supplier<Logger> log;
   private Optional<Assigned> assigned = Optional.empty();
 
-  /** The search of the running crew. It differs from the assigned search until the crew ends. */
+  /** The search of the running crew. A new assignment does not change it. */
   private Optional<Assigned> running = Optional.empty();
 
   private String failure = "";
+  private boolean hasLostController;
   private boolean isDraining;
   private boolean isEnding;
 
@@ -103,6 +104,7 @@ final class WorkerHostCore {
       return false;
     }
     failure = "";
+    hasLostController = false;
     running = Optional.of(search);
     return true;
   }
@@ -129,7 +131,13 @@ final class WorkerHostCore {
 
   /** Tries the assigned search again. A rejected crew must end before the next one is prepared. */
   List<Action> onRetry() {
-    return running.isPresent() ? List.of(Action.STOP_CREW) : prepare();
+    return running.isPresent() && !failure.isEmpty() ? List.of(Action.STOP_CREW) : prepare();
+  }
+
+  /** Handles the end of the running crew's controller. */
+  List<Action> onControllerEnded() {
+    hasLostController = true;
+    return List.of(Action.STOP_CREW);
   }
 
   /** Handles the shutdown of the process. */
@@ -139,11 +147,12 @@ final class WorkerHostCore {
   }
 
   List<Action> onCrewEnded(boolean hasFailed) {
+    boolean needsNewLeader = hasLostController && running.equals(assigned);
     running = Optional.empty();
     if (isLeaving()) {
       return List.of(isEnding ? Action.CONFIRM_END : Action.LEAVE_CLUSTER);
     }
-    return hasFailed ? List.of(Action.RETRY_LATER) : prepare();
+    return hasFailed || needsNewLeader ? List.of(Action.RETRY_LATER) : prepare();
   }
 
   private List<Action> prepare() {

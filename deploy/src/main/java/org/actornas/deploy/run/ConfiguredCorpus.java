@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 
 /** Reads the configured corpus and checks that it is compatible with the other settings. */
 public final class ConfiguredCorpus {
-
   private ConfiguredCorpus() {}
 
   /**

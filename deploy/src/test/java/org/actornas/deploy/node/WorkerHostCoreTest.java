@@ -30,7 +30,7 @@ class WorkerHostCoreTest {
 
   @BeforeEach
   void assign() {
-    assertThat(core.onMessage(FIRST)).endsWith(Action.PREPARE_CREW);
+    assertThat(core.onMessage(FIRST)).containsExactly(Action.CANCEL_RETRY, Action.PREPARE_CREW);
   }
 
   @Test
@@ -39,7 +39,7 @@ class WorkerHostCoreTest {
   }
 
   @Test
-  void late_news_of_an_earlier_search_are_ignored() {
+  void late_messages_about_an_earlier_search_are_ignored() {
     core.onMessage(SECOND);
 
     assertThat(core.acceptCrew(FIRST)).isFalse();
@@ -51,7 +51,7 @@ class WorkerHostCoreTest {
   @Test
   void only_one_of_two_crews_for_the_same_search_starts() {
     core.onMessage(SECOND);
-    assertThat(core.onMessage(FIRST)).endsWith(Action.PREPARE_CREW);
+    assertThat(core.onMessage(FIRST)).containsExactly(Action.CANCEL_RETRY, Action.PREPARE_CREW);
 
     assertThat(core.acceptCrew(FIRST)).isTrue();
     assertThat(core.acceptCrew(FIRST)).isFalse();
@@ -73,5 +73,30 @@ class WorkerHostCoreTest {
 
     assertThat(core.onEnd()).containsExactly(Action.STOP_CREW);
     assertThat(core.onCrewEnded(false)).containsExactly(Action.CONFIRM_END);
+  }
+
+  @Test
+  void a_late_retry_does_not_stop_a_healthy_crew() {
+    assertThat(core.onNotPrepared(FIRST, "no text")).containsExactly(Action.RETRY_LATER);
+    core.acceptCrew(FIRST);
+
+    assertThat(core.onRetry()).isEmpty();
+  }
+
+  @Test
+  void a_node_without_a_controller_waits_before_it_prepares_the_same_search_again() {
+    core.acceptCrew(FIRST);
+
+    assertThat(core.onControllerEnded()).containsExactly(Action.STOP_CREW);
+    assertThat(core.onCrewEnded(false)).containsExactly(Action.RETRY_LATER);
+  }
+
+  @Test
+  void a_node_without_a_controller_prepares_a_new_assignment_at_once() {
+    core.acceptCrew(FIRST);
+    core.onControllerEnded();
+    core.onMessage(SECOND);
+
+    assertThat(core.onCrewEnded(false)).containsExactly(Action.PREPARE_CREW);
   }
 }

@@ -22,7 +22,7 @@ class FullDiskTest {
   @TempDir private Path folder;
 
   @Test
-  void a_search_reports_a_read_only_folder_and_a_full_disk_and_continues_afterwards()
+  void a_search_reports_a_full_disk_and_a_read_only_folder_and_continues_afterwards()
       throws Exception {
     Path disk = folder.resolve("disk");
     Path output = folder.resolve("output.txt");
@@ -41,16 +41,16 @@ class FullDiskTest {
         Path epochs = disk.resolve("run").resolve("epochs.csv");
         await(search, output, () -> Files.exists(epochs) && Files.readAllLines(epochs).size() > 3);
 
-        try (AutoCloseable readOnly = small.readOnly(disk.resolve("run").resolve("leader"))) {
-          await(search, output, () -> Files.readString(output).contains("Read-only file system"));
-        }
-        int before = Files.readAllLines(epochs).size();
-        await(search, output, () -> Files.readAllLines(epochs).size() > before);
-
         Path filler = small.fill();
         await(search, output, () -> Files.readString(output).contains("No space left on device"));
         await(search, output, () -> Files.readString(output).contains("leasing-stopped"));
         Files.delete(filler);
+        int before = Files.readAllLines(epochs).size();
+        await(search, output, () -> Files.readAllLines(epochs).size() > before);
+
+        try (AutoCloseable readOnly = small.readOnly(disk.resolve("run").resolve("leader"))) {
+          await(search, output, () -> Files.readString(output).contains("Read-only file system"));
+        }
 
         assertThat(search.waitFor()).as(Files.readString(output)).isZero();
         List<String> rows = Files.readAllLines(epochs);

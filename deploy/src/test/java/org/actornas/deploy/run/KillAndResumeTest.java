@@ -71,20 +71,21 @@ class KillAndResumeTest {
    * interrupt the writing of a checkpoint.
    */
   private void killAndCompare(int kills, SplittableRandom random) throws Exception {
-    int done = 0;
-    int whileWriting = 0;
-    for (int search = 1; done < kills || whileWriting == 0; search++) {
+    int remaining = kills;
+    boolean hasHitAWrite = false;
+    for (int search = 1; remaining > 0; search++) {
       Path run = folder.resolve("killed-" + kills + "-" + search);
       Process process = run(run.getFileName().toString());
       boolean isComplete = false;
-      for (int starts = 1; !isComplete && (done < kills || whileWriting == 0); starts++) {
-        Moment moment = Moment.values()[random.nextInt(Moment.values().length)];
+      for (int starts = 1; !isComplete && remaining > 0; starts++) {
+        Moment moment =
+            hasHitAWrite ? Moment.values()[random.nextInt(Moment.values().length)] : Moment.WRITING;
         if (!waitFor(moment, run, process, starts, random)) {
           break;
         }
         process.destroyForcibly().waitFor();
-        done++;
-        whileWriting += moment == Moment.WRITING && isWriting(run) ? 1 : 0;
+        remaining--;
+        hasHitAWrite |= isWriting(run);
         isComplete = Files.exists(run.resolve("run.json")); // a search writes this file last
         process = isComplete ? process : resume(run);
       }
@@ -93,6 +94,7 @@ class KillAndResumeTest {
       }
       assertThatItIsAsTheWholeOne(run);
     }
+    assertThat(hasHitAWrite).as("a kill interrupted the writing of a checkpoint").isTrue();
   }
 
   /** The activities during which a process is killed. */

@@ -192,7 +192,6 @@ final class Connection implements Closeable {
         if (transfer.move(buffer) < 0) {
           throw new EOFException("the peer closed the connection in the middle of a message");
         }
-        moves.incrementAndGet();
       }
     } catch (IOException e) {
       if (stalled) {
@@ -204,8 +203,9 @@ final class Connection implements Closeable {
   }
 
   /**
-   * Closes the connection if it is in the middle of a message and no bytes have been transferred
-   * since the last call. One thread calls this method at regular intervals.
+   * Closes the connection if it is in the middle of a message and no whole buffer has been
+   * transferred since the last call. A peer that sends single bytes therefore cannot block the
+   * memory for pushes. One thread calls this method at regular intervals.
    */
   void closeIfStalled() {
     long now = moves.get();

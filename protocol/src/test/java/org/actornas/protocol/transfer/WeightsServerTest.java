@@ -2,6 +2,7 @@ package org.actornas.protocol.transfer;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -10,6 +11,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +136,24 @@ class WeightsServerTest {
 
     try (Socket silent = new Socket(address.host(), address.port())) {
       assertCloses(silent);
+    }
+  }
+
+  @Test
+  void a_connection_that_sends_single_bytes_is_closed() throws IOException {
+    WeightsAddress address = listen(MEBIBYTE, Duration.ofMillis(200));
+
+    try (Connection slow = Connection.open(address, PATIENCE, Optional.empty())) {
+      // announces a head with 100,000 bytes of fields
+      slow.write(ByteBuffer.allocate(17).put((byte) 1).putLong(1).putInt(100_000).putInt(0).flip());
+      assertThatIOException()
+          .isThrownBy(
+              () -> {
+                for (int sent = 0; sent < 2_000; sent++) {
+                  slow.write(ByteBuffer.allocate(1));
+                  store.expectNoMessage(Duration.ofMillis(10));
+                }
+              });
     }
   }
 
