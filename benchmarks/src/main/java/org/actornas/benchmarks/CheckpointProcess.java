@@ -93,7 +93,6 @@ final class CheckpointProcess {
   private List<Result> saves(int rounds, Path run) throws Exception {
     int bytes = Math.toIntExact(parts.shape().orElseThrow().bytes());
     String size = "%d MiB of weights".formatted(bytes >> 20);
-
     Path plain = run.resolve("plain");
     // fill the folder first, so that both sides delete old files in every round
     for (int i = 0; i < 2; i++) {

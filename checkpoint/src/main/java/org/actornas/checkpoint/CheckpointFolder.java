@@ -136,7 +136,6 @@ public final class CheckpointFolder {
    * retries.
    */
   private void deleteOthers(FileChanges changes) {
-
     Set<Path> needed = new HashSet<>();
     whole.forEach(saved -> needed.addAll(saved.files()));
     try {

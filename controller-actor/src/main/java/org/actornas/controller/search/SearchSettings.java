@@ -77,11 +77,17 @@ public record SearchSettings(
    */
   public record Candidates(int count, int raceSize, int retrained) {
     /**
-     * Estimates the number of passes over the validation split needed to score all candidates.
-     * Dropping bad candidates early in a race cuts the number to about a fifth.
+     * Estimates the number of passes over the validation split needed to score all candidates. A
+     * race scores two candidates completely, and the others on about a sixth of the split.
      */
     public int passes() {
-      return raceSize == 1 ? count : (count + 4) / 5;
+      int whole = count / raceSize * Math.min(2, raceSize) + Math.min(2, count % raceSize);
+      return whole + (count - whole) / 6;
+    }
+
+    /** Whether some candidates may get only an estimated perplexity. */
+    public boolean areEstimated() {
+      return count > 2 && raceSize > 2;
     }
   }
 

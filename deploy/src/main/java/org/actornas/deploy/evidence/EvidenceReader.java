@@ -362,7 +362,7 @@ public final class EvidenceReader {
     facts.put("corpus", corpus.name());
     facts.put("corpus SHA-256", corpus.hash());
     facts.putAll(corpus.shown());
-    if (config.search().candidates().raceSize() > 1) {
+    if (config.search().candidates().areEstimated()) {
       facts.put(
           "perplexity of the sampled cells",
           "estimated for cells that could not win; with search.race-size = 1, all are measured");

@@ -54,7 +54,7 @@ final class SubmittedRuns {
    */
   private static final long LEAST_TRANSFER_MEMORY = 256L << 20;
 
-  private static final Duration TRANSFER_SILENCE = Duration.ofSeconds(10);
+  private static final Duration TRANSFER_PIECE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TRANSFER_RETRY = Duration.ofMillis(500);
 
   /**
@@ -320,7 +320,7 @@ final class SubmittedRuns {
     ClusterConfig.Tls tls = node.cluster().access().tls();
     return new TransferSettings(
         Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.hiddenStateBytes())),
-        TRANSFER_SILENCE,
+        TRANSFER_PIECE_TIMEOUT,
         parts.workerSettings().answerTimeout(),
         TRANSFER_RETRY,
         tls.enabled() ? Optional.of(tls.files()) : Optional.empty());

@@ -152,7 +152,10 @@ final class WorkerHostCore {
     if (isLeaving()) {
       return List.of(isEnding ? Action.CONFIRM_END : Action.LEAVE_CLUSTER);
     }
-    return hasFailed || needsNewLeader ? List.of(Action.RETRY_LATER) : prepare();
+    if (needsNewLeader) {
+      return List.of();
+    }
+    return hasFailed ? List.of(Action.RETRY_LATER) : prepare();
   }
 
   private List<Action> prepare() {

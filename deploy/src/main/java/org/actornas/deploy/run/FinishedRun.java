@@ -149,7 +149,7 @@ public final class FinishedRun {
             candidates,
             parts.config().search().candidates().count(),
             parts.sharedCorpus().isPresent()
-                && parts.config().search().candidates().raceSize() > 1),
+                && parts.config().search().candidates().areEstimated()),
         parts
             .sharedCorpus()
             .map(

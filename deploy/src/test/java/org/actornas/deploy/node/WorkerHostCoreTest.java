@@ -84,11 +84,15 @@ class WorkerHostCoreTest {
   }
 
   @Test
-  void a_node_without_a_controller_waits_before_it_prepares_the_same_search_again() {
+  void a_node_without_a_controller_waits_for_its_next_assignment() {
     core.acceptCrew(FIRST);
 
     assertThat(core.onControllerEnded()).containsExactly(Action.STOP_CREW);
-    assertThat(core.onCrewEnded(false)).containsExactly(Action.RETRY_LATER);
+    assertThat(core.onCrewEnded(false)).isEmpty();
+
+    assertThat(core.onMessage(SECOND)).containsExactly(Action.CANCEL_RETRY, Action.PREPARE_CREW);
+    core.acceptCrew(SECOND);
+    assertThat(core.onCrewEnded(true)).containsExactly(Action.RETRY_LATER);
   }
 
   @Test

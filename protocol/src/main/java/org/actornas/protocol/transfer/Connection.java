@@ -195,7 +195,7 @@ final class Connection implements Closeable {
       }
     } catch (IOException e) {
       if (stalled) {
-        throw new SocketTimeoutException("the peer was silent for too long");
+        throw new SocketTimeoutException("the peer was silent or too slow");
       }
       throw e;
     }
@@ -204,8 +204,8 @@ final class Connection implements Closeable {
 
   /**
    * Closes the connection if it is in the middle of a message and no whole buffer has been
-   * transferred since the last call. A peer that sends single bytes therefore cannot block the
-   * memory for pushes. One thread calls this method at regular intervals.
+   * transferred since the last call. A buffer holds at most 1 MiB. One thread calls this method at
+   * regular intervals.
    */
   void closeIfStalled() {
     long now = moves.get();

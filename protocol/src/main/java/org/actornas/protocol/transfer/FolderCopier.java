@@ -93,7 +93,7 @@ public final class FolderCopier {
   /** Opens a connection and sends a request on it. */
   FrameChannel request(byte kind, String name) throws IOException {
     FrameChannel frames =
-        new FrameChannel(Connection.open(leader, settings.silence(), settings.tls()));
+        new FrameChannel(Connection.open(leader, settings.pieceTimeout(), settings.tls()));
     try {
       ByteArrayOutputStream fields = new ByteArrayOutputStream();
       new DataOutputStream(fields).writeUTF(name);

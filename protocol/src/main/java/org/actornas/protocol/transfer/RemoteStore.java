@@ -150,7 +150,7 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
     long began = nanoTime.getAsLong();
     FrameChannel frames = open;
     if (frames == null) {
-      frames = new FrameChannel(Connection.open(address, settings.silence(), settings.tls()));
+      frames = new FrameChannel(Connection.open(address, settings.pieceTimeout(), settings.tls()));
       open = frames;
     }
     frames.send(request);

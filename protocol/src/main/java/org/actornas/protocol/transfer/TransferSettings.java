@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param memoryBytes the server's memory limit for pending pushes. Further pushes wait until memory
  *     is free. Both ends reject a message that is larger than this limit. The limit must therefore
  *     be at least the size of all shared weights, at 4 bytes per value
- * @param silence how long a peer may take for one piece of a message, at most 1 MiB, before the
- *     server closes the connection. The server may take up to twice as long to notice. A worker
+ * @param pieceTimeout how long a peer may take for one piece of a message, at most 1 MiB, before
+ *     the server closes the connection. The server may take up to twice as long to notice. A worker
  *     also uses this value as its connect timeout
  * @param giveUp how long a worker's request may take. It equals the time that the worker itself
  *     waits for an answer
@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record TransferSettings(
     long memoryBytes,
-    Duration silence,
+    Duration pieceTimeout,
     Duration giveUp,
     Duration retryDelay,
     Optional<TlsContexts> tls) {}

@@ -92,8 +92,8 @@ public final class WeightsServer implements AutoCloseable {
         system
             .scheduler()
             .scheduleWithFixedDelay(
-                settings.silence(),
-                settings.silence(),
+                settings.pieceTimeout(),
+                settings.pieceTimeout(),
                 () -> connections.forEach(Connection::closeIfStalled),
                 system.executionContext());
   }

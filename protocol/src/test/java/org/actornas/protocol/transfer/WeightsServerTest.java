@@ -49,15 +49,16 @@ class WeightsServerTest {
     KIT.shutdownTestKit();
   }
 
-  private static TransferSettings settings(long memory, Duration silence) {
-    return new TransferSettings(memory, silence, PATIENCE, Duration.ofMillis(1), Optional.empty());
+  private static TransferSettings settings(long memory, Duration pieceTimeout) {
+    return new TransferSettings(
+        memory, pieceTimeout, PATIENCE, Duration.ofMillis(1), Optional.empty());
   }
 
-  private WeightsAddress listen(long memory, Duration silence) throws IOException {
+  private WeightsAddress listen(long memory, Duration pieceTimeout) throws IOException {
     WeightsAddress any = new WeightsAddress("localhost", 0, Loopback.KEY);
     WeightsServer server =
         WeightsServer.listen(
-            KIT.system(), store.ref(), any, settings(memory, silence), Loopback.NO_COPIES);
+            KIT.system(), store.ref(), any, settings(memory, pieceTimeout), Loopback.NO_COPIES);
     servers.add(server);
     return server.address();
   }

@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
  * round scores the remaining cells on one more minibatch. The leader is the best cell so far. A
  * cell is dropped when it is behind the leader by more than {@value #ERRORS} standard errors. The
  * two best cells are never dropped. If the leader diverges later in the text, the second cell takes
- * its place, and dropped cells can return.
+ * its place, and dropped cells can return. If both best cells get a huge but finite loss, all
+ * estimates of the race are too high.
  *
  * <p>Two cells are always compared on the same minibatches, because the loss varies more between
  * minibatches than between cells.
@@ -107,7 +108,6 @@ final class Race {
       return false;
     }
     double behind = (sum(cell, seen) - sum(leader, seen)) / seen;
-
     double squares = 0;
     for (int i = 0; i < seen; i++) {
       double deviation = losses[cell][i] - losses[leader][i] - behind;

@@ -76,7 +76,8 @@ class BestCellFolderTest {
             0.4f,
             new Regularization(
                 new Dropouts(0, 0.1f, 0, 0.1f, 0), Penalties.NONE, maxHiddenNorm, 0.5f),
-            new ScratchSettings.Descent(4, 1, 0, false, 0),
+            // with a higher learning rate, rounding errors decide whether a plain cell learns
+            new ScratchSettings.Descent(1, 1, 0, false, 0),
             new ScratchSettings.Limits(3, 0, Optional.empty()),
             3,
             11);
