@@ -183,7 +183,7 @@ class RunRecorderTest {
     @Override
     public void move(Path from, Path to) throws IOException {
       // The fence also renames the files that it deletes. Failed deletions are not reported.
-      if (!from.getParent().endsWith("checkpoints")) {
+      if (!from.resolveSibling("").endsWith("checkpoints")) {
         count();
       }
       super.move(from, to);

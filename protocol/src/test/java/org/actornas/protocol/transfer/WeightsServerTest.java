@@ -263,7 +263,10 @@ class WeightsServerTest {
 
       assertEnds(asking);
       assertEnds(idle);
-      assertThatThrownBy(() -> Loopback.connect(address)).isInstanceOf(IOException.class);
+      // Linux keeps the port open until the accepting thread has woken up
+      store.awaitAssert(
+          PATIENCE,
+          () -> assertThatIOException().isThrownBy(() -> Loopback.connect(address).close()));
     }
   }
 }
