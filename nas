@@ -8,6 +8,7 @@ unset CDPATH
 root=$(cd -- "$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")" && pwd -P)
 distribution=$root/deploy/target/actor-nas
 built=$root/deploy/target/nas-built
+archived=$root/deploy/target/nas-archived
 
 # prints something if a build is needed
 due() {
@@ -31,6 +32,11 @@ due() {
     -newer "$reference" -print | head -n 1
 }
 
+# succeeds if this script or Maven has built a jar since the classes were archived
+archive_due() {
+  [ ! -f "$archived" ] || [ -n "$(find "$root"/*/target/*.jar -newer "$archived")" ]
+}
+
 # waits if another call of this script is building
 if [ "${NAS_BUILD:-}" != never ] && command -v flock >/dev/null; then
   exec 9<"$root/nas"
@@ -51,8 +57,13 @@ if [ "${NAS_BUILD:-}" != never ] && [ -n "$(due)" ]; then
     echo "nas: the build failed" >&2
     exit 1
   }
-  "$distribution/bin/archive-classes" 2>/dev/null || true # only makes the program start faster
   mv -f -- "$built.begun" "$built"
+fi
+
+# The archive only makes the program start faster, so one attempt per build is enough.
+if [ "${NAS_BUILD:-}" != never ] && archive_due; then
+  "$distribution/bin/archive-classes" 2>/dev/null || true
+  touch -- "$archived" 2>/dev/null || true
 fi
 
 # the name for commands that the program suggests
