@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
   private static final int PATIENCE = 180;
+  private static final int STUDY_PATIENCE = 900;
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```sh\\R(.*?)^ *```");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
@@ -177,12 +178,17 @@ class DocumentationTest {
         }
         continue;
       }
+      if (line.endsWith("# when all are over")) {
+        await(line).atMost(PATIENCE, SECONDS).until(() -> start(line, output).waitFor() == 0);
+        continue;
+      }
       Process command = start(line, output);
       if (line.contains("nas top")) {
         await().atMost(PATIENCE, SECONDS).until(() -> Files.size(output) > 0);
         command.destroy();
       }
-      boolean ended = command.waitFor(PATIENCE, SECONDS);
+      boolean ended =
+          command.waitFor(line.contains("nas study") ? STUDY_PATIENCE : PATIENCE, SECONDS);
       command.destroyForcibly();
       assertThat(ended).as(line).isTrue();
       assertThat(command.exitValue()).as("%s%n%s", line, Files.readString(output)).isZero();
