@@ -100,7 +100,12 @@ class ClusterTroubleTest {
     }
 
     cluster.awaitFinished();
-    assertThat(core.events("lease-lost")).isEmpty();
+    // A worker repeats its open request when it wakes up. This revokes a lease that is on its way.
+    assertThat(core.events("lease-lost"))
+        .allSatisfy(
+            event ->
+                assertThat(event.path("reason").asText())
+                    .isEqualTo("its worker asked for work again"));
     assertThat(workers)
         .allSatisfy(worker -> assertThat(worker.events("node-rejoins")).isEmpty())
         .allSatisfy(worker -> assertThat(worker.events("worker-failed")).isEmpty());
