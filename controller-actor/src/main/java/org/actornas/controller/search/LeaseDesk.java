@@ -298,7 +298,7 @@ public final class LeaseDesk<W> {
     }
   }
 
-  private void give(Workers.Entry<W> worker, Leases.LeasedTask leased) {
+  private void give(Workers.Entry<W> worker, Leases.NewLease leased) {
     Lease lease =
         new Lease(
             leased.id(),

@@ -63,8 +63,8 @@ public final class Leases {
     }
   }
 
-  /** A new lease. */
-  public record LeasedTask(LeaseId id, Task task) {}
+  /** A lease that is ready to be sent to its worker. */
+  public record NewLease(LeaseId id, Task task) {}
 
   /**
    * A revoked lease.
@@ -189,7 +189,7 @@ public final class Leases {
   }
 
   /** Leases the next waiting task that this worker may do. */
-  public Optional<LeasedTask> grant(String worker, long now) {
+  public Optional<NewLease> grant(String worker, long now) {
     Long taskId = nextFor(worker).pollFirst();
     if (taskId == null) {
       return Optional.empty();
@@ -200,7 +200,7 @@ public final class Leases {
     entry.worker = Optional.of(worker);
     entry.grant = grants++;
     entry.deadline = now + timeoutNanos;
-    return Optional.of(new LeasedTask(id(entry), entry.task));
+    return Optional.of(new NewLease(id(entry), entry.task));
   }
 
   /** Extends a lease. Returns false if the worker has lost it. */

@@ -75,7 +75,7 @@ public final class SearchLog {
     log(LogEvent.SEARCH_STOPPED, state.epoch(), state.phase().label(), reason);
   }
 
-  void leaseGranted(Leases.LeasedTask leased, String worker) {
+  void leaseGranted(Leases.NewLease leased, String worker) {
     long task = leased.id().taskId();
     int attempt = leased.id().attempt();
     log(

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Collections;
 import java.util.Optional;
 import org.actornas.controller.search.Leases.Completion;
-import org.actornas.controller.search.Leases.LeasedTask;
 import org.actornas.controller.search.Leases.Lost;
+import org.actornas.controller.search.Leases.NewLease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -24,8 +24,8 @@ class LeasesTest {
   void tasks_are_leased_in_the_order_of_planning() {
     add(0, 1, 2);
 
-    assertThat(grant("a", 0)).isEqualTo(new LeasedTask(id(0, 1), evaluation(0)));
-    assertThat(grant("b", 0)).isEqualTo(new LeasedTask(id(1, 1), evaluation(1)));
+    assertThat(grant("a", 0)).isEqualTo(new NewLease(id(0, 1), evaluation(0)));
+    assertThat(grant("b", 0)).isEqualTo(new NewLease(id(1, 1), evaluation(1)));
     assertThat(leases.waitingCount()).isEqualTo(1);
     assertThat(leases.openCount()).isEqualTo(3);
   }
@@ -358,7 +358,7 @@ class LeasesTest {
     }
   }
 
-  private LeasedTask grant(String worker, long now) {
+  private NewLease grant(String worker, long now) {
     return leases.grant(worker, now).orElseThrow();
   }
 
