@@ -94,12 +94,12 @@ final class Verdict {
             ? "all cells of %s and all random cells have the perplexity %s %s"
                 .formatted(
                     comparison.label(), perplexity(trained.min()), comparison.subject().words())
-            : "%s (medians %s of %s and %s of %s, Mann-Whitney %s, Cliff's delta %s)"
+            : "%s (medians %s and %s, sample sizes %s and %s, Mann-Whitney %s, Cliff's delta %s)"
                 .formatted(
                     claim(comparison),
                     perplexity(trained.medianOfAll()),
-                    trained.count(),
                     perplexity(random.medianOfAll()),
+                    trained.count(),
                     random.count(),
                     pValue(seed.test().pValue()),
                     twoDecimals(seed.test().cliffsDelta()));

@@ -54,7 +54,7 @@ class BeatsRandomTest {
     assertThat(Verdict.sentence(comparison))
         .isEqualTo(
             "Seed 1: cells of enas have a higher perplexity than random cells under the shared"
-                + " weights of their own runs (medians 209.50 of 20 and 159.50 of 20, Mann-Whitney"
+                + " weights of their own runs (medians 209.50 and 159.50, sample sizes 20 and 20, Mann-Whitney"
                 + " p < 0.001, Cliff's delta -1.00). One seed does not show that another run would"
                 + " give the same result, because the cells of a run share a controller and its"
                 + " weights.");
@@ -105,7 +105,8 @@ class BeatsRandomTest {
     // the diverged run would look better if only its three finite perplexities counted
     assertThat(comparison.outcome()).isEqualTo(Outcome.WORSE);
     assertThat(Verdict.sentence(comparison))
-        .contains("(medians infinite of 3 + 17 infinite and 109.50 of 20, Mann-Whitney");
+        .contains(
+            "(medians infinite and 109.50, sample sizes 3 + 17 infinite and 20, Mann-Whitney");
   }
 
   @Test
