@@ -19,6 +19,8 @@ final class ForkedJvm {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+ExitOnOutOfMemoryError",
+                "-XX:GCTimeRatio=4",
+                "-XX:MaxHeapFreeRatio=50",
                 "-Dorg.bytedeco.javacpp.maxPhysicalBytes=0",
                 "-Dbenchmarks.peer=" + System.getProperty("benchmarks.peer"),
                 "-Dbenchmarks.nas=" + System.getProperty("benchmarks.nas"),

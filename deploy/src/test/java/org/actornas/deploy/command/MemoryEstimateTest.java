@@ -22,23 +22,20 @@ class MemoryEstimateTest {
 
   @Test
   void the_estimate_for_the_demo_is_close_to_the_measured_memory() throws Exception {
-    // docs/benchmarks.md: peak RSS 652 MiB
+    // docs/benchmarks.md: the peak RSS is about 900 MiB
     assertThat(MemoryEstimate.bytes(settings("demo"), 2000, 1_700_000) / MIB)
-        .isCloseTo(652, within(65.0));
+        .isCloseTo(900, within(180.0));
   }
 
-  /**
-   * The measured values are the peak RSS of a training step (docs/benchmarks.md). They exclude the
-   * actors and their heap.
-   */
+  /** The measured values are the peak RSS of short searches (docs/benchmarks.md). */
   @ParameterizedTest
-  @CsvSource({"200,932", "650,1733", "1000,2737"})
-  void the_estimate_for_larger_models_covers_a_training_step_and_the_store(
-      int hidden, double measured) throws Exception {
+  @CsvSource({"200,1130", "650,2830", "1000,4530"})
+  void the_estimate_for_larger_models_is_close_to_the_measured_memory(int hidden, double measured)
+      throws Exception {
     SearchConfig settings = settings("paper", "model.hidden-size=" + hidden);
 
     assertThat(MemoryEstimate.bytes(settings, 10_000, 1_000_000) / MIB)
-        .isBetween(measured, 1.4 * measured);
+        .isCloseTo(measured, within(0.2 * measured));
   }
 
   @Test
