@@ -34,7 +34,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, controller, actors, transfer, checkpoint, idle, workers, ranking,"
-              + " search; pytorch, which needs PyTorch. Default: all but pytorch.")
+              + " race, search; pytorch, which needs PyTorch. Default: all but pytorch.")
   private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.PYTORCH));
 
   @Option(

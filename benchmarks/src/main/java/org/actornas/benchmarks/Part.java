@@ -19,6 +19,7 @@ enum Part {
   IDLE,
   WORKERS,
   RANKING,
+  RACE,
   SEARCH;
 
   /** Searches and recoveries take up to a minute each, so they have fewer rounds. */
@@ -43,6 +44,7 @@ enum Part {
               "2 SECONDS");
       case WORKERS -> List.of("1", "2", "4");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
+      case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH -> List.of();
     };
   }
@@ -80,6 +82,10 @@ enum Part {
       }
       case WORKERS -> WorkersProcess.measure(Integer.parseInt(variant));
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
+      case RACE -> {
+        String[] words = variant.split(" ");
+        yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));
+      }
       case SEARCH -> throw new IllegalArgumentException("nas runs the search itself");
     };
   }

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.work.Work;
 
 /**
  * The schedule of a search.
@@ -81,13 +82,15 @@ public record SearchSettings(
      * race scores two candidates completely, and the others on about a sixth of the split.
      */
     public int passes() {
-      int whole = count / raceSize * Math.min(2, raceSize) + Math.min(2, count % raceSize);
+      int finalists = Work.Score.FINALISTS;
+      int whole =
+          count / raceSize * Math.min(finalists, raceSize) + Math.min(finalists, count % raceSize);
       return whole + (count - whole) / 6;
     }
 
     /** Whether some candidates may get only an estimated perplexity. */
     public boolean areEstimated() {
-      return count > 2 && raceSize > 2;
+      return Math.min(count, raceSize) > Work.Score.FINALISTS;
     }
   }
 

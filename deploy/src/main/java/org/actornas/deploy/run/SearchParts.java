@@ -238,6 +238,15 @@ public final class SearchParts {
     }
   }
 
+  /** Returns the settings of the shared model. The search must have a corpus. */
+  public ModelSettings model() {
+    return new ModelSettings(
+        shape().orElseThrow(),
+        config.model().batch(),
+        config.model().bpttSteps(),
+        config.regularization());
+  }
+
   /**
    * Opens an engine on a device.
    *
@@ -253,11 +262,7 @@ public final class SearchParts {
     }
     return new WorkerEngine(
         new EngineSettings(
-            new ModelSettings(
-                shape().orElseThrow(),
-                config.model().batch(),
-                config.model().bpttSteps(),
-                config.regularization()),
+            model(),
             config.model().cells().output(),
             config.evaluation().batch(),
             config.evaluation().splitStreams(),

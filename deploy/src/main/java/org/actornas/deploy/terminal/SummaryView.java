@@ -11,6 +11,7 @@ import java.util.stream.DoubleStream;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.work.Work;
 
 /** Shows the result of a search as a page of text. */
 final class SummaryView {
@@ -137,7 +138,7 @@ final class SummaryView {
         corpus.unigramPerplexity(),
         corpus,
         isOnMinibatch ? "on the whole split" : "");
-    if (samples.estimated() && samples.distinct() > 2) {
+    if (samples.estimated() && samples.distinct() > Work.Score.FINALISTS) {
       lines.addAll(
           WordWrap.lines(
               "  Cells that could not win have estimated perplexities.", style.width(), 2));

@@ -63,6 +63,9 @@ public sealed interface Work {
   record Score(List<Architecture> architectures) implements Work {
     public static final String KIND = "score";
 
+    /** The number of best cells that are always scored on the whole split. */
+    public static final int FINALISTS = 2;
+
     public Score {
       architectures = List.copyOf(architectures);
     }

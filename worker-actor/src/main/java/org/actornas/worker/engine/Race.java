@@ -3,23 +3,30 @@ package org.actornas.worker.engine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.actornas.protocol.work.Work;
 
 /**
  * Finds the best of several cells on a text, without scoring every cell on the whole text. Each
  * round scores the remaining cells on one more minibatch. The leader is the best cell so far. A
  * cell is dropped when it is behind the leader by more than {@value #ERRORS} standard errors. The
  * two best cells are never dropped. If the leader diverges later in the text, the second cell takes
- * its place, and dropped cells can return. If both best cells get a huge but finite loss, all
- * estimates of the race are too high.
+ * its place, and dropped cells can return. If both best cells diverge, a dropped cell returns once
+ * the leader's perplexity exceeds {@value #UNSTABLE_LEADER} times its own. A smaller rise goes
+ * unnoticed.
  *
- * <p>Two cells are always compared on the same minibatches, because the loss varies more between
- * minibatches than between cells.
+ * <p>A cell is dropped only after a comparison on the same minibatches, because the loss varies
+ * more between minibatches than between cells.
  */
-final class Race {
+public final class Race {
   private static final double ERRORS = 4;
 
   /** The minimum number of minibatches before a cell can be dropped. */
   private static final int FEWEST = 4;
+
+  /**
+   * A cell stays in the race while the leader's perplexity is more than this many times its own.
+   */
+  private static final double UNSTABLE_LEADER = 1.5;
 
   private final int[] tokens; // indexed by minibatch
   private final int minibatches;
@@ -29,7 +36,7 @@ final class Race {
   /**
    * @param tokens the number of tokens in each minibatch of the text
    */
-  Race(int cells, int[] tokens) {
+  public Race(int cells, int[] tokens) {
     this.tokens = tokens.clone();
     this.minibatches = tokens.length;
     this.losses = new double[cells][minibatches];
@@ -37,8 +44,8 @@ final class Race {
   }
 
   /** Returns the cells to score in the next round, or an empty list if the race is over. */
-  List<Integer> round() {
-    List<Integer> best = best(2);
+  public List<Integer> round() {
+    List<Integer> best = best(Work.Score.FINALISTS);
     return IntStream.range(0, scored.length)
         .filter(cell -> scored[cell] < minibatches && !hasDiverged(cell))
         .filter(cell -> best.contains(cell) || !isBeaten(cell, best.get(0)))
@@ -47,12 +54,12 @@ final class Race {
   }
 
   /** The index of a cell's next minibatch. */
-  int next(int cell) {
+  public int next(int cell) {
     return scored[cell];
   }
 
   /** Adds the loss of a cell on its next minibatch. */
-  void add(int cell, double loss) {
+  public void add(int cell, double loss) {
     losses[cell][scored[cell]++] = loss;
   }
 
@@ -60,7 +67,7 @@ final class Race {
    * The loss of a cell on the whole text. For a dropped cell it is an estimate, based on the
    * minibatches on which both this cell and the winner were scored.
    */
-  double loss(int cell) {
+  public double loss(int cell) {
     int seen = scored[cell];
     if (seen == minibatches || hasDiverged(cell)) {
       return sum(cell, seen);
@@ -89,6 +96,11 @@ final class Race {
     return !Double.isFinite(sum(cell, scored[cell]));
   }
 
+  /** Returns the perplexity of a cell on the minibatches that it has seen. */
+  private double perplexity(int cell) {
+    return Math.exp(sum(cell, scored[cell]) / tokens(scored[cell]));
+  }
+
   private long tokens(int first) {
     return IntStream.of(tokens).limit(first).asLongStream().sum();
   }
@@ -104,7 +116,7 @@ final class Race {
   /** Whether a cell is so far behind the leader that it cannot catch up on the rest of the text. */
   private boolean isBeaten(int cell, int leader) {
     int seen = scored[cell];
-    if (seen < FEWEST) {
+    if (seen < FEWEST || perplexity(leader) > UNSTABLE_LEADER * perplexity(cell)) {
       return false;
     }
     double behind = (sum(cell, seen) - sum(leader, seen)) / seen;

@@ -184,7 +184,8 @@ public final class WorkerEngine implements Engine {
     long tokens = 0;
     boolean isNearlyDone = false;
     for (List<Integer> round = race.round(); !round.isEmpty(); round = race.round()) {
-      if (!isNearlyDone && (round.size() <= 2 || race.next(round.get(0)) == text.size() - 1)) {
+      if (!isNearlyDone
+          && (round.size() <= Work.Score.FINALISTS || race.next(round.get(0)) == text.size() - 1)) {
         isNearlyDone = true;
         listener.nearlyDone();
       }

@@ -65,10 +65,11 @@ final class RaceTest {
         .containsExactly(60 + lastLoss, 76.0, 86.0);
   }
 
-  @Test
-  void a_dropped_cell_returns_if_all_better_cells_diverge() {
+  @ParameterizedTest
+  @ValueSource(doubles = {Double.NaN, 1_000, 1e30})
+  void a_dropped_cell_returns_if_all_better_cells_diverge(double loss) {
     double[] diverging = text(0, 0);
-    diverging[8] = Double.NaN;
+    diverging[8] = loss;
 
     Race race = run(diverging, diverging, text(2, 2));
 

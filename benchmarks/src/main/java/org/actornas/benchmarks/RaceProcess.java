@@ -1,0 +1,146 @@
+package org.actornas.benchmarks;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.ToDoubleFunction;
+import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.run.SearchParts;
+import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.tensorflow.Device;
+import org.actornas.worker.cell.MinibatchScore;
+import org.actornas.worker.corpus.Minibatch;
+import org.actornas.worker.corpus.Split;
+import org.actornas.worker.engine.Race;
+import org.actornas.worker.model.SharedModel;
+
+/**
+ * Compares races with scoring all candidates on the whole validation split. After a short search,
+ * the benchmark records the loss of many cells on each minibatch. Then it replays the end of the
+ * search with random subsets of these cells.
+ */
+final class RaceProcess {
+  private static final int EPOCHS = 6;
+  private static final int RECORDED_CELLS = 200;
+  private static final int REPLAYS = 100;
+
+  private final SearchParts parts;
+  private final List<Minibatch> text;
+  private final int[] tokens; // indexed by minibatch
+
+  /** A cell after its race. The losses are totals for the whole split. */
+  private record Raced(double trueLoss, double reportedLoss, int scoredMinibatches) {}
+
+  private RaceProcess(SearchParts parts) {
+    this.parts = parts;
+    this.text =
+        parts
+            .corpus()
+            .orElseThrow()
+            .streams(Split.VALID, parts.config().evaluation().splitStreams())
+            .pass(parts.model().steps());
+    this.tokens = text.stream().mapToInt(minibatch -> minibatch.targets().length).toArray();
+  }
+
+  static List<Result> measure(String strategy, int seed) throws IOException {
+    SearchConfig config =
+        ProductSettings.preset("demo")
+            .with("run.strategy", strategy)
+            .with("run.seed", seed)
+            .with("search.epochs", EPOCHS)
+            .resolve();
+    RaceProcess races = new RaceProcess(ProductSettings.parts(config));
+    List<double[]> recorded = races.recordLosses();
+    Random random = new Random(1);
+    int sameWinners = 0;
+    double[] costs = new double[REPLAYS];
+    double[] errors = new double[REPLAYS];
+    for (int i = 0; i < REPLAYS; i++) {
+      Collections.shuffle(recorded, random);
+      List<Raced> cells = races.replay(recorded.subList(0, config.search().candidates().count()));
+      Raced winner = Collections.min(cells, Comparator.comparingDouble(Raced::reportedLoss));
+      if (winner.trueLoss()
+          == Collections.min(cells, Comparator.comparingDouble(Raced::trueLoss)).trueLoss()) {
+        sameWinners++;
+      }
+      costs[i] =
+          100.0
+              * cells.stream().mapToInt(Raced::scoredMinibatches).average().orElseThrow()
+              / races.text.size();
+      errors[i] =
+          100
+              * (races.meanPerplexity(cells, Raced::reportedLoss)
+                      / races.meanPerplexity(cells, Raced::trueLoss)
+                  - 1);
+    }
+    return List.of(
+        Result.of("Races, compared with scoring all cells", strategy + ", seed " + seed)
+            .with("same winner of " + REPLAYS, sameWinners)
+            .with("cost %", costs)
+            .with("error of the mean perplexity %", errors));
+  }
+
+  /**
+   * Runs the search, samples cells from its policy, and returns each cell's loss on each minibatch.
+   */
+  private List<double[]> recordLosses() {
+    SequentialSearch.Result search = new SequentialSearch(parts).run();
+    try (SearchStrategy strategy = parts.strategy(Optional.of(search.policy()));
+        SharedModel model =
+            new SharedModel(parts.model(), parts.config().session(Device.CPU), parts.random())) {
+      search.weights().forEach(model::write);
+      List<double[]> recorded = new ArrayList<>();
+      for (SampledArchitecture sample : strategy.propose(Integer.MAX_VALUE, RECORDED_CELLS)) {
+        recorded.add(
+            losses(
+                model,
+                new RecurrentCell(sample.architecture(), parts.config().model().cells().output())));
+      }
+      return recorded;
+    }
+  }
+
+  private double[] losses(SharedModel model, RecurrentCell cell) {
+    double[] losses = new double[text.size()];
+    float[] carry = new float[text.get(0).batch() * parts.config().model().hidden()];
+    for (int i = 0; i < losses.length; i++) {
+      MinibatchScore score = model.evaluate(cell, text.get(i), carry);
+      losses[i] = score.totalLoss();
+      carry = score.carry();
+    }
+    return losses;
+  }
+
+  private List<Raced> replay(List<double[]> candidates) {
+    int size = parts.config().search().candidates().raceSize();
+    List<Raced> results = new ArrayList<>();
+    for (int from = 0; from < candidates.size(); from += size) {
+      List<double[]> losses = candidates.subList(from, Math.min(from + size, candidates.size()));
+      Race race = new Race(losses.size(), tokens);
+      for (List<Integer> round = race.round(); !round.isEmpty(); round = race.round()) {
+        round.forEach(cell -> race.add(cell, losses.get(cell)[race.next(cell)]));
+      }
+      for (int cell = 0; cell < losses.size(); cell++) {
+        results.add(
+            new Raced(Arrays.stream(losses.get(cell)).sum(), race.loss(cell), race.next(cell)));
+      }
+    }
+    return results;
+  }
+
+  private double meanPerplexity(List<Raced> cells, ToDoubleFunction<Raced> loss) {
+    long all = Arrays.stream(tokens).sum();
+    return cells.stream()
+        .mapToDouble(loss)
+        .map(total -> Math.exp(total / all))
+        .average()
+        .orElseThrow();
+  }
+}
