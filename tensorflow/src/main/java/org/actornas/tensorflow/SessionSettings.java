@@ -15,7 +15,8 @@ import org.tensorflow.proto.RewriterConfig;
  *     the whole process when the first session opens
  * @param interOpThreads how many operations may run at once in a session. If it is 1 and the device
  *     is the CPU, operations run on the thread that calls the session. Otherwise the session gets
- *     its own thread pool. With TensorFlow's shared default pool, sessions would block each other
+ *     its own thread pool. With TensorFlow's shared default pool, sessions would block each other.
+ *     Small models divide each minibatch among these threads, which changes the rounding
  */
 public record SessionSettings(Device device, int intraOpThreads, int interOpThreads) {
   /**
@@ -46,6 +47,14 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
    */
   public static SessionSettings singleThreaded() {
     return new SessionSettings(Device.CPU, 1, 1);
+  }
+
+  /**
+   * Returns these settings with one operation at a time. TensorFlow's automatic gradients need this
+   * to add their terms in a repeatable order.
+   */
+  public SessionSettings sequential() {
+    return new SessionSettings(device, intraOpThreads, 1);
   }
 
   /**

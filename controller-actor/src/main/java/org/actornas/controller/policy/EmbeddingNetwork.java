@@ -116,7 +116,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
     }
     this.decoded = tf.stack(path);
     this.initial = variables.initial(random, INITIAL_RANGE);
-    this.session = settings.open(graph);
+    this.session = settings.sequential().open(graph);
   }
 
   /** A network with one hidden layer that predicts the scores of embeddings. */

@@ -49,7 +49,7 @@ public final class PolicyNetwork implements AutoCloseable {
     PolicyVariables policy = PolicyVariables.add(variables, layout, settings.hidden());
     this.sampling = new SamplingGraph(tf, layout, settings, policy, random);
     this.training = new PolicyTrainingGraph(tf, layout, settings, variables, policy, auxiliary);
-    this.session = sessionSettings.open(graph);
+    this.session = sessionSettings.sequential().open(graph);
   }
 
   /**

@@ -241,8 +241,8 @@ public record SearchConfig(
 
     /** Replaces each 0 by a number of threads that suits this machine. */
     Threads chosen(int hidden, int cores) {
-      return new Threads(
-          intraOp == 0 ? (hidden < LARGE ? 1 : cores) : intraOp, interOp == 0 ? 1 : interOp);
+      int intra = intraOp == 0 ? (hidden < LARGE ? 1 : cores) : intraOp;
+      return new Threads(intra, interOp == 0 ? Math.min(intra, 2) : interOp);
     }
   }
 

@@ -26,7 +26,13 @@ public final class FoundDevices {
     List<Device> found = Devices.find(config.session(Device.CPU));
     Devices.firstRun(config.session(Device.CPU));
     List<Device> used = config.workers().devices();
-    LogEvent.DEVICES_FOUND.log(LOG, found, used, config.threads().intraOp(), TensorFlow.version());
+    LogEvent.DEVICES_FOUND.log(
+        LOG,
+        found,
+        used,
+        config.threads().intraOp(),
+        config.threads().interOp(),
+        TensorFlow.version());
     for (Device device : used) {
       // skip the check for the user's program, which may use GPUs that TensorFlow cannot
       if (config.evaluation().kind().hasCorpus() && !found.contains(device)) {

@@ -324,7 +324,7 @@ class ConfigSourcesTest {
     assertThat(new ConfigSources().resolve().on(8).settings().threads())
         .isEqualTo(new SearchConfig.Threads(1, 1));
     assertThat(new ConfigSources().preset("paper").resolve().on(8).settings().threads())
-        .isEqualTo(new SearchConfig.Threads(8, 1));
+        .isEqualTo(new SearchConfig.Threads(8, 2));
     assertThat(
             new ConfigSources()
                 .preset("paper")
@@ -333,7 +333,7 @@ class ConfigSourcesTest {
                 .on(8)
                 .settings()
                 .threads())
-        .isEqualTo(new SearchConfig.Threads(3, 1));
+        .isEqualTo(new SearchConfig.Threads(3, 2));
   }
 
   private Path write(String text) throws IOException {

@@ -22,7 +22,8 @@ public enum LogEvent implements Labelled {
   RESULT_POOR(Level.WARN, "perplexity", "unigram_perplexity", "vocabulary", "remedy"),
   SEARCH_STOPPED(Level.WARN, "epoch", "phase", "reason"),
   SEARCH_FAILED(Level.ERROR, "cause", "reason"),
-  DEVICES_FOUND(Level.INFO, "devices", "used", "intra_op_threads", "tensorflow"),
+  DEVICES_FOUND(
+      Level.INFO, "devices", "used", "intra_op_threads", "inter_op_threads", "tensorflow"),
   CORPUS_LOADED(
       Level.INFO,
       "corpus",

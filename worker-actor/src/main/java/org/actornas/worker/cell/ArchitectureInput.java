@@ -128,7 +128,7 @@ public final class ArchitectureInput implements Wiring {
       this.tf = step.tf();
       this.choices = scalars(tf, step.get(activations), nodes);
       this.parentNodes = scalars(tf, step.get(parents), nodes - 1);
-      this.values = TensorList.reserve(tf, tf.constant(nodes));
+      this.values = TensorList.empty(tf);
     }
 
     @Override
@@ -138,7 +138,7 @@ public final class ArchitectureInput implements Wiring {
 
     @Override
     public void add(int node, Operand<TFloat32> value) {
-      values = values.with(tf, tf.constant(node), value);
+      values = values.plus(tf, value); // the nodes are computed in ascending order
     }
 
     @Override
@@ -187,8 +187,10 @@ public final class ArchitectureInput implements Wiring {
     public void addToParent(
         int group, Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway) {
       List<Operand<TFloat32>> terms = new ArrayList<>(viaHighway);
-      terms.add(0, gradients.get(tf, added.get(group - 1)));
-      terms.add(1, through);
+      // AddN starts with the first term that no other operation reads. This is always "through", so
+      // the rounding does not depend on timing.
+      terms.add(0, through);
+      terms.add(gradients.get(tf, added.get(group - 1)));
       gradients = gradients.with(tf, parentNodes.get(group - 1), tf.math.addN(terms));
     }
   }

@@ -62,12 +62,15 @@ final class BackwardPass {
                 matrix -> tf.linalg.transpose(matrix, tf.constant(new int[] {1, 0})))
             .toList();
     this.dState = tf.zerosLike(trace.last());
-    this.dz = cell.nodeList();
+    this.dz = TensorList.empty(tf);
   }
 
-  /** Returns the gradient of each node's value, as a {@link Recurrence#nodeList}. */
+  /**
+   * Returns the gradient of each node's value, from the last node of the last step to the first
+   * node of the first step.
+   */
   static TensorList ofValues(Recurrence cell, ForwardPass.Trace trace, Operand<TFloat32> dStates) {
-    TensorList values = cell.nodeList();
+    TensorList values = TensorList.empty(cell.scope().tf());
     return new BackwardPass(cell, trace, dStates, values).loop().result(values);
   }
 
@@ -80,8 +83,8 @@ final class BackwardPass {
     TimeLoop loop = cell.loop();
     loop.in(dStates, dState);
     transposed.forEach(loop::in);
-    loop.in(trace.states(), trace.clipScales(), trace.parents());
-    loop.in(trace.activated(), trace.gates(), dz);
+    loop.in(trace.states(), trace.clipScales());
+    loop.in(trace.activated(), trace.gates(), trace.changes(), dz);
     if (dValues != null) {
       loop.in(dValues);
     }
@@ -98,7 +101,7 @@ final class BackwardPass {
     private final TimeLoop.Step step;
     private final Ops body;
     private final Operand<TInt32> time; // T-1 down to 0
-    private final List<Operand<TInt32>> places; // each node's index in the trace lists
+    private final Columns columns;
     private final Wiring.Gradients gradients;
 
     TimeStep(TimeLoop.Step step) {
@@ -106,7 +109,7 @@ final class BackwardPass {
       this.body = step.tf();
       Operand<TInt32> last = body.math.sub(step.get(cell.text().steps()), body.constant(1));
       this.time = body.math.sub(last, step.index());
-      this.places = cell.places(body, time);
+      this.columns = new Columns(body);
       this.gradients = cell.wiring().gradients(step, meanGradient());
     }
 
@@ -121,26 +124,25 @@ final class BackwardPass {
           .gradient(
               body,
               body.math.add(step.get(dState), fromOutputs),
-              step.get(trace.states(), time),
-              step.get(trace.clipScales(), time));
+              step.pop(trace.states()),
+              step.pop(trace.clipScales()));
     }
 
     void build() {
       for (int group = cell.matrices().size() - 1; group >= 0; group--) {
         List<Operand<TFloat32>> parts = new ArrayList<>();
         List<Operand<TFloat32>> viaHighway = new ArrayList<>();
-        Operand<TInt32> first = places.get(cell.wiring().groups().get(group).get(0));
-        Operand<TFloat32> parent = step.get(trace.parents(), first);
-        for (int node : cell.wiring().groups().get(group)) {
-          NodeEquations.Gradient gradient = nodeGradient(node, parent);
+        List<Integer> nodes = cell.wiring().groups().get(group);
+        for (int i = nodes.size() - 1; i >= 0; i--) {
+          NodeEquations.Gradient gradient = nodeGradient(nodes.get(i));
           if (dValues != null) {
-            step.set(dValues, places.get(node), gradient.value());
+            step.push(dValues, gradient.value());
           }
-          parts.addAll(gradient.z());
+          parts.addAll(0, gradient.z());
           viaHighway.addAll(gradient.viaHighway());
         }
-        Operand<TFloat32> side = Recurrence.beside(body, parts); // [B, k C]
-        step.set(dz, first, side);
+        Operand<TFloat32> side = columns.join(parts); // [B, k C]
+        step.push(dz, side);
         // The parent's gradient is dz W^T plus the highway gradients in the list "viaHighway".
         Operand<TFloat32> through = body.linalg.matMul(side, step.get(transposed.get(group)));
         if (group > 0) {
@@ -152,11 +154,12 @@ final class BackwardPass {
       }
     }
 
-    private NodeEquations.Gradient nodeGradient(int node, Operand<TFloat32> parent) {
-      Operand<TInt32> place = places.get(node);
-      Operand<TFloat32> gate = cell.equations().isHighway() ? step.get(trace.gates(), place) : null;
-      return cell.equations()
-          .gradient(body, gradients, node, step.get(trace.activated(), place), gate, parent);
+    private NodeEquations.Gradient nodeGradient(int node) {
+      NodeEquations.Highway highway =
+          cell.equations().isHighway()
+              ? new NodeEquations.Highway(step.pop(trace.gates()), step.pop(trace.changes()))
+              : null;
+      return cell.equations().gradient(body, gradients, node, step.pop(trace.activated()), highway);
     }
   }
 
@@ -167,7 +170,7 @@ final class BackwardPass {
     for (int group = 1; group < cell.matrices().size(); group++) {
       List<Integer> nodes = cell.wiring().groups().get(group);
       Operand<TFloat32> sideBySide = matrixGradient(group, ofAllSteps(allDz, group)); // [H, k C]
-      List<Operand<TFloat32>> ofNodes = Recurrence.apart(tf, sideBySide, nodes.size());
+      List<Operand<TFloat32>> ofNodes = new Columns(tf).split(sideBySide, nodes.size());
       for (int i = 0; i < nodes.size(); i++) {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }
@@ -179,7 +182,7 @@ final class BackwardPass {
   private Operand<TFloat32> ofAllSteps(TensorList allDz, int group) {
     List<Integer> nodes = cell.wiring().groups().get(group);
     int columns = nodes.size() * cell.equations().parts() * cell.text().hidden();
-    return TextInput.rows(tf, allDz.gather(tf, cell.places(nodes.get(0))), columns);
+    return TextInput.rows(tf, cell.ofBackward(allDz, group), columns);
   }
 
   /**
@@ -187,8 +190,7 @@ final class BackwardPass {
    * the group's input. The first group's input is the previous hidden state after dropout.
    */
   private Operand<TFloat32> matrixGradient(int group, Operand<TFloat32> dzOfAllSteps) {
-    int first = cell.wiring().groups().get(group).get(0);
-    Operand<TFloat32> parents = trace.parents().gather(tf, cell.places(first)); // [T, B, H]
+    Operand<TFloat32> parents = cell.ofForward(trace.parents(), group); // [T, B, H]
     Operand<TFloat32> read = DropoutInput.apply(tf, parents, group == 0 ? cell.stateMask() : null);
     return tf.linalg.matMul(
         TextInput.rows(tf, read, cell.text().hidden()), dzOfAllSteps, MatMul.transposeA(true));

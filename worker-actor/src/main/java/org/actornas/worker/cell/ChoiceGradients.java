@@ -2,11 +2,12 @@ package org.actornas.worker.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Activation;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt32;
 
 /**
  * Computes the gradient of the loss with respect to the weight of each choice, as in DARTS (Liu et
@@ -29,13 +30,13 @@ final class ChoiceGradients {
   private final Operand<TFloat32> dValues; // the gradients of all node values, [N, T*B, H]
 
   /**
-   * @param dValues the gradients of the values of all nodes, as a {@link Recurrence#nodeList}
+   * @param dValues the gradients of the values of all nodes, from {@link BackwardPass#ofValues}
    */
   ChoiceGradients(Recurrence cell, ForwardPass.Trace trace, TensorList dValues) {
     this.cell = cell;
     this.tf = cell.scope().tf();
     this.trace = trace;
-    this.dValues = byNode(dValues);
+    this.dValues = byNode(node -> cell.ofBackward(dValues, node));
   }
 
   /**
@@ -48,7 +49,7 @@ final class ChoiceGradients {
   Operand<TFloat32> of(Operand<TFloat32> projection, Operand<TFloat32> edges) {
     int nodes = cell.wiring().nodes();
     int columns = cell.equations().parts() * cell.text().hidden();
-    Operand<TFloat32> parents = byNode(trace.parents());
+    Operand<TFloat32> parents = byNode(node -> cell.ofForward(trace.parents(), node));
     Operand<TFloat32> previous = first(parents, 0, 1); // h_{t-1} of all steps
     Operand<TFloat32> input = tf.reshape(projection, tf.constant(new int[] {1, -1, columns}));
     Operand<TFloat32> z =
@@ -79,11 +80,10 @@ final class ChoiceGradients {
         List.copyOf(tf.split(tf.constant(2), z, (long) cell.equations().parts()).output());
     List<Operand<TFloat32>> columns = new ArrayList<>();
     for (Activation activation : Activation.values()) {
-      Operand<TFloat32> activated = Activations.apply(tf, activation, parts.get(0));
       Operand<TFloat32> value =
-          cell.equations().isHighway()
-              ? cell.equations().highway(tf, activated, tf.math.sigmoid(parts.get(1)), parents)
-              : activated;
+          cell.equations()
+              .value(tf, u -> Activations.apply(tf, activation, u), parts, parents)
+              .value();
       columns.add(tf.reduceSum(tf.math.mul(dv, value), tf.constant(new int[] {1, 2})));
     }
     return tf.linalg.transpose(tf.stack(columns), tf.constant(new int[] {1, 0}));
@@ -91,26 +91,20 @@ final class ChoiceGradients {
 
   /** The values of all nodes: [N, T*B, H]. */
   private Operand<TFloat32> values(Operand<TFloat32> parents) {
-    Operand<TFloat32> activated = byNode(trace.activated());
     return cell.equations().isHighway()
-        ? cell.equations().highway(tf, activated, byNode(trace.gates()), parents)
-        : activated;
+        ? tf.math.add(parents, byNode(node -> cell.ofForward(trace.changes(), node)))
+        : byNode(node -> cell.ofForward(trace.activated(), node));
   }
 
-  /** Groups the elements of a {@link Recurrence#nodeList} by node: [N, T*B, H]. */
-  private Operand<TFloat32> byNode(TensorList list) {
-    Ops tf = cell.scope().tf();
-    Operand<TInt32> nodes = tf.constant(cell.wiring().nodes());
-    Operand<TInt32> hidden = tf.constant(cell.text().hidden());
-    Operand<TInt32> steps = cell.text().steps();
-    Operand<TFloat32> all =
-        list.gather(
-            tf, tf.range(tf.constant(0), tf.math.mul(steps, nodes), tf.constant(1))); // [T N, B, H]
-    Operand<TInt32> any = tf.constant(-1);
-    Operand<TFloat32> bySteps = tf.reshape(all, tf.stack(List.of(steps, nodes, any, hidden)));
-    return tf.reshape(
-        tf.linalg.transpose(bySteps, tf.constant(new int[] {1, 0, 2, 3})),
-        tf.stack(List.of(nodes, any, hidden)));
+  /**
+   * Stacks one [T, B, H] tensor per node: [N, T*B, H]. With an {@link ArchitectureInput}, each node
+   * is a group of its own.
+   */
+  private Operand<TFloat32> byNode(IntFunction<Operand<TFloat32>> ofNode) {
+    return tf.stack(
+        IntStream.range(0, cell.wiring().nodes())
+            .mapToObj(node -> TextInput.rows(tf, ofNode.apply(node), cell.text().hidden()))
+            .toList());
   }
 
   /** Returns {@code count} matrices, starting at index {@code begin}. */

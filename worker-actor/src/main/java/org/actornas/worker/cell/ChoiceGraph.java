@@ -40,7 +40,7 @@ public final class ChoiceGraph {
     LanguageModel model =
         new LanguageModel(
             scope, shape, maxHiddenNorm, weights, architecture, text, DropoutInput.NONE, true);
-    SoftmaxLoss.WithGradients softmax = model.softmax().meanWithGradients();
+    SoftmaxLoss.WithGradients softmax = model.softmax().meanWithGradients(1);
     this.loss = softmax.mean();
     this.gradients = model.choiceGradients(softmax.dOutputs(), edges);
   }
@@ -52,6 +52,7 @@ public final class ChoiceGraph {
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
   public Scored evaluate(Feeds run, RecurrentCell cell, Minibatch minibatch, float[] state) {
+    TextInput.check(minibatch, state, text.hidden());
     text.feed(run, minibatch, state);
     try (Result result = run.fetch(loss).fetch(gradients).run()) {
       return new Scored(Feeds.scalar(result, 0), ofDecisions(cell, Feeds.array(result, 1)));

@@ -1,5 +1,8 @@
 package org.actornas.worker.cell;
 
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
 import org.tensorflow.Operand;
@@ -8,9 +11,11 @@ import org.tensorflow.types.TFloat32;
 
 /** Scores minibatches of any size, without dropout and penalties. */
 public final class EvaluationGraph {
-  private final TextInput text;
-  private final Operand<TFloat32> totalLoss;
-  private final Operand<TFloat32> carry;
+  private final int hidden;
+  private final List<Replica> replicas = new ArrayList<>();
+
+  /** The part of the graph that scores one {@link Shard}. */
+  private record Replica(TextInput text, Operand<TFloat32> totalLoss, Operand<TFloat32> carry) {}
 
   public EvaluationGraph(
       GraphScope scope,
@@ -18,10 +23,12 @@ public final class EvaluationGraph {
       float maxHiddenNorm,
       CellWeights weights,
       Wiring wiring) {
-    this.text = TextInput.create(scope.tf(), shape.hidden());
-    LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring, text);
-    this.totalLoss = model.softmax().total();
-    this.carry = model.carry();
+    this.hidden = shape.hidden();
+    for (int i = 0; i < scope.shards(hidden); i++) {
+      TextInput text = TextInput.create(scope.tf(), hidden);
+      LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring, text);
+      replicas.add(new Replica(text, model.softmax().total(), model.carry()));
+    }
   }
 
   /**
@@ -33,10 +40,24 @@ public final class EvaluationGraph {
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
   public MinibatchScore evaluate(Feeds run, Minibatch minibatch, float[] state) {
-    text.feed(run, minibatch, state);
-    try (Result result = run.fetch(totalLoss).fetch(carry).run()) {
-      return new MinibatchScore(
-          Feeds.scalar(result, 0), minibatch.targets().length, Feeds.array(result, 1));
+    TextInput.check(minibatch, state, hidden);
+    List<Shard> shards = Shard.divide(minibatch.batch(), replicas.size());
+    if (shards.size() == 1) {
+      run.useCallingThread(); // one forward pass has too few independent operations for a pool
+    }
+    for (int i = 0; i < shards.size(); i++) {
+      Replica replica = replicas.get(i);
+      replica.text().feed(run, shards.get(i).streams(minibatch), shards.get(i).rows(state));
+      run.fetch(replica.totalLoss()).fetch(replica.carry());
+    }
+    try (Result result = run.run()) {
+      double totalLoss = 0;
+      FloatBuffer carry = FloatBuffer.allocate(state.length);
+      for (int i = 0; i < shards.size(); i++) {
+        totalLoss += Feeds.scalar(result, 2 * i);
+        carry.put(Feeds.array(result, 2 * i + 1));
+      }
+      return new MinibatchScore(totalLoss, minibatch.targets().length, carry.array());
     }
   }
 }

@@ -9,6 +9,7 @@ import org.tensorflow.Tensor;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.buffer.DataBuffers;
 import org.tensorflow.op.Op;
+import org.tensorflow.proto.RunOptions;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
@@ -52,6 +53,14 @@ public final class Feeds implements AutoCloseable {
   public Feeds target(Op operation) {
     runner.addTarget(operation);
     return this;
+  }
+
+  /**
+   * Runs the operations one at a time on the calling thread. TensorFlow ignores this for a graph
+   * that uses a GPU.
+   */
+  void useCallingThread() {
+    runner.setOptions(RunOptions.newBuilder().setInterOpThreadPool(-1).build());
   }
 
   /** Runs the graph. The caller closes the result. */

@@ -85,7 +85,7 @@ public final class FixedArchitecture implements Wiring {
                 .toList();
         return all.size() == 1
             ? all.get(0)
-            : tf.math.mul(tf.math.addN(all), tf.constant(1f / all.size()));
+            : tf.math.mul(sum(tf, all), tf.constant(1f / all.size()));
       }
     };
   }
@@ -107,8 +107,7 @@ public final class FixedArchitecture implements Wiring {
 
       @Override
       public Operand<TFloat32> value(int node) {
-        List<Operand<TFloat32>> sum = Objects.requireNonNull(terms.get(node));
-        return sum.size() == 1 ? sum.get(0) : tf.math.addN(sum);
+        return sum(tf, Objects.requireNonNull(terms.get(node)));
       }
 
       @Override
@@ -121,5 +120,13 @@ public final class FixedArchitecture implements Wiring {
         terms.put(parentOf(group), sum);
       }
     };
+  }
+
+  /**
+   * Adds terms in a fixed order. AddN would start with a term that no other operation still reads,
+   * which depends on timing.
+   */
+  private static Operand<TFloat32> sum(Ops tf, List<Operand<TFloat32>> terms) {
+    return terms.stream().reduce(tf.math::add).orElseThrow();
   }
 }

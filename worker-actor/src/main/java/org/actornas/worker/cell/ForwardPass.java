@@ -4,7 +4,6 @@ import java.util.List;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt32;
 
 /** Computes the hidden states h_1 to h_T. */
 final class ForwardPass {
@@ -14,17 +13,18 @@ final class ForwardPass {
   private final Trace trace; // initial values of the loop variables
 
   /**
-   * The results of the forward pass, and the values that the backward pass needs. The lists {@code
-   * parents}, {@code activated} and {@code gates} have one slot per node and time step; see {@link
-   * Recurrence#nodeList}. These lists and {@code clipScales} are filled only if a backward pass
-   * follows.
+   * The results of the forward pass, and the values that the backward pass needs. Each list is in
+   * the order of computation, so the backward pass takes elements from its end. Without a backward
+   * pass, only {@code states} is filled.
    *
    * @param last the final hidden state h_T, [B, H]
    * @param states the hidden states h_1 to h_T, [B, H] each
    * @param clipScales the norm clipping factors of each time step, [B, 1] each
-   * @param parents each group's input, [B, H], stored at the index of the group's first node
+   * @param parents each group's input, [B, H]
    * @param activated the output of each node's activation function, [B, H]
-   * @param gates each node's highway gate, [B, H]; unused for plain nodes
+   * @param gates each node's highway gate, [B, H]; empty for plain nodes
+   * @param changes each node's {@linkplain NodeEquations.Highway change}, [B, H]; empty for plain
+   *     nodes
    */
   record Trace(
       Operand<TFloat32> last,
@@ -32,7 +32,8 @@ final class ForwardPass {
       TensorList clipScales,
       TensorList parents,
       TensorList activated,
-      TensorList gates) {}
+      TensorList gates,
+      TensorList changes) {}
 
   /**
    * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
@@ -46,11 +47,12 @@ final class ForwardPass {
     this.trace =
         new Trace(
             cell.text().carry(),
-            TensorList.reserve(tf, cell.text().steps()),
-            TensorList.reserve(tf, cell.text().steps()),
-            cell.nodeList(),
-            cell.nodeList(),
-            cell.nodeList());
+            TensorList.empty(tf),
+            TensorList.empty(tf),
+            TensorList.empty(tf),
+            TensorList.empty(tf),
+            TensorList.empty(tf),
+            TensorList.empty(tf));
   }
 
   /** Builds the loop over the time steps. */
@@ -60,7 +62,8 @@ final class ForwardPass {
     cell.matrices().forEach(loop::in);
     loop.in(trace.states());
     if (traced) {
-      loop.in(trace.clipScales(), trace.parents(), trace.activated(), trace.gates());
+      loop.in(
+          trace.clipScales(), trace.parents(), trace.activated(), trace.gates(), trace.changes());
     }
     loop.run("forward", this::step);
     return new Trace(
@@ -69,7 +72,8 @@ final class ForwardPass {
         loop.result(trace.clipScales()),
         loop.result(trace.parents()),
         loop.result(trace.activated()),
-        loop.result(trace.gates()));
+        loop.result(trace.gates()),
+        loop.result(trace.changes()));
   }
 
   private void step(TimeLoop.Step step) {
@@ -81,14 +85,13 @@ final class ForwardPass {
     private final TimeLoop.Step step;
     private final Ops tf;
     private final Wiring.Values values;
-    private final List<Operand<TInt32>>
-        places; // for each cell node, the index of this time step's values in the Trace
+    private final Columns columns;
 
     TimeStep(TimeLoop.Step step) {
       this.step = step;
       this.tf = step.tf();
       this.values = cell.wiring().values(step);
-      this.places = traced ? cell.places(tf, step.index()) : List.of();
+      this.columns = new Columns(tf);
     }
 
     void build() {
@@ -100,9 +103,9 @@ final class ForwardPass {
       }
       HiddenNormClip.Clipped state = cell.normClip().clip(tf, values.mean());
       step.set(trace.last(), state.state());
-      step.set(trace.states(), step.index(), state.state());
+      step.push(trace.states(), state.state());
       if (traced) {
-        step.set(trace.clipScales(), step.index(), state.scale());
+        step.push(trace.clipScales(), state.scale());
       }
     }
 
@@ -128,25 +131,27 @@ final class ForwardPass {
     private void compute(int group, Operand<TFloat32> parent, Operand<TFloat32> z) {
       List<Integer> nodes = cell.wiring().groups().get(group);
       int parts = cell.equations().parts();
-      List<Operand<TFloat32>> all = Recurrence.apart(tf, z, nodes.size() * parts);
+      List<Operand<TFloat32>> all = columns.split(z, nodes.size() * parts);
       for (int i = 0; i < nodes.size(); i++) {
         int node = nodes.get(i);
         List<Operand<TFloat32>> own = all.subList(i * parts, (i + 1) * parts);
-        NodeEquations.Value value = cell.equations().value(tf, values, node, own, parent);
+        NodeEquations.Value value =
+            cell.equations().value(tf, u -> values.activated(node, u), own, parent);
         values.add(node, value.value());
         if (traced) {
-          keep(node, value);
+          keep(value);
         }
       }
       if (traced) {
-        step.set(trace.parents(), places.get(nodes.get(0)), parent);
+        step.push(trace.parents(), parent);
       }
     }
 
-    private void keep(int node, NodeEquations.Value value) {
-      step.set(trace.activated(), places.get(node), value.activated());
-      if (value.gate() != null) {
-        step.set(trace.gates(), places.get(node), value.gate());
+    private void keep(NodeEquations.Value value) {
+      step.push(trace.activated(), value.activated());
+      if (value.highway() != null) {
+        step.push(trace.gates(), value.highway().gate());
+        step.push(trace.changes(), value.highway().change());
       }
     }
   }

@@ -1,6 +1,7 @@
 package org.actornas.worker.cell;
 
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.DeviceSpec;
 import org.tensorflow.Graph;
 import org.tensorflow.op.Ops;
@@ -10,20 +11,42 @@ import org.tensorflow.op.Ops;
  *
  * @param device the device on which new operations are placed
  * @param tf the builder that adds operations to the graph and places them on the device
+ * @param cpuThreads how many operations the CPU can run at once; 1 if the device is a GPU
  */
-public record GraphScope(Graph graph, DeviceSpec device, Ops tf) {
+public record GraphScope(Graph graph, DeviceSpec device, Ops tf, int cpuThreads) {
+  /**
+   * Larger models gain nothing from shards, because all threads can work on each of their matrix
+   * products.
+   */
+  private static final int MIN_UNSHARDED_HIDDEN = 400;
 
-  public static GraphScope of(Graph graph, Device device) {
+  /** Each shard needs a copy of the graph and memory for its gradients. */
+  private static final int MAX_SHARDS = 4;
+
+  public static GraphScope of(Graph graph, SessionSettings session) {
+    Device device = session.device();
     DeviceSpec spec =
         DeviceSpec.newBuilder()
             .deviceType(device.isGpu() ? DeviceSpec.DeviceType.GPU : DeviceSpec.DeviceType.CPU)
             .deviceIndex(device.isGpu() ? device.index() : 0)
             .build();
-    return new GraphScope(graph, spec, Ops.create(graph).withDevice(spec));
+    return new GraphScope(
+        graph,
+        spec,
+        Ops.create(graph).withDevice(spec),
+        device.isGpu() ? 1 : session.interOpThreads());
+  }
+
+  /**
+   * Returns the number of {@linkplain Shard shards} into which a model of this hidden size divides
+   * its minibatches.
+   */
+  int shards(int hidden) {
+    return hidden < MIN_UNSHARDED_HIDDEN ? Math.min(cpuThreads, MAX_SHARDS) : 1;
   }
 
   /** Returns a scope that prefixes operation names with {@code name}. */
   public GraphScope named(String name) {
-    return new GraphScope(graph, device, tf.withSubScope(name));
+    return new GraphScope(graph, device, tf.withSubScope(name), cpuThreads);
   }
 }

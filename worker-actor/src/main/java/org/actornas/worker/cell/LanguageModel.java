@@ -7,7 +7,6 @@ import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt32;
 
 /**
  * A language model built on a recurrent cell. The embedding maps each token to an input x_t, from
@@ -67,8 +66,7 @@ public final class LanguageModel {
             dropout.state());
     this.projection = projection();
     this.trace = new ForwardPass(recurrence, projection, traced).run();
-    Operand<TInt32> steps = tf.range(tf.constant(0), text.steps(), tf.constant(1));
-    this.states = trace.states().gather(tf, steps);
+    this.states = trace.states().stack(tf);
     this.outputs =
         TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
   }
@@ -102,7 +100,7 @@ public final class LanguageModel {
   private List<Operand<TFloat32>> sideBySide(
       List<List<Integer>> groups, List<Operand<TFloat32>> matrices) {
     return groups.stream()
-        .map(group -> Recurrence.beside(tf, group.stream().map(matrices::get).toList()))
+        .map(group -> new Columns(tf).join(group.stream().map(matrices::get).toList()))
         .toList();
   }
 
@@ -130,12 +128,23 @@ public final class LanguageModel {
    * @param weights the gradients of the weights. They include the activation penalties, but not
    *     weight decay
    */
-  record Gradients(Operand<TFloat32> loss, CellWeights weights) {}
+  record Gradients(Operand<TFloat32> loss, CellWeights weights) {
+    Gradients plus(Ops tf, Gradients other) {
+      return new Gradients(tf.math.add(loss, other.loss), weights.plus(tf, other.weights));
+    }
+  }
 
-  Gradients gradients(Penalties penalties) {
-    SoftmaxLoss.WithGradients loss = softmax().meanWithGradients();
+  /**
+   * Returns this {@link Shard}'s contribution to the loss and the gradients of a minibatch.
+   *
+   * @param fraction the fraction of the minibatch's streams that the shard has
+   */
+  Gradients gradients(Penalties penalties, float fraction) {
+    SoftmaxLoss.WithGradients loss = softmax().meanWithGradients(fraction);
     BackwardPass.Gradients cell =
-        new BackwardPass(recurrence, trace, statesGradient(loss.dOutputs(), penalties)).run();
+        new BackwardPass(
+                recurrence, trace, statesGradient(loss.dOutputs(), penalties.times(fraction)))
+            .run();
     Operand<TFloat32> dz = cell.projection(); // [T*B, C]
     Operand<TFloat32> dEmbedding =
         shape.tied() ? loss.dDecoder() : tf.zerosLike(weights.embedding());

@@ -1,6 +1,7 @@
 package org.actornas.worker.cell;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.actornas.protocol.architecture.NodeForm;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
@@ -21,10 +22,17 @@ record NodeEquations(NodeForm form) {
    *
    * @param value the node's value v
    * @param activated the activation's output act(u), which equals v for a plain node
-   * @param gate the highway gate sigmoid(c); null for a plain node
+   * @param highway null for a plain node
    */
-  record Value(
-      Operand<TFloat32> value, Operand<TFloat32> activated, @Nullable Operand<TFloat32> gate) {}
+  record Value(Operand<TFloat32> value, Operand<TFloat32> activated, @Nullable Highway highway) {}
+
+  /**
+   * The intermediate values of a highway node, [B, H] each.
+   *
+   * @param gate the gate g = sigmoid(c)
+   * @param change the amount that the node adds to its parent's value, {@code g (act(u) - p)}
+   */
+  record Highway(Operand<TFloat32> gate, Operand<TFloat32> change) {}
 
   /**
    * The gradients with respect to a node's output and inputs, [B, H] each.
@@ -53,22 +61,17 @@ record NodeEquations(NodeForm form) {
    * @param parent the parent's value p, [B, H]
    */
   Value value(
-      Ops tf, Wiring.Values values, int node, List<Operand<TFloat32>> z, Operand<TFloat32> parent) {
-    Operand<TFloat32> activated = values.activated(node, z.get(0));
+      Ops tf,
+      UnaryOperator<Operand<TFloat32>> activation,
+      List<Operand<TFloat32>> z,
+      Operand<TFloat32> parent) {
+    Operand<TFloat32> activated = activation.apply(z.get(0));
     if (!isHighway()) {
       return new Value(activated, activated, null);
     }
     Operand<TFloat32> gate = tf.math.sigmoid(z.get(1));
-    return new Value(highway(tf, activated, gate, parent), activated, gate);
-  }
-
-  /**
-   * Mixes the activation's output with the parent's value: {@code parent + gate (activated -
-   * parent)}.
-   */
-  Operand<TFloat32> highway(
-      Ops tf, Operand<TFloat32> activated, Operand<TFloat32> gate, Operand<TFloat32> parent) {
-    return tf.math.add(parent, tf.math.mul(gate, tf.math.sub(activated, parent)));
+    Operand<TFloat32> change = tf.math.mul(gate, tf.math.sub(activated, parent));
+    return new Value(tf.math.add(parent, change), activated, new Highway(gate, change));
   }
 
   /**
@@ -77,24 +80,22 @@ record NodeEquations(NodeForm form) {
    * (1 - g)} through the highway connection. For a plain node, {@code dz = dv act'(z)}.
    *
    * @param activated the activation's output a, [B, H]
-   * @param gate the highway gate g, [B, H]; null for a plain node
-   * @param parent the parent's value p, [B, H]
+   * @param highway null for a plain node
    */
   Gradient gradient(
       Ops tf,
       Wiring.Gradients gradients,
       int node,
       Operand<TFloat32> activated,
-      @Nullable Operand<TFloat32> gate,
-      Operand<TFloat32> parent) {
+      @Nullable Highway highway) {
     Operand<TFloat32> dv = gradients.value(node);
-    if (gate == null) {
+    if (highway == null) {
       return new Gradient(dv, List.of(gradients.activation(node, activated, dv)), List.of());
     }
-    Operand<TFloat32> dActivated = tf.math.mul(dv, gate);
+    Operand<TFloat32> dActivated = tf.math.mul(dv, highway.gate());
     Operand<TFloat32> du = gradients.activation(node, activated, dActivated);
-    Operand<TFloat32> dc =
-        tf.math.sigmoidGrad(gate, tf.math.mul(dv, tf.math.sub(activated, parent)));
-    return new Gradient(dv, List.of(du, dc), List.of(tf.math.sub(dv, dActivated)));
+    Operand<TFloat32> viaHighway = tf.math.sub(dv, dActivated);
+    Operand<TFloat32> dc = tf.math.mul(viaHighway, highway.change());
+    return new Gradient(dv, List.of(du, dc), List.of(viaHighway));
   }
 }

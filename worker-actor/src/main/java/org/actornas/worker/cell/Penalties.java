@@ -13,4 +13,8 @@ package org.actornas.worker.cell;
  */
 public record Penalties(float l2, float activation, float temporalActivation) {
   public static final Penalties NONE = new Penalties(0, 0, 0);
+
+  Penalties times(float factor) {
+    return new Penalties(factor * l2, factor * activation, factor * temporalActivation);
+  }
 }

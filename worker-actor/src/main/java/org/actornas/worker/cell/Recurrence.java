@@ -1,7 +1,6 @@
 package org.actornas.worker.cell;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
@@ -44,38 +43,28 @@ record Recurrence(
   }
 
   /**
-   * Creates a list with one slot per node and time step. Node j in step t has index {@code t * N +
-   * j}.
+   * Returns one group's elements of a list that the forward pass filled with one element per group
+   * and step, [T, B, columns].
    */
-  TensorList nodeList() {
+  Operand<TFloat32> ofForward(TensorList list, int group) {
+    return list.gather(scope.tf(), places(group));
+  }
+
+  /**
+   * Returns one group's elements of a list that the backward pass filled with one element per group
+   * and step, [T, B, columns]. The first time step comes first.
+   */
+  Operand<TFloat32> ofBackward(TensorList list, int group) {
     Ops tf = scope.tf();
-    return TensorList.reserve(tf, tf.math.mul(text.steps(), tf.constant(wiring.nodes())));
+    return list.gather(tf, tf.reverse(places(matrices.size() - 1 - group), tf.array(0)));
   }
 
-  /** Returns each node's {@link #nodeList} index at the given time step, as N scalars. */
-  List<Operand<TInt32>> places(Ops tf, Operand<TInt32> time) {
-    int nodes = wiring.nodes();
-    Operand<TInt32> first = tf.math.mul(time, tf.constant(nodes));
-    Operand<TInt32> all = tf.math.add(first, tf.constant(IntStream.range(0, nodes).toArray()));
-    return List.copyOf(tf.unstack(all, (long) nodes).output());
-  }
-
-  /** Returns the indices of one node in a {@link #nodeList}, for all time steps: [T]. */
-  Operand<TInt32> places(int node) {
+  /**
+   * Returns the indices {@code t G + offset} for all time steps t, where G is the number of groups.
+   */
+  private Operand<TInt32> places(int offset) {
     Ops tf = scope.tf();
-    Operand<TInt32> nodes = tf.constant(wiring.nodes());
-    return tf.range(tf.constant(node), tf.math.mul(text.steps(), nodes), nodes);
-  }
-
-  /** Joins matrices with the same number of rows side by side. */
-  static Operand<TFloat32> beside(Ops tf, List<Operand<TFloat32>> matrices) {
-    return matrices.size() == 1 ? matrices.get(0) : tf.concat(matrices, tf.constant(1));
-  }
-
-  /** Splits a matrix into parts with equal numbers of columns. */
-  static List<Operand<TFloat32>> apart(Ops tf, Operand<TFloat32> matrix, int parts) {
-    return parts == 1
-        ? List.of(matrix)
-        : List.copyOf(tf.split(tf.constant(1), matrix, (long) parts).output());
+    Operand<TInt32> groups = tf.constant(matrices.size());
+    return tf.range(tf.constant(offset), tf.math.mul(text.steps(), groups), groups);
   }
 }

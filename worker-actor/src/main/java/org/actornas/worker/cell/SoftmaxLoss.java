@@ -86,9 +86,8 @@ public final class SoftmaxLoss {
     Operand<TFloat32> l =
         column(tf.math.add(rowSums(tf.math.mul(outputs, ofTargets(decoder))), ofTargets(bias)));
     Operand<TFloat32> b = column(bias);
-    Operand<TFloat32> left =
-        Recurrence.beside(tf, List.of(outputs, tf.onesLike(l), tf.math.neg(l)));
-    Operand<TFloat32> right = Recurrence.beside(tf, List.of(decoder, b, tf.onesLike(b)));
+    Operand<TFloat32> left = new Columns(tf).join(List.of(outputs, tf.onesLike(l), tf.math.neg(l)));
+    Operand<TFloat32> right = new Columns(tf).join(List.of(decoder, b, tf.onesLike(b)));
     Operand<TFloat32> e = tf.math.exp(tf.linalg.matMul(left, right, MatMul.transposeB(true)));
     Operand<TFloat32> sums = rowSums(e);
     return new Prediction(e, sums, tf.math.log(sums));
@@ -139,14 +138,16 @@ public final class SoftmaxLoss {
    * D}, {@code dD = dlogits^T o} and {@code db = sum over rows of dlogits}. To save memory, dlogits
    * is never materialized. Instead, each product is computed separately for p and for onehot(y).
    * The softmax normalization is applied to the smaller matrices, not to the [T*B, V] matrix.
+   *
+   * @param weight a factor for the mean, and therefore for all gradients
    */
-  WithGradients meanWithGradients() {
+  WithGradients meanWithGradients(float weight) {
     Prediction prediction = predict();
     Operand<TFloat32> e = prediction.exponentials();
     Operand<TFloat32> inverse = column(tf.math.reciprocal(prediction.sums())); // 1 / Z, [T*B, 1]
-    Operand<TFloat32> mean = tf.math.mean(prediction.losses(), tf.constant(0));
-    Operand<TFloat32> share =
-        tf.math.reciprocal(tf.dtypes.cast(tf.size(targets), TFloat32.class)); // 1 / (T B)
+    Operand<TFloat32> tokens = tf.dtypes.cast(tf.size(targets), TFloat32.class); // T B
+    Operand<TFloat32> share = tf.math.div(tf.constant(weight), tokens);
+    Operand<TFloat32> mean = tf.math.mul(tf.reduceSum(prediction.losses(), tf.constant(0)), share);
     Operand<TFloat32> sharedOutputs = tf.math.mul(outputs, share);
     Operand<TInt32> targetRows = tf.expandDims(targets, tf.constant(1)); // [T*B, 1]
 

@@ -21,9 +21,11 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
     return new TensorList(tf.tensorListReserve(elementShape, size, TFloat32.class), elementShape);
   }
 
-  /** Creates a list of {@code size} unset matrices of any shape. */
-  static TensorList reserve(Ops tf, Operand<TInt32> size) {
-    return reserve(tf, anyShape(tf), size);
+  /** Creates an empty list, to which a loop can append matrices of any shape. */
+  static TensorList empty(Ops tf) {
+    Operand<TInt32> shape = anyShape(tf);
+    Operand<TInt32> unlimited = tf.constant(-1);
+    return new TensorList(tf.emptyTensorList(shape, unlimited, TFloat32.class), shape);
   }
 
   static Operand<TInt32> anyShape(Ops tf) {
@@ -35,6 +37,11 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
     return new TensorList(tf.tensorListSetItem(handle, index, element), elementShape);
   }
 
+  /** Returns a copy of this list with {@code element} appended. */
+  TensorList plus(Ops tf, Operand<TFloat32> element) {
+    return new TensorList(tf.tensorListPushBack(handle, element), elementShape);
+  }
+
   Operand<TFloat32> get(Ops tf, Operand<TInt32> index) {
     return tf.tensorListGetItem(handle, index, elementShape, TFloat32.class);
   }
@@ -42,5 +49,10 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
   /** Stacks the elements at {@code indices} into a tensor of shape [indices, rows, columns]. */
   Operand<TFloat32> gather(Ops tf, Operand<TInt32> indices) {
     return tf.tensorListGather(handle, indices, elementShape, TFloat32.class);
+  }
+
+  /** Stacks all elements into a tensor of shape [elements, rows, columns]. */
+  Operand<TFloat32> stack(Ops tf) {
+    return tf.tensorListStack(handle, elementShape, TFloat32.class);
   }
 }

@@ -36,10 +36,11 @@ public record TextInput(
   }
 
   /**
-   * @param state the hidden state before the minibatch, [B, H] row-major
+   * Checks that a state is a [B, H] matrix for the minibatch.
+   *
    * @throws IllegalArgumentException if the minibatch is empty, or the state has the wrong size
    */
-  void feed(Feeds feeds, Minibatch minibatch, float[] state) {
+  static void check(Minibatch minibatch, float[] state, int hidden) {
     if (minibatch.steps() < 1 || minibatch.batch() < 1) {
       throw new IllegalArgumentException("the minibatch is empty");
     }
@@ -48,6 +49,12 @@ public record TextInput(
           "the state has %d values. %d streams need %d."
               .formatted(state.length, minibatch.batch(), minibatch.batch() * hidden));
     }
+  }
+
+  /**
+   * @param state the hidden state before the minibatch, [B, H] row-major
+   */
+  void feed(Feeds feeds, Minibatch minibatch, float[] state) {
     feeds
         .scalar(steps, minibatch.steps())
         .vector(tokens, minibatch.inputs())

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
+import org.tensorflow.op.core.TensorListPopBack;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TType;
@@ -128,12 +129,17 @@ final class TimeLoop {
       values[place(variable)] = value.asOutput();
     }
 
-    Operand<TFloat32> get(TensorList list, Operand<TInt32> at) {
-      return new TensorList(get(list.handle()), anyShape).get(tf, at);
+    /** Appends an element to a list. */
+    void push(TensorList list, Operand<TFloat32> element) {
+      set(list.handle(), tf.tensorListPushBack(get(list.handle()), element));
     }
 
-    void set(TensorList list, Operand<TInt32> at, Operand<TFloat32> element) {
-      set(list.handle(), tf.tensorListSetItem(get(list.handle()), at, element));
+    /** Removes and returns the last element of a list. */
+    Operand<TFloat32> pop(TensorList list) {
+      TensorListPopBack<TFloat32> popped =
+          tf.tensorListPopBack(get(list.handle()), anyShape, TFloat32.class);
+      values[place(list.handle())] = popped.outputHandle();
+      return popped.tensor();
     }
   }
 }

@@ -1,5 +1,7 @@
 package org.actornas.worker.cell;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
@@ -16,19 +18,29 @@ public final class TrainingGraph {
   private final WeightsShape shape;
   private final Regularization regularization;
   private final CounterRandom random;
-  private final TextInput text;
-  private final DropoutInput dropout;
+  private final int batch;
+  private final List<Replica> replicas = new ArrayList<>();
   private final Operand<TFloat32> learningRate;
   private final Operand<TFloat32> loss;
   private final Operand<TFloat32> carry;
   private final Sgd.Step descent;
 
+  /** The part of the graph that computes the gradients of one shard. */
+  private record Replica(
+      Shard shard,
+      TextInput text,
+      DropoutInput dropout,
+      Operand<TFloat32> carry,
+      LanguageModel.Gradients gradients) {}
+
   /**
+   * @param batch the number of streams in each minibatch, B
    * @param random the run's seeded generator, used for dropout masks
    */
   public TrainingGraph(
       GraphScope scope,
       WeightsShape shape,
+      int batch,
       Regularization regularization,
       CellVariables variables,
       Wiring wiring,
@@ -37,25 +49,37 @@ public final class TrainingGraph {
     this.regularization = regularization;
     this.random = random;
     Ops tf = scope.tf();
-    this.text = TextInput.create(tf, shape.hidden());
-    this.dropout = DropoutInput.create(tf, regularization.dropouts(), shape);
+    this.batch = batch;
     this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-    LanguageModel model =
-        new LanguageModel(
-            scope,
-            shape,
-            regularization.maxHiddenNorm(),
-            variables.weights(),
-            wiring,
-            text,
-            dropout,
-            true);
-    this.carry = model.carry();
-    LanguageModel.Gradients gradients = model.gradients(regularization.penalties());
+    CellWeights weights = variables.weights();
+    for (Shard shard : Shard.divide(batch, scope.shards(shape.hidden()))) {
+      replicas.add(replica(scope, shard, weights, wiring));
+    }
+    this.carry =
+        replicas.stream()
+            .map(Replica::carry)
+            .reduce((above, below) -> tf.concat(List.of(above, below), tf.constant(0)))
+            .orElseThrow();
+    LanguageModel.Gradients gradients =
+        replicas.stream().map(Replica::gradients).reduce((a, b) -> a.plus(tf, b)).orElseThrow();
     this.loss = gradients.loss();
     Sgd sgd = new Sgd(tf, regularization.penalties().l2());
     variables.addTo(sgd, gradients.weights());
     this.descent = sgd.step(regularization.maxGradientNorm(), loss, learningRate);
+  }
+
+  private Replica replica(GraphScope scope, Shard shard, CellWeights weights, Wiring wiring) {
+    TextInput text = TextInput.create(scope.tf(), shape.hidden());
+    DropoutInput dropout = DropoutInput.create(scope.tf(), regularization.dropouts(), shape);
+    LanguageModel model =
+        new LanguageModel(
+            scope, shape, regularization.maxHiddenNorm(), weights, wiring, text, dropout, true);
+    return new Replica(
+        shard,
+        text,
+        dropout,
+        model.carry(),
+        model.gradients(regularization.penalties(), shard.fraction()));
   }
 
   /**
@@ -69,11 +93,19 @@ public final class TrainingGraph {
    */
   public TrainingStep train(
       Feeds run, Minibatch minibatch, float[] state, float rate, long counter) {
-    text.feed(run, minibatch, state);
-    dropout.feed(
-        run,
-        DropoutMasks.draw(random, counter, regularization.dropouts(), shape, minibatch.batch()),
-        minibatch.inputs());
+    TextInput.check(minibatch, state, shape.hidden());
+    if (minibatch.batch() != batch) {
+      throw new IllegalArgumentException(
+          "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));
+    }
+    DropoutMasks masks =
+        DropoutMasks.draw(random, counter, regularization.dropouts(), shape, batch);
+    for (Replica replica : replicas) {
+      Shard shard = replica.shard();
+      Minibatch streams = shard.streams(minibatch);
+      replica.text().feed(run, streams, shard.rows(state));
+      replica.dropout().feed(run, shard.masks(masks), streams.inputs());
+    }
     run.scalar(learningRate, rate)
         .fetch(loss)
         .fetch(descent.norm())

@@ -37,6 +37,7 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
     /** Applies a node's activation function to {@code u}. */
     Operand<TFloat32> activated(int node, Operand<TFloat32> u);
 
+    /** Stores a node's value. Add the nodes in the order of {@link Wiring#groups}. */
     void add(int node, Operand<TFloat32> value);
 
     /** Returns the value of a group's parent. Undefined for the first group. */

@@ -49,7 +49,7 @@ public final class SharedModel implements AutoCloseable {
     this.settings = settings;
     WeightsShape shape = settings.shape();
     try {
-      scope = GraphScope.of(graph, sessionSettings.device());
+      scope = GraphScope.of(graph, sessionSettings);
       weights = new ModelWeights(scope.named("weights").tf(), shape);
       architecture = new ArchitectureInput(scope.named("architecture").tf(), shape.nodes());
       GraphScope trainingScope = scope.named("training");
@@ -57,6 +57,7 @@ public final class SharedModel implements AutoCloseable {
           new TrainingGraph(
               trainingScope,
               shape,
+              settings.batch(),
               settings.regularization(),
               weights.of(trainingScope.tf(), architecture),
               architecture,

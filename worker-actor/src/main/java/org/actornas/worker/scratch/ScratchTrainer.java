@@ -81,7 +81,8 @@ public final class ScratchTrainer implements AutoCloseable {
     CounterRandom random = new CounterRandom(settings.seed());
     this.progress = TrainingProgress.start(settings.descent());
     this.carry = zeroState();
-    this.model = new CellModel(shape, settings.regularization(), session, random);
+    this.model =
+        new CellModel(shape, settings.sizes().batch(), settings.regularization(), session, random);
     try {
       WeightSet initial = shape.initialWeights(random, settings.weightsRange());
       model.write(CellModel.Weights.CURRENT, initial);

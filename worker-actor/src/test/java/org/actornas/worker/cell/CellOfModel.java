@@ -39,11 +39,15 @@ record CellOfModel(
   }
 
   /** Opens a model whose graph takes the cell as an input. */
-  static CellOfModel fed(RecurrentCell cell, WeightsShape shape, Regularization regularization) {
+  static CellOfModel fed(
+      RecurrentCell cell,
+      WeightsShape shape,
+      Regularization regularization,
+      SessionSettings session) {
     SharedModel model =
         new SharedModel(
             new ModelSettings(shape, Drawn.BATCH, Drawn.STEPS, regularization),
-            SessionSettings.singleThreaded(),
+            session,
             Drawn.RANDOM);
     List<BlockName> blocks = shape.touchedBy(List.of(cell.architecture()));
     return new CellOfModel(
@@ -55,13 +59,14 @@ record CellOfModel(
   }
 
   /** Opens a model that has the cell built into its graph. */
-  static CellOfModel fixed(RecurrentCell cell, WeightsShape shape, Regularization regularization) {
+  static CellOfModel fixed(
+      RecurrentCell cell,
+      WeightsShape shape,
+      Regularization regularization,
+      SessionSettings session) {
     CellModel model =
         new CellModel(
-            new CellShape(cell, shape),
-            regularization,
-            SessionSettings.singleThreaded(),
-            Drawn.RANDOM);
+            new CellShape(cell, shape), Drawn.BATCH, regularization, session, Drawn.RANDOM);
     return new CellOfModel(
         weights -> {
           Map<String, FloatArray> arrays = new LinkedHashMap<>();

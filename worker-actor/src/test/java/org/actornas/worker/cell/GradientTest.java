@@ -3,11 +3,14 @@ package org.actornas.worker.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.CellOutput;
@@ -15,6 +18,8 @@ import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.corpus.Minibatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,9 +42,15 @@ class GradientTest {
     FIXED;
 
     CellOfModel open(RecurrentCell cell, WeightsShape shape, Regularization regularization) {
+      return open(cell, shape, regularization, 1);
+    }
+
+    CellOfModel open(
+        RecurrentCell cell, WeightsShape shape, Regularization regularization, int threads) {
+      SessionSettings session = new SessionSettings(Device.CPU, 1, threads);
       return this == BY_INPUT
-          ? CellOfModel.fed(cell, shape, regularization)
-          : CellOfModel.fixed(cell, shape, regularization);
+          ? CellOfModel.fed(cell, shape, regularization, session)
+          : CellOfModel.fixed(cell, shape, regularization, session);
     }
   }
 
@@ -113,6 +124,48 @@ class GradientTest {
     }
   }
 
+  /**
+   * A minibatch has three streams, so two threads get unequal shards, and a fourth thread gets
+   * none.
+   */
+  @ParameterizedTest
+  @CsvSource({"BY_INPUT,2,true", "BY_INPUT,4,false", "FIXED,2,false", "FIXED,4,true"})
+  void shards_add_up_to_the_gradient_of_the_whole_minibatch(
+      Wired wired, int threads, boolean tied) {
+    RecurrentCell cell = CELLS.get(3);
+    WeightsShape shape = Drawn.shape(NodeForm.HIGHWAY, cell.nodes(), tied);
+    try (CellOfModel model = wired.open(cell, shape, ALL, threads)) {
+      checkStep(model, cell, shape, Drawn.minibatch(1), 1);
+    }
+  }
+
+  /**
+   * The matrices are large, because TensorFlow keeps small operations on one thread. A model with
+   * 400 units has no shards.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "BY_INPUT,HIGHWAY,128",
+    "BY_INPUT,HIGHWAY,400",
+    "FIXED,HIGHWAY,400",
+    "FIXED,PLAIN,128"
+  })
+  void several_threads_repeat_a_step_bit_for_bit(Wired wired, NodeForm form, int hidden) {
+    RecurrentCell cell = new RecurrentCell(Drawn.cell(12, 1).architecture(), CellOutput.ALL);
+    WeightsShape shape = new WeightsShape(Drawn.VOCABULARY, hidden, hidden, cell.nodes(), form);
+    List<float[]> before = weights(shape, cell);
+    Set<List<FloatBuffer>> results = new HashSet<>();
+    try (CellOfModel model = wired.open(cell, shape, ALL, 2)) {
+      for (int run = 0; run < 10; run++) {
+        model.weights().accept(before);
+        float[] carry = new float[Drawn.BATCH * shape.hidden()];
+        assertThat(model.training().train(Drawn.minibatch(1), carry, 1, 1).applied()).isTrue();
+        results.add(model.read().get().stream().map(FloatBuffer::wrap).toList());
+      }
+    }
+    assertThat(results).hasSize(1);
+  }
+
   private static void checkStep(
       CellOfModel model, RecurrentCell cell, WeightsShape shape, Minibatch minibatch, int counter) {
     List<float[]> before = weights(shape, cell);
@@ -180,8 +233,16 @@ class GradientTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"BY_INPUT,HIGHWAY", "BY_INPUT,PLAIN", "FIXED,HIGHWAY", "FIXED,PLAIN"})
-  void scoring_has_no_dropout_and_no_penalties_but_scales_states_down(Wired wired, NodeForm form) {
+  @CsvSource({
+    "BY_INPUT,HIGHWAY,1",
+    "BY_INPUT,PLAIN,1",
+    "FIXED,HIGHWAY,1",
+    "FIXED,PLAIN,1",
+    "BY_INPUT,HIGHWAY,2",
+    "FIXED,HIGHWAY,4"
+  })
+  void scoring_has_no_dropout_and_no_penalties_but_scales_states_down(
+      Wired wired, NodeForm form, int threads) {
     RecurrentCell cell = CELLS.get(3);
     WeightsShape shape = shape(form, cell);
     Regularization bare = Regularization.none(ALL.maxHiddenNorm(), 1);
@@ -193,7 +254,7 @@ class GradientTest {
                 Drawn.state(4),
                 DropoutMasks.draw(Drawn.RANDOM, 0, Dropouts.NONE, shape, Drawn.BATCH));
 
-    try (CellOfModel model = wired.open(cell, shape, ALL)) {
+    try (CellOfModel model = wired.open(cell, shape, ALL, threads)) {
       model.weights().accept(weights(shape, cell));
       MinibatchScore evaluation =
           model.scoring().evaluate(Drawn.minibatch(4, 6, Drawn.BATCH), Drawn.state(4));

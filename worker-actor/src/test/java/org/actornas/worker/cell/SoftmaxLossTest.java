@@ -28,7 +28,7 @@ class SoftmaxLossTest {
                   tf.constant(new float[][] {{0}, {other / 2}}),
                   tf.constant(new float[2]),
                   tf.constant(new int[] {0}))
-              .meanWithGradients();
+              .meanWithGradients(1);
       float p = (float) (1 / (1 + Math.exp(-other)));
 
       try (Result result =

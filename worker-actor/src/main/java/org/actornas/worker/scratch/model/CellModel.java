@@ -53,22 +53,30 @@ public final class CellModel implements AutoCloseable {
   /**
    * Builds the graph and opens a session on it.
    *
+   * @param batch the number of streams in each minibatch of training
    * @param random the run's seeded generator, used for dropout masks
    */
   public CellModel(
       CellShape shape,
+      int batch,
       Regularization regularization,
       SessionSettings sessionSettings,
       CounterRandom random) {
     this.shape = shape;
     try {
-      GraphScope scope = GraphScope.of(graph, sessionSettings.device());
+      GraphScope scope = GraphScope.of(graph, sessionSettings);
       FixedArchitecture wiring = new FixedArchitecture(shape.cell());
       weights = new NamedVariables(scope.named("weights").tf(), shape, wiring, "weights");
       averages = new NamedVariables(scope.named("averages").tf(), shape, wiring, "averages");
       training =
           new TrainingGraph(
-              scope.named("training"), shape.sizes(), regularization, weights, wiring, random);
+              scope.named("training"),
+              shape.sizes(),
+              batch,
+              regularization,
+              weights,
+              wiring,
+              random);
       float maxHiddenNorm = regularization.maxHiddenNorm();
       scoring =
           new EvaluationGraph(

@@ -25,7 +25,11 @@ class CellModelTest {
     CellShape shape = shape(NodeForm.HIGHWAY);
     CellModel model =
         new CellModel(
-            shape, Regularization.none(25, 1), SessionSettings.singleThreaded(), Drawn.RANDOM);
+            shape,
+            Drawn.BATCH,
+            Regularization.none(25, 1),
+            SessionSettings.singleThreaded(),
+            Drawn.RANDOM);
     model.write(Weights.CURRENT, shape.initialWeights(Drawn.RANDOM, 0.6f));
     model.write(Weights.AVERAGED, shape.initialWeights(Drawn.RANDOM, 0.6f));
     return model;

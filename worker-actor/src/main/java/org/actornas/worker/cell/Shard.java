@@ -1,0 +1,63 @@
+package org.actornas.worker.cell;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.actornas.worker.corpus.Minibatch;
+
+/**
+ * A range of a minibatch's streams. Streams do not depend on each other, so several threads can
+ * each compute one shard.
+ *
+ * @param from the first stream of the shard
+ * @param to the stream after the last one
+ * @param batch the number of streams in the whole minibatch, B
+ */
+record Shard(int from, int to, int batch) {
+  /**
+   * Divides streams evenly into {@code count} shards. If there are fewer streams, each stream is a
+   * shard.
+   */
+  static List<Shard> divide(int batch, int count) {
+    int shards = Math.min(batch, count);
+    return IntStream.range(0, shards)
+        .mapToObj(i -> new Shard(i * batch / shards, (i + 1) * batch / shards, batch))
+        .toList();
+  }
+
+  /** Returns the fraction of all streams that this shard has. */
+  float fraction() {
+    return (float) (to - from) / batch;
+  }
+
+  /** Returns this shard's streams of a minibatch. */
+  Minibatch streams(Minibatch whole) {
+    return new Minibatch(whole.steps(), to - from, tokens(whole.inputs()), tokens(whole.targets()));
+  }
+
+  /** Returns the masks for this shard's streams. All shards drop the same words and weights. */
+  DropoutMasks masks(DropoutMasks whole) {
+    return new DropoutMasks(
+        whole.words(),
+        rows(whole.input()),
+        rows(whole.state()),
+        rows(whole.output()),
+        whole.matrices());
+  }
+
+  /** Returns this shard's rows of a row-major matrix that has one row per stream. */
+  float[] rows(float[] matrix) {
+    int columns = matrix.length / batch;
+    return Arrays.copyOfRange(matrix, from * columns, to * columns);
+  }
+
+  private int[] tokens(int[] timeMajor) {
+    int steps = timeMajor.length / batch;
+    int streams = to - from;
+    int[] tokens = new int[steps * streams];
+    for (int step = 0; step < steps; step++) {
+      System.arraycopy(timeMajor, step * batch + from, tokens, step * streams, streams);
+    }
+    return tokens;
+  }
+}
