@@ -16,7 +16,8 @@ import org.tensorflow.proto.RewriterConfig;
  * @param interOpThreads how many operations may run at once in a session. If it is 1 and the device
  *     is the CPU, operations run on the thread that calls the session. Otherwise the session gets
  *     its own thread pool. With TensorFlow's shared default pool, sessions would block each other.
- *     Small models divide each minibatch among these threads, which changes the rounding
+ *     On a CPU, the language model divides each minibatch among these threads, which changes the
+ *     rounding
  */
 public record SessionSettings(Device device, int intraOpThreads, int interOpThreads) {
   /**

@@ -15,7 +15,7 @@ final class MemoryEstimate {
 
   /**
    * The number of floats that each token of a minibatch needs per vocabulary word. They hold the
-   * logits, their softmax and their gradient.
+   * logits and their softmax, with a margin for the decoder's gradient.
    */
   private static final long VALUES_A_WORD = 3;
 

@@ -336,6 +336,14 @@ class ConfigSourcesTest {
         .isEqualTo(new SearchConfig.Threads(3, 2));
   }
 
+  @ParameterizedTest
+  @CsvSource({"64,0,0,1,1", "200,0,0,1,2", "200,0,1,2,1", "200,1,0,1,1", "200,2,0,2,2"})
+  void on_two_cores_a_large_model_gets_two_shards_of_one_thread_unless_a_number_is_set(
+      int hidden, int intraOp, int interOp, int chosenIntraOp, int chosenInterOp) {
+    assertThat(new SearchConfig.Threads(intraOp, interOp).chosen(hidden, 2))
+        .isEqualTo(new SearchConfig.Threads(chosenIntraOp, chosenInterOp));
+  }
+
   private Path write(String text) throws IOException {
     return Files.writeString(folder.resolve("my.conf"), text);
   }

@@ -20,13 +20,12 @@ final class BackwardPass {
   private final Recurrence cell;
   private final Ops tf;
   private final ForwardPass.Trace trace;
-  private final Operand<TFloat32> dStates; // [T, B, H]
-  private final List<Operand<TFloat32>> transposed; // W^T of each group, [k C, H]
+  private final Operand<TFloat32> dStates; // [T, H, B]
 
   // initial values of the loop variables:
-  private final Operand<TFloat32> dState; // gradient of h_t from step t+1, [B, H]
-  private final TensorList dz; // each group's pre-activation gradient, [B, k C]
-  private final @Nullable TensorList dValues; // gradient of each node's value, [B, H]
+  private final Operand<TFloat32> dState; // gradient of h_t from step t+1, [H, B]
+  private final TensorList dz; // each group's pre-activation gradient, [k C, B]
+  private final @Nullable TensorList dValues; // gradient of each node's value, [H, B]
 
   /**
    * The gradients of the weights and inputs of the recurrence.
@@ -53,14 +52,7 @@ final class BackwardPass {
     this.cell = cell;
     this.tf = cell.scope().tf();
     this.trace = trace;
-    this.dStates = dStates;
-    // Transpose W outside the loop. With H = 1000, transposing it in every step would
-    // take twice as long.
-    this.transposed =
-        cell.matrices().stream()
-            .<Operand<TFloat32>>map(
-                matrix -> tf.linalg.transpose(matrix, tf.constant(new int[] {1, 0})))
-            .toList();
+    this.dStates = cell.transposeSteps(dStates);
     this.dState = tf.zerosLike(trace.last());
     this.dz = TensorList.empty(tf);
   }
@@ -82,7 +74,7 @@ final class BackwardPass {
   private TimeLoop loop() {
     TimeLoop loop = cell.loop();
     loop.in(dStates, dState);
-    transposed.forEach(loop::in);
+    cell.matrices().forEach(loop::in);
     loop.in(trace.states(), trace.clipScales());
     loop.in(trace.activated(), trace.gates(), trace.changes(), dz);
     if (dValues != null) {
@@ -101,7 +93,7 @@ final class BackwardPass {
     private final TimeLoop.Step step;
     private final Ops body;
     private final Operand<TInt32> time; // T-1 down to 0
-    private final Columns columns;
+    private final Axis rows;
     private final Wiring.Gradients gradients;
 
     TimeStep(TimeLoop.Step step) {
@@ -109,12 +101,12 @@ final class BackwardPass {
       this.body = step.tf();
       Operand<TInt32> last = body.math.sub(step.get(cell.text().steps()), body.constant(1));
       this.time = body.math.sub(last, step.index());
-      this.columns = new Columns(body);
+      this.rows = Axis.rows(body);
       this.gradients = cell.wiring().gradients(step, meanGradient());
     }
 
     /**
-     * Returns {@code dm_t}, the gradient of the hidden state before norm clipping, [B, H]. The
+     * Returns {@code dm_t}, the gradient of the hidden state before norm clipping, [H, B]. The
      * method adds the gradients from the output and from step t+1, and backpropagates the sum
      * through the clipping.
      */
@@ -141,10 +133,11 @@ final class BackwardPass {
           parts.addAll(0, gradient.z());
           viaHighway.addAll(gradient.viaHighway());
         }
-        Operand<TFloat32> side = columns.join(parts); // [B, k C]
-        step.push(dz, side);
-        // The parent's gradient is dz W^T plus the highway gradients in the list "viaHighway".
-        Operand<TFloat32> through = body.linalg.matMul(side, step.get(transposed.get(group)));
+        Operand<TFloat32> joined = rows.join(parts); // [k C, B]
+        step.push(dz, joined);
+        // The parent's gradient is W dz plus the highway gradients in the list "viaHighway".
+        Operand<TFloat32> through =
+            body.linalg.matMul(step.get(cell.matrices().get(group)), joined);
         if (group > 0) {
           gradients.addToParent(group, through, viaHighway);
         } else {
@@ -170,7 +163,7 @@ final class BackwardPass {
     for (int group = 1; group < cell.matrices().size(); group++) {
       List<Integer> nodes = cell.wiring().groups().get(group);
       Operand<TFloat32> sideBySide = matrixGradient(group, ofAllSteps(allDz, group)); // [H, k C]
-      List<Operand<TFloat32>> ofNodes = new Columns(tf).split(sideBySide, nodes.size());
+      List<Operand<TFloat32>> ofNodes = Axis.columns(tf).split(sideBySide, nodes.size());
       for (int i = 0; i < nodes.size(); i++) {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }
@@ -191,8 +184,7 @@ final class BackwardPass {
    */
   private Operand<TFloat32> matrixGradient(int group, Operand<TFloat32> dzOfAllSteps) {
     Operand<TFloat32> parents = cell.ofForward(trace.parents(), group); // [T, B, H]
-    Operand<TFloat32> read = DropoutInput.apply(tf, parents, group == 0 ? cell.stateMask() : null);
     return tf.linalg.matMul(
-        TextInput.rows(tf, read, cell.text().hidden()), dzOfAllSteps, MatMul.transposeA(true));
+        TextInput.rows(tf, parents, cell.text().hidden()), dzOfAllSteps, MatMul.transposeA(true));
   }
 }

@@ -1,6 +1,7 @@
 package org.actornas.worker.cell;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.actornas.protocol.architecture.Activation;
 import org.actornas.protocol.architecture.RecurrentCell;
@@ -13,9 +14,11 @@ import org.tensorflow.types.TFloat32;
 
 /** Scores a cell on a minibatch, and computes how the loss depends on each of its decisions. */
 public final class ChoiceGraph {
-  private final TextInput text;
-  private final Operand<TFloat32> loss;
-  private final Operand<TFloat32> gradients;
+  private final int hidden;
+  private final List<Replica> replicas = new ArrayList<>();
+
+  /** The part of the graph that computes the mean loss of one {@link Shard}, and its gradients. */
+  private record Replica(TextInput text, Operand<TFloat32> loss, Operand<TFloat32> gradients) {}
 
   /**
    * The score of a cell.
@@ -36,13 +39,16 @@ public final class ChoiceGraph {
       CellWeights weights,
       Operand<TFloat32> edges,
       ArchitectureInput architecture) {
-    this.text = TextInput.create(scope.tf(), shape.hidden());
-    LanguageModel model =
-        new LanguageModel(
-            scope, shape, maxHiddenNorm, weights, architecture, text, DropoutInput.NONE, true);
-    SoftmaxLoss.WithGradients softmax = model.softmax().meanWithGradients(1);
-    this.loss = softmax.mean();
-    this.gradients = model.choiceGradients(softmax.dOutputs(), edges);
+    this.hidden = shape.hidden();
+    for (int i = 0; i < scope.shards(); i++) {
+      TextInput text = TextInput.create(scope.tf(), hidden);
+      LanguageModel model =
+          new LanguageModel(
+              scope, shape, maxHiddenNorm, weights, architecture, text, DropoutInput.NONE, true);
+      SoftmaxLoss.WithGradients softmax = model.softmax().meanWithGradients(1);
+      replicas.add(
+          new Replica(text, softmax.mean(), model.choiceGradients(softmax.dOutputs(), edges)));
+    }
   }
 
   /**
@@ -52,10 +58,23 @@ public final class ChoiceGraph {
    * @param state the hidden state before the minibatch, [B, H] row-major
    */
   public Scored evaluate(Feeds run, RecurrentCell cell, Minibatch minibatch, float[] state) {
-    TextInput.check(minibatch, state, text.hidden());
-    text.feed(run, minibatch, state);
-    try (Result result = run.fetch(loss).fetch(gradients).run()) {
-      return new Scored(Feeds.scalar(result, 0), ofDecisions(cell, Feeds.array(result, 1)));
+    TextInput.check(minibatch, state, hidden);
+    List<Shard> shards = Shard.divide(minibatch.batch(), replicas.size());
+    for (int i = 0; i < shards.size(); i++) {
+      Replica replica = replicas.get(i);
+      replica.text().feed(run, shards.get(i).streams(minibatch), shards.get(i).rows(state));
+      run.fetch(replica.loss()).fetch(replica.gradients());
+    }
+    try (Result result = run.run()) {
+      double loss = 0;
+      double[] byEdge = new double[Math.toIntExact(result.get(1).size())];
+      for (int i = 0; i < shards.size(); i++) {
+        double fraction = shards.get(i).fraction();
+        float[] ofShard = Feeds.array(result, 2 * i + 1);
+        loss += fraction * Feeds.scalar(result, 2 * i);
+        Arrays.setAll(byEdge, j -> byEdge[j] + fraction * ofShard[j]);
+      }
+      return new Scored(loss, ofDecisions(cell, byEdge));
     }
   }
 
@@ -65,16 +84,16 @@ public final class ChoiceGraph {
    *
    * @param byEdge the result of {@link ChoiceGradients#of}, row-major
    */
-  private static List<Double> ofDecisions(RecurrentCell cell, float[] byEdge) {
+  private static List<Double> ofDecisions(RecurrentCell cell, double[] byEdge) {
     List<Double> gradients = new ArrayList<>();
     for (int node = 0; node < cell.nodes(); node++) {
       for (int parent = 0; parent < node; parent++) {
         int row = 1 + BlockName.edgeId(parent, node);
-        gradients.add((double) byEdge[row * Activation.COUNT + cell.activation(node).decision()]);
+        gradients.add(byEdge[row * Activation.COUNT + cell.activation(node).decision()]);
       }
       int row = node == 0 ? 0 : 1 + BlockName.edgeId(cell.parent(node), node);
       for (int activation = 0; activation < Activation.COUNT; activation++) {
-        gradients.add((double) byEdge[row * Activation.COUNT + activation]);
+        gradients.add(byEdge[row * Activation.COUNT + activation]);
       }
     }
     return gradients;

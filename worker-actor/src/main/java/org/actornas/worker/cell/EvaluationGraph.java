@@ -24,7 +24,7 @@ public final class EvaluationGraph {
       CellWeights weights,
       Wiring wiring) {
     this.hidden = shape.hidden();
-    for (int i = 0; i < scope.shards(hidden); i++) {
+    for (int i = 0; i < scope.shards(); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);
       LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring, text);
       replicas.add(new Replica(text, model.softmax().total(), model.carry()));

@@ -3,12 +3,13 @@ package org.actornas.worker.cell;
 import java.util.List;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
+import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
 
 /** Computes the hidden states h_1 to h_T. */
 final class ForwardPass {
   private final Recurrence cell;
-  private final Operand<TFloat32> projection; // x_t W_x + b, [T, B, C]
+  private final Operand<TFloat32> projection; // W_x^T x_t + b, [T, C, B]
   private final boolean traced;
   private final Trace trace; // initial values of the loop variables
 
@@ -17,13 +18,14 @@ final class ForwardPass {
    * the order of computation, so the backward pass takes elements from its end. Without a backward
    * pass, only {@code states} is filled.
    *
-   * @param last the final hidden state h_T, [B, H]
-   * @param states the hidden states h_1 to h_T, [B, H] each
-   * @param clipScales the norm clipping factors of each time step, [B, 1] each
-   * @param parents each group's input, [B, H]
-   * @param activated the output of each node's activation function, [B, H]
-   * @param gates each node's highway gate, [B, H]; empty for plain nodes
-   * @param changes each node's {@linkplain NodeEquations.Highway change}, [B, H]; empty for plain
+   * @param last the final hidden state h_T, [H, B]
+   * @param states the hidden states h_1 to h_T, [H, B] each
+   * @param clipScales the norm clipping factors of each time step, [1, B] each
+   * @param parents each group's input to its matrix product, [H, B]. For node 0, this is h_{t-1}
+   *     after dropout
+   * @param activated the output of each node's activation function, [H, B]
+   * @param gates each node's highway gate, [H, B]; empty for plain nodes
+   * @param changes each node's {@linkplain NodeEquations.Highway change}, [H, B]; empty for plain
    *     nodes
    */
   record Trace(
@@ -37,16 +39,18 @@ final class ForwardPass {
 
   /**
    * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
+   * @param initial the initial hidden state h_0, [H, B]
    * @param traced whether to record the intermediate values for a {@link BackwardPass}
    */
-  ForwardPass(Recurrence cell, Operand<TFloat32> projection, boolean traced) {
+  ForwardPass(
+      Recurrence cell, Operand<TFloat32> projection, Operand<TFloat32> initial, boolean traced) {
     this.cell = cell;
-    this.projection = projection;
+    this.projection = cell.transposeSteps(projection);
     this.traced = traced;
     Ops tf = cell.scope().tf();
     this.trace =
         new Trace(
-            cell.text().carry(),
+            initial,
             TensorList.empty(tf),
             TensorList.empty(tf),
             TensorList.empty(tf),
@@ -85,13 +89,13 @@ final class ForwardPass {
     private final TimeLoop.Step step;
     private final Ops tf;
     private final Wiring.Values values;
-    private final Columns columns;
+    private final Axis rows;
 
     TimeStep(TimeLoop.Step step) {
       this.step = step;
       this.tf = step.tf();
       this.values = cell.wiring().values(step);
-      this.columns = new Columns(tf);
+      this.rows = Axis.rows(tf);
     }
 
     void build() {
@@ -99,7 +103,7 @@ final class ForwardPass {
       compute(0, previous, firstPreactivation(previous));
       for (int group = 1; group < cell.matrices().size(); group++) {
         Operand<TFloat32> parent = values.parent(group);
-        compute(group, parent, product(parent, group)); // z = p W
+        compute(group, parent, product(parent, group));
       }
       HiddenNormClip.Clipped state = cell.normClip().clip(tf, values.mean());
       step.set(trace.last(), state.state());
@@ -109,14 +113,16 @@ final class ForwardPass {
       }
     }
 
+    /** Returns {@code W^T p} for the input p of a group, [k C, B]. */
     private Operand<TFloat32> product(Operand<TFloat32> parent, int group) {
-      return tf.linalg.matMul(parent, step.get(cell.matrices().get(group)));
+      if (traced) {
+        step.push(trace.parents(), parent);
+      }
+      return tf.linalg.matMul(
+          step.get(cell.matrices().get(group)), parent, MatMul.transposeA(true));
     }
 
-    /**
-     * Returns the pre-activation of node 0, {@code z = x_t W_x + b + h_{t-1} W_h}, with shape [B,
-     * C].
-     */
+    /** Returns the pre-activation of node 0, {@code z = W_x^T x_t + b + W_h^T h_{t-1}}: [C, B]. */
     private Operand<TFloat32> firstPreactivation(Operand<TFloat32> previous) {
       Operand<TFloat32> input = tf.gather(step.get(projection), step.index(), tf.constant(0));
       return tf.math.add(input, product(cell.dropped(step, previous), 0));
@@ -125,13 +131,13 @@ final class ForwardPass {
     /**
      * Computes the values of a group's k nodes.
      *
-     * @param parent the nodes' common input, [B, H]
-     * @param z the nodes' concatenated pre-activations, [B, k C]
+     * @param parent the nodes' common input, [H, B]
+     * @param z the nodes' concatenated pre-activations, [k C, B]
      */
     private void compute(int group, Operand<TFloat32> parent, Operand<TFloat32> z) {
       List<Integer> nodes = cell.wiring().groups().get(group);
       int parts = cell.equations().parts();
-      List<Operand<TFloat32>> all = columns.split(z, nodes.size() * parts);
+      List<Operand<TFloat32>> all = rows.split(z, nodes.size() * parts);
       for (int i = 0; i < nodes.size(); i++) {
         int node = nodes.get(i);
         List<Operand<TFloat32>> own = all.subList(i * parts, (i + 1) * parts);
@@ -141,9 +147,6 @@ final class ForwardPass {
         if (traced) {
           keep(value);
         }
-      }
-      if (traced) {
-        step.push(trace.parents(), parent);
       }
     }
 

@@ -14,12 +14,6 @@ import org.tensorflow.op.Ops;
  * @param cpuThreads how many operations the CPU can run at once; 1 if the device is a GPU
  */
 public record GraphScope(Graph graph, DeviceSpec device, Ops tf, int cpuThreads) {
-  /**
-   * Larger models gain nothing from shards, because all threads can work on each of their matrix
-   * products.
-   */
-  private static final int MIN_UNSHARDED_HIDDEN = 400;
-
   /** Each shard needs a copy of the graph and memory for its gradients. */
   private static final int MAX_SHARDS = 4;
 
@@ -37,12 +31,9 @@ public record GraphScope(Graph graph, DeviceSpec device, Ops tf, int cpuThreads)
         device.isGpu() ? 1 : session.interOpThreads());
   }
 
-  /**
-   * Returns the number of {@linkplain Shard shards} into which a model of this hidden size divides
-   * its minibatches.
-   */
-  int shards(int hidden) {
-    return hidden < MIN_UNSHARDED_HIDDEN ? Math.min(cpuThreads, MAX_SHARDS) : 1;
+  /** Returns the number of {@linkplain Shard shards} into which a model divides a minibatch. */
+  int shards() {
+    return Math.min(cpuThreads, MAX_SHARDS);
   }
 
   /** Returns a scope that prefixes operation names with {@code name}. */

@@ -63,12 +63,16 @@ public final class LanguageModel {
             wiring,
             sideBySide(wiring.groups(), matrixDropout(weights.matrices())),
             text,
-            dropout.state());
+            dropout.state() == null ? null : transpose(dropout.state()));
     this.projection = projection();
-    this.trace = new ForwardPass(recurrence, projection, traced).run();
-    this.states = trace.states().stack(tf);
+    this.trace = new ForwardPass(recurrence, projection, transpose(text.carry()), traced).run();
+    this.states = recurrence.transposeSteps(trace.states().stack(tf));
     this.outputs =
         TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
+  }
+
+  private Operand<TFloat32> transpose(Operand<TFloat32> matrix) {
+    return tf.linalg.transpose(matrix, tf.array(1, 0));
   }
 
   /**
@@ -100,7 +104,7 @@ public final class LanguageModel {
   private List<Operand<TFloat32>> sideBySide(
       List<List<Integer>> groups, List<Operand<TFloat32>> matrices) {
     return groups.stream()
-        .map(group -> new Columns(tf).join(group.stream().map(matrices::get).toList()))
+        .map(group -> Axis.columns(tf).join(group.stream().map(matrices::get).toList()))
         .toList();
   }
 
@@ -113,7 +117,7 @@ public final class LanguageModel {
 
   /** The hidden state after the last time step, h_T: [B, H]. */
   public Operand<TFloat32> carry() {
-    return trace.last();
+    return transpose(trace.last());
   }
 
   /** Returns the softmax layer, which predicts the next tokens from the cell's outputs. */

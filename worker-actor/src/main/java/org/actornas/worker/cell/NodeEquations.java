@@ -10,7 +10,7 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * The equations of a node and their gradients. A node takes its parent's value p and computes the
- * pre-activation {@code z = p W}.
+ * pre-activation {@code z = W^T p}.
  *
  * <p>A highway node splits z into two halves, u and c. Its value is {@code v = sigmoid(c) * act(u)
  * + (1 - sigmoid(c)) * p}. A plain node's value is {@code v = act(z)}.
@@ -18,7 +18,7 @@ import org.tensorflow.types.TFloat32;
 record NodeEquations(NodeForm form) {
 
   /**
-   * A node's output and the intermediate values needed for backpropagation, [B, H] each.
+   * A node's output and the intermediate values needed for backpropagation, [H, B] each.
    *
    * @param value the node's value v
    * @param activated the activation's output act(u), which equals v for a plain node
@@ -27,7 +27,7 @@ record NodeEquations(NodeForm form) {
   record Value(Operand<TFloat32> value, Operand<TFloat32> activated, @Nullable Highway highway) {}
 
   /**
-   * The intermediate values of a highway node, [B, H] each.
+   * The intermediate values of a highway node, [H, B] each.
    *
    * @param gate the gate g = sigmoid(c)
    * @param change the amount that the node adds to its parent's value, {@code g (act(u) - p)}
@@ -35,7 +35,7 @@ record NodeEquations(NodeForm form) {
   record Highway(Operand<TFloat32> gate, Operand<TFloat32> change) {}
 
   /**
-   * The gradients with respect to a node's output and inputs, [B, H] each.
+   * The gradients with respect to a node's output and inputs, [H, B] each.
    *
    * @param value the gradient of the node's value v
    * @param z one gradient for each {@linkplain NodeEquations#parts part} of the pre-activation z
@@ -57,8 +57,8 @@ record NodeEquations(NodeForm form) {
   /**
    * Computes a node's value from its pre-activation.
    *
-   * @param z the {@linkplain #parts parts} of the pre-activation, [B, H] each
-   * @param parent the parent's value p, [B, H]
+   * @param z the {@linkplain #parts parts} of the pre-activation, [H, B] each
+   * @param parent the parent's value p, [H, B]
    */
   Value value(
       Ops tf,
@@ -79,7 +79,7 @@ record NodeEquations(NodeForm form) {
    * {@code du = dv g act'(u)} and {@code dc = dv (a - p) g (1 - g)}. The parent receives {@code dv
    * (1 - g)} through the highway connection. For a plain node, {@code dz = dv act'(z)}.
    *
-   * @param activated the activation's output a, [B, H]
+   * @param activated the activation's output a, [H, B]
    * @param highway null for a plain node
    */
   Gradient gradient(

@@ -2,6 +2,7 @@ package org.actornas.worker.cell;
 
 import java.util.List;
 import org.tensorflow.Operand;
+import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Stack;
 import org.tensorflow.op.linalg.MatMul;
@@ -10,19 +11,22 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * The negative log-likelihood of the targets under {@code softmax(o D^T + b)}. Here o holds the
+ * The negative log-likelihood of the targets under {@code p = softmax(o D^T + b)}. Here o holds the
  * cell's outputs and b is the bias. D is the decoder matrix, which equals the embedding if the
  * weights are tied.
  */
 public final class SoftmaxLoss {
-  /** The largest per-token loss, in nats, that keeps the exponentials safe from overflow. */
-  private static final float SAFE_LOSS = 60;
+  /** The logarithm of a smaller probability can be inaccurate, because float32 underflows. */
+  private static final float MIN_PROBABILITY = 1e-30f;
 
   private final Ops tf;
   private final Operand<TFloat32> outputs; // o, [T*B, H]
   private final Operand<TFloat32> decoder; // D, [V, H]
   private final Operand<TFloat32> bias; // b, [V]
   private final Operand<TInt32> targets; // y, [T*B]
+
+  private final Operand<TFloat32> outputsAndOne; // [o, 1], [T*B, H+1]
+  private final Operand<TFloat32> decoderAndBias; // [D, b], [V, H+1]
 
   SoftmaxLoss(
       Ops tf,
@@ -34,88 +38,52 @@ public final class SoftmaxLoss {
     this.outputs = outputs;
     this.decoder = decoder;
     this.bias = bias;
+    this.outputsAndOne = withColumn(tf, outputs, tf.fill(tf.shape(targets), tf.constant(1f)));
+    this.decoderAndBias = withColumn(tf, decoder, bias);
     this.targets = targets;
+  }
+
+  private static Operand<TFloat32> withColumn(
+      Ops tf, Operand<TFloat32> matrix, Operand<TFloat32> column) {
+    return Axis.columns(tf).join(List.of(matrix, tf.expandDims(column, tf.constant(1))));
   }
 
   /** Returns the logits {@code o D^T + b}, with shape [T*B, V]. */
   public Operand<TFloat32> logits() {
-    return logits(outputs);
-  }
-
-  private Operand<TFloat32> logits(Operand<TFloat32> o) {
-    return tf.nn.biasAdd(tf.linalg.matMul(o, decoder, MatMul.transposeB(true)), bias);
+    return tf.nn.biasAdd(tf.linalg.matMul(outputs, decoder, MatMul.transposeB(true)), bias);
   }
 
   /**
-   * The model's predictions. The probabilities are {@code p = e / Z}.
-   *
-   * @param exponentials the unnormalized probabilities e, [T*B, V]
-   * @param sums the normalizers Z, which are the row sums of e, [T*B]
-   * @param losses the negative log-likelihood of each target, [T*B]
+   * Returns the logits as one product, {@code [o, 1] [D, b]^T}. This copies the decoder, but saves
+   * a pass over the logits. It is faster than {@link #logits} for a whole minibatch.
    */
-  private record Prediction(
-      Operand<TFloat32> exponentials, Operand<TFloat32> sums, Operand<TFloat32> losses) {}
-
-  /**
-   * Predicts with {@link #relativeToTargets}. Falls back to the slower log-softmax if any token
-   * risks an overflow.
-   */
-  private Prediction predict() {
-    Prediction fast = relativeToTargets();
-    Operand<TBool> safe =
-        tf.all(tf.math.less(tf.math.abs(fast.losses()), tf.constant(SAFE_LOSS)), tf.constant(0));
-    Prediction slow = byLogSoftmax(tf.switchCond(outputs, safe).outputFalse());
-    return new Prediction(
-        either(safe, fast.exponentials(), slow.exponentials()),
-        either(safe, fast.sums(), slow.sums()),
-        either(safe, fast.losses(), slow.losses()));
-  }
-
-  private Operand<TFloat32> either(
-      Operand<TBool> safe, Operand<TFloat32> fast, Operand<TFloat32> slow) {
-    return tf.merge(List.of(tf.switchCond(fast, safe).outputTrue(), slow)).output();
-  }
-
-  /**
-   * Computes the softmax after subtracting the target's logit l from each row. With {@code e =
-   * exp(logits - l)}, a token's loss is the logarithm of its row sum Z. A single matrix product
-   * also adds the bias and subtracts l: {@code logits - l = [o, 1, -l] [D, b, 1]^T}. This avoids
-   * several passes over the large [T*B, V] matrix.
-   */
-  private Prediction relativeToTargets() {
-    Operand<TFloat32> l =
-        column(tf.math.add(rowSums(tf.math.mul(outputs, ofTargets(decoder))), ofTargets(bias)));
-    Operand<TFloat32> b = column(bias);
-    Operand<TFloat32> left = new Columns(tf).join(List.of(outputs, tf.onesLike(l), tf.math.neg(l)));
-    Operand<TFloat32> right = new Columns(tf).join(List.of(decoder, b, tf.onesLike(b)));
-    Operand<TFloat32> e = tf.math.exp(tf.linalg.matMul(left, right, MatMul.transposeB(true)));
-    Operand<TFloat32> sums = rowSums(e);
-    return new Prediction(e, sums, tf.math.log(sums));
-  }
-
-  private Prediction byLogSoftmax(Operand<TFloat32> o) {
-    Operand<TFloat32> logs = tf.nn.logSoftmax(logits(o));
-    Operand<TInt32> rows = tf.range(tf.constant(0), tf.size(targets), tf.constant(1));
-    Operand<TInt32> places = tf.stack(List.of(rows, targets), Stack.axis(1L)); // [T*B, 2]
-    Operand<TFloat32> losses = tf.math.neg(tf.gatherNd(logs, places));
-    return new Prediction(tf.math.exp(logs), tf.onesLike(losses), losses);
-  }
-
-  private Operand<TFloat32> ofTargets(Operand<TFloat32> byWord) {
-    return tf.gather(byWord, targets, tf.constant(0));
-  }
-
-  private Operand<TFloat32> rowSums(Operand<TFloat32> matrix) {
-    return tf.reduceSum(matrix, tf.constant(1));
-  }
-
-  private Operand<TFloat32> column(Operand<TFloat32> vector) {
-    return tf.expandDims(vector, tf.constant(1));
+  private Operand<TFloat32> fusedLogits(Operand<TFloat32> left) {
+    return tf.linalg.matMul(left, decoderAndBias, MatMul.transposeB(true));
   }
 
   /** Returns the total loss of all targets, as a scalar. */
   Operand<TFloat32> total() {
-    return tf.reduceSum(predict().losses(), tf.constant(0));
+    return total(tf.nn.softmax(fusedLogits(outputsAndOne)));
+  }
+
+  /**
+   * Sums the losses. If a probability is too small, the graph computes all losses again with the
+   * log-softmax, which is several times slower than the softmax.
+   *
+   * @param p the probabilities, [T*B, V]
+   */
+  private Operand<TFloat32> total(Operand<TFloat32> p) {
+    Operand<TInt32> rows = tf.range(tf.constant(0), tf.size(targets), tf.constant(1));
+    Operand<TInt32> places = tf.stack(List.of(rows, targets), Stack.axis(1L)); // [T*B, 2]
+    Operand<TFloat32> ofTargets = tf.gatherNd(p, places);
+    Operand<TBool> safe =
+        tf.all(tf.math.greater(ofTargets, tf.constant(MIN_PROBABILITY)), tf.constant(0));
+    Operand<TFloat32> fast = tf.math.log(tf.switchCond(ofTargets, safe).outputTrue());
+    Operand<TFloat32> slow =
+        tf.gatherNd(
+            tf.nn.logSoftmax(fusedLogits(tf.switchCond(outputsAndOne, safe).outputFalse())),
+            places);
+    return tf.math.neg(tf.reduceSum(tf.merge(List.of(fast, slow)).output(), tf.constant(0)));
   }
 
   /**
@@ -133,40 +101,38 @@ public final class SoftmaxLoss {
       Operand<TFloat32> dBias) {}
 
   /**
-   * Computes the mean loss and its gradients. For probabilities p and targets y, the gradient of
-   * the logits is {@code dlogits = (p - onehot(y)) / (T B)}. It follows that {@code do = dlogits
-   * D}, {@code dD = dlogits^T o} and {@code db = sum over rows of dlogits}. To save memory, dlogits
-   * is never materialized. Instead, each product is computed separately for p and for onehot(y).
-   * The softmax normalization is applied to the smaller matrices, not to the [T*B, V] matrix.
+   * Computes the mean loss and its gradients. For targets y, the gradient of the logits is {@code
+   * dlogits = (p - onehot(y)) / (T B)}. It follows that {@code do = dlogits D} and {@code [dD, db]
+   * = dlogits^T [o, 1]}. To save memory, dlogits is never materialized. Instead, each product is
+   * computed separately for p and for onehot(y).
    *
    * @param weight a factor for the mean, and therefore for all gradients
    */
   WithGradients meanWithGradients(float weight) {
-    Prediction prediction = predict();
-    Operand<TFloat32> e = prediction.exponentials();
-    Operand<TFloat32> inverse = column(tf.math.reciprocal(prediction.sums())); // 1 / Z, [T*B, 1]
-    Operand<TFloat32> tokens = tf.dtypes.cast(tf.size(targets), TFloat32.class); // T B
-    Operand<TFloat32> share = tf.math.div(tf.constant(weight), tokens);
-    Operand<TFloat32> mean = tf.math.mul(tf.reduceSum(prediction.losses(), tf.constant(0)), share);
-    Operand<TFloat32> sharedOutputs = tf.math.mul(outputs, share);
-    Operand<TInt32> targetRows = tf.expandDims(targets, tf.constant(1)); // [T*B, 1]
-
+    Operand<TFloat32> p = tf.nn.softmax(fusedLogits(outputsAndOne));
+    Operand<TFloat32> share =
+        tf.math.div(tf.constant(weight), tf.dtypes.cast(tf.size(targets), TFloat32.class));
     Operand<TFloat32> dOutputs =
-        tf.math.mul(
-            tf.math.sub(tf.math.mul(tf.linalg.matMul(e, decoder), inverse), ofTargets(decoder)),
-            share);
-    Operand<TFloat32> dDecoder =
+        tf.math.sub(tf.linalg.matMul(p, decoder), tf.gather(decoder, targets, tf.constant(0)));
+
+    Operand<TFloat32> scaled = tf.math.mul(outputsAndOne, share);
+    // For small H, this product is faster than its transpose p^T [o, 1].
+    Operand<TFloat32> product = tf.linalg.matMul(scaled, p, MatMul.transposeA(true)); // [H+1, V]
+    // Each list has a part for the decoder and a part for the bias.
+    List<Output<TFloat32>> predicted =
+        tf.splitV(product, tf.array(-1, 1), tf.constant(0), 2L).output();
+    List<Output<TFloat32>> observed =
+        tf.splitV(scaled, tf.array(-1, 1), tf.constant(1), 2L).output();
+    Operand<TInt32> rows = tf.expandDims(targets, tf.constant(1));
+    return new WithGradients(
+        tf.math.mul(total(p), share),
+        tf.math.mul(dOutputs, share),
         tf.tensorScatterNdSub(
-            tf.linalg.matMul(e, tf.math.mul(sharedOutputs, inverse), MatMul.transposeA(true)),
-            targetRows,
-            sharedOutputs);
-    Operand<TFloat32> dBias =
-        tf.math.mul(
-            tf.tensorScatterNdSub(
-                tf.reshape(tf.linalg.matMul(inverse, e, MatMul.transposeA(true)), tf.shape(bias)),
-                targetRows,
-                tf.fill(tf.shape(targets), tf.constant(1f))),
-            share);
-    return new WithGradients(mean, dOutputs, dDecoder, dBias);
+            tf.linalg.transpose(predicted.get(0), tf.array(1, 0)), rows, observed.get(0)),
+        tf.tensorScatterNdSub(flat(predicted.get(1)), rows, flat(observed.get(1))));
+  }
+
+  private Operand<TFloat32> flat(Operand<TFloat32> matrix) {
+    return tf.reshape(matrix, tf.array(-1));
   }
 }

@@ -52,7 +52,7 @@ public final class TrainingGraph {
     this.batch = batch;
     this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
     CellWeights weights = variables.weights();
-    for (Shard shard : Shard.divide(batch, scope.shards(shape.hidden()))) {
+    for (Shard shard : Shard.divide(batch, scope.shards())) {
       replicas.add(replica(scope, shard, weights, wiring));
     }
     this.carry =

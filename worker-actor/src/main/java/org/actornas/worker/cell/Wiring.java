@@ -28,11 +28,11 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
    * is the mean of n nodes, so each of those starts with {@code dMean / n}. All other nodes start
    * with zero.
    *
-   * @param dMean the gradient of the cell's output before norm clipping, [B, H]
+   * @param dMean the gradient of the cell's output before norm clipping, [H, B]
    */
   Gradients gradients(TimeLoop.Step step, Operand<TFloat32> dMean);
 
-  /** The values of the nodes in one time step, [B, H] each. */
+  /** The values of the nodes in one time step, [H, B] each. */
   interface Values {
     /** Applies a node's activation function to {@code u}. */
     Operand<TFloat32> activated(int node, Operand<TFloat32> u);
@@ -47,7 +47,7 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
     Operand<TFloat32> mean();
   }
 
-  /** The gradients of the nodes' values in one time step, [B, H] each. */
+  /** The gradients of the nodes' values in one time step, [H, B] each. */
   interface Gradients {
     /**
      * Backpropagates through a node's activation function. Returns {@code du = dy act'(u)}, where

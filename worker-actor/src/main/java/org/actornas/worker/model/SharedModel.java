@@ -17,6 +17,7 @@ import org.actornas.worker.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
+import org.tensorflow.proto.StepStats;
 
 /**
  * The language model with the shared weights, which section 2 of the paper calls omega. One graph
@@ -103,6 +104,17 @@ public final class SharedModel implements AutoCloseable {
     }
     try (Feeds run = fed(cell)) {
       return training.train(run, minibatch, carry, learningRate, counter);
+    }
+  }
+
+  /**
+   * Runs a training step with a learning rate of zero, and returns the start and the duration of
+   * each of its operations. The parameters are those of {@link #train}.
+   */
+  public StepStats traceTraining(RecurrentCell cell, Minibatch minibatch, float[] carry) {
+    try (Feeds run = fed(cell).traced()) {
+      var unused = training.train(run, minibatch, carry, 0, 0);
+      return run.trace();
     }
   }
 

@@ -13,6 +13,7 @@ import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.ReferenceModel.Detour;
 import org.actornas.worker.corpus.Minibatch;
@@ -20,7 +21,7 @@ import org.actornas.worker.model.ModelSettings;
 import org.actornas.worker.model.SharedModel;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChoiceGraphTest {
   private static final Regularization BARE = Regularization.none(0.6f, 1);
@@ -28,8 +29,9 @@ class ChoiceGraphTest {
   private static final float[] ZERO = new float[Drawn.BATCH * Drawn.HIDDEN];
 
   @ParameterizedTest
-  @EnumSource
-  void a_gradient_says_how_the_loss_changes_if_a_choice_gets_a_share_of_its_node(NodeForm form) {
+  @CsvSource({"HIGHWAY,1", "PLAIN,1", "HIGHWAY,2"})
+  void a_gradient_says_how_the_loss_changes_if_a_choice_gets_a_share_of_its_node(
+      NodeForm form, int shards) {
     WeightsShape shape = Drawn.shape(form, 5, true);
     RecurrentCell cell = new RecurrentCell(Drawn.cell(5, 2).architecture(), CellOutput.ALL);
     ReferenceModel.Outcome plain = reference(shape, cell, null);
@@ -38,7 +40,7 @@ class ChoiceGraphTest {
     try (SharedModel model =
         new SharedModel(
             new ModelSettings(shape, Drawn.BATCH, Drawn.STEPS, BARE),
-            SessionSettings.singleThreaded(),
+            new SessionSettings(Device.CPU, 1, shards),
             Drawn.RANDOM)) {
       shape.blocks().keySet().forEach(block -> model.write(block, weights(shape, block)));
       scored = model.evaluateChoices(cell, MINIBATCH);

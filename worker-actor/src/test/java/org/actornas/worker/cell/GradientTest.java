@@ -139,17 +139,9 @@ class GradientTest {
     }
   }
 
-  /**
-   * The matrices are large, because TensorFlow keeps small operations on one thread. A model with
-   * 400 units has no shards.
-   */
+  /** The matrices are large, because TensorFlow keeps small operations on one thread. */
   @ParameterizedTest
-  @CsvSource({
-    "BY_INPUT,HIGHWAY,128",
-    "BY_INPUT,HIGHWAY,400",
-    "FIXED,HIGHWAY,400",
-    "FIXED,PLAIN,128"
-  })
+  @CsvSource({"BY_INPUT,HIGHWAY,128", "FIXED,HIGHWAY,400", "FIXED,PLAIN,128"})
   void several_threads_repeat_a_step_bit_for_bit(Wired wired, NodeForm form, int hidden) {
     RecurrentCell cell = new RecurrentCell(Drawn.cell(12, 1).architecture(), CellOutput.ALL);
     WeightsShape shape = new WeightsShape(Drawn.VOCABULARY, hidden, hidden, cell.nodes(), form);

@@ -16,7 +16,7 @@ class SoftmaxLossTest {
    * There are two words. The target has the logit 0, so the loss is {@code log(1 + exp(other))}.
    */
   @ParameterizedTest
-  @ValueSource(floats = {-200, 0, 3, 59, 61, 88, 200})
+  @ValueSource(floats = {-200, 0, 3, 68, 70, 88, 200})
   void loss_and_gradients_are_right_however_improbable_the_target_is(float other) {
     try (Graph graph = new Graph();
         Session session = SessionSettings.singleThreaded().open(graph)) {

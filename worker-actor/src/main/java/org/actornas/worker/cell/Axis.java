@@ -7,24 +7,33 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * Joins and splits matrices by columns. All operations share one constant for the axis, because a
- * loop runs each constant in each step.
+ * Joins and splits matrices along one axis. All operations share one constant for the axis, because
+ * a loop runs each constant in each step.
  */
-final class Columns {
+final class Axis {
   private final Ops tf;
   private final Operand<TInt32> axis;
 
-  Columns(Ops tf) {
+  private Axis(Ops tf, int axis) {
     this.tf = tf;
-    this.axis = tf.constant(1);
+    this.axis = tf.constant(axis);
   }
 
-  /** Joins matrices with the same number of rows side by side. */
+  /** Returns the axis along which matrices lie above each other. */
+  static Axis rows(Ops tf) {
+    return new Axis(tf, 0);
+  }
+
+  /** Returns the axis along which matrices lie side by side. */
+  static Axis columns(Ops tf) {
+    return new Axis(tf, 1);
+  }
+
   Operand<TFloat32> join(List<Operand<TFloat32>> matrices) {
     return matrices.size() == 1 ? matrices.get(0) : tf.concat(matrices, axis);
   }
 
-  /** Splits a matrix into parts with equal numbers of columns. */
+  /** Splits a matrix into parts of equal size. */
   List<Operand<TFloat32>> split(Operand<TFloat32> matrix, int parts) {
     return parts == 1
         ? List.of(matrix)
