@@ -33,15 +33,15 @@ public final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Parts to measure: step, controller, actors, transfer, checkpoint, idle, workers, ranking,"
-              + " race, search; pytorch, which needs PyTorch. Default: all but pytorch.")
+          "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
+              + " ranking, race, search; pytorch, which needs PyTorch. Default: all but pytorch.")
   private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.PYTORCH));
 
   @Option(
       names = "--sizes",
       split = ",",
       paramLabel = "H",
-      description = "Hidden units of the steps: 64, 200, 650, 1000. Default: all.")
+      description = "Hidden units for step and pytorch: 64, 200, 650, 1000. Default: all.")
   private List<String> sizes = Part.STEP.variants();
 
   @Option(
@@ -66,7 +66,7 @@ public final class Benchmarks implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Folder for results.json, results.md and the run of the search.")
+      description = "Folder for results.json, results.md, pictures and the run of the search.")
   private Path directory = Path.of("benchmarks", "results");
 
   private Benchmarks(PrintStream out, PrintStream err) {
@@ -95,7 +95,7 @@ public final class Benchmarks implements Callable<Integer> {
     for (Part part : EnumSet.copyOf(parts)) {
       for (String variant : part == Part.STEP || part == Part.PYTORCH ? sizes : part.variants()) {
         say(part, variant);
-        results.addAll(part.run(variant, rounds, threads));
+        results.addAll(part.run(variant, rounds, threads, directory));
       }
     }
     if (parts.contains(Part.SEARCH)) {

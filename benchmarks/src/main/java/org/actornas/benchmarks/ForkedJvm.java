@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Starts other JVMs with the class path of this JVM and the options of the nas command. */
 final class ForkedJvm {
@@ -44,8 +45,16 @@ final class ForkedJvm {
    */
   static List<String> run(Class<?> main, List<String> arguments)
       throws IOException, InterruptedException {
+    return run(main, arguments, Map.of());
+  }
+
+  /** Runs a main class with additional environment variables, and returns its output. */
+  static List<String> run(Class<?> main, List<String> arguments, Map<String, String> environment)
+      throws IOException, InterruptedException {
     Path output = Files.createTempFile("benchmark", ".txt");
-    Process process = builder(main, arguments).redirectOutput(output.toFile()).start();
+    ProcessBuilder builder = builder(main, arguments).redirectOutput(output.toFile());
+    builder.environment().putAll(environment);
+    Process process = builder.start();
     try {
       int code = process.waitFor();
       List<String> lines = Files.readAllLines(output);

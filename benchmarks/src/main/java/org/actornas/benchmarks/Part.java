@@ -6,11 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The parts of the benchmarks. Each variant of a part runs in a JVM of its own. */
 enum Part {
   STEP,
+  PROFILE,
   PYTORCH,
   CONTROLLER,
   ACTORS,
@@ -28,7 +30,7 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case CONTROLLER, ACTORS, TRANSFER -> List.of("");
+      case PROFILE, CONTROLLER, ACTORS, TRANSFER -> List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
           List.of(
@@ -49,25 +51,39 @@ enum Part {
     };
   }
 
-  /** Runs a variant in a new JVM. */
-  List<Result> run(String variant, int rounds, int threads)
+  private Map<String, String> environment() {
+    return this == STEP || this == PROFILE || this == PYTORCH ? StepProcess.ENVIRONMENT : Map.of();
+  }
+
+  /**
+   * Runs a variant in a new JVM.
+   *
+   * @param directory the folder for pictures
+   */
+  List<Result> run(String variant, int rounds, int threads, Path directory)
       throws IOException, InterruptedException {
     Path file = Files.createTempFile("benchmark", ".json");
     try {
       var unused =
           ForkedJvm.run(
               Forked.class,
-              Stream.of(name(), variant, rounds, threads, file).map(String::valueOf).toList());
+              Stream.of(name(), variant, rounds, threads, directory, file)
+                  .map(String::valueOf)
+                  .toList(),
+              environment());
       return Arrays.asList(new ObjectMapper().readValue(file.toFile(), Result[].class));
     } finally {
       Files.delete(file);
     }
   }
 
-  private List<Result> measure(String variant, int rounds, int threads) throws Exception {
+  private List<Result> measure(String variant, int rounds, int threads, Path directory)
+      throws Exception {
     int longRounds = Math.min(rounds, MAX_LONG_ROUNDS);
     return switch (this) {
       case STEP -> StepProcess.measure(Integer.parseInt(variant), threads, rounds);
+      case PROFILE ->
+          StepProcess.profile(threads, longRounds, directory.resolve("step-timeline.svg"));
       case PYTORCH -> StepProcess.compare(Integer.parseInt(variant), threads, rounds);
       case CONTROLLER -> ControllerProcess.measure(threads, rounds);
       case ACTORS -> ActorsProcess.measure(longRounds);
@@ -98,14 +114,17 @@ enum Part {
      * Measures a variant and writes its {@link Result}s to a file.
      *
      * @param arguments the part, the variant, the number of rounds, the number of TensorFlow
-     *     threads, and the output file
+     *     threads, the folder for pictures, and the output file
      */
     public static void main(String[] arguments) throws Exception {
       List<Result> results =
           Part.valueOf(arguments[0])
               .measure(
-                  arguments[1], Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
-      new ObjectMapper().writeValue(Path.of(arguments[4]).toFile(), results);
+                  arguments[1],
+                  Integer.parseInt(arguments[2]),
+                  Integer.parseInt(arguments[3]),
+                  Path.of(arguments[4]));
+      new ObjectMapper().writeValue(Path.of(arguments[5]).toFile(), results);
       System.exit(0);
     }
   }

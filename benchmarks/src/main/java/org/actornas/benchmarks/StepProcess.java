@@ -1,9 +1,15 @@
 package org.actornas.benchmarks;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
@@ -26,6 +32,13 @@ import org.actornas.worker.model.SharedModel;
  * search.
  */
 final class StepProcess implements AutoCloseable {
+  /**
+   * The environment that these benchmarks need. It gives each session its own intra-op threads. So
+   * the baseline can use several threads for one operation, even if the model uses one for each
+   * shard.
+   */
+  static final Map<String, String> ENVIRONMENT = Map.of("TF_OVERRIDE_GLOBAL_THREADPOOL", "1");
+
   private static final float LEARNING_RATE = 1;
 
   /**
@@ -114,7 +127,7 @@ final class StepProcess implements AutoCloseable {
     CounterRandom random = new CounterRandom(config.run().seed());
     this.size = size;
     this.session = config.session(Device.CPU);
-    this.product = new MatrixProduct(session);
+    this.product = new MatrixProduct(new SessionSettings(Device.CPU, cores(), 1));
     this.model =
         new SharedModel(
             new ModelSettings(shape, size.batch(), size.steps(), config.regularization()),
@@ -139,7 +152,8 @@ final class StepProcess implements AutoCloseable {
       double evaluation = steps.size.evaluationFlops();
       return List.of(
           Result.of("Steps of the shared model", steps.size.toString())
-              .with("threads", steps.session.intraOpThreads())
+              .with("intra-op threads", steps.session.intraOpThreads())
+              .with("inter-op threads", steps.session.interOpThreads())
               .with("ceiling GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(0)))
               .with("training s", times.seconds()[1])
               .with("GFLOP/s", scaled(training / 1e9, times.inverse(1)))
@@ -161,12 +175,7 @@ final class StepProcess implements AutoCloseable {
     Size size = Size.of(hidden);
     try (StepProcess steps = new StepProcess(size, threads);
         PyTorch peer =
-            PyTorch.start(
-                hidden,
-                size.batch(),
-                size.steps(),
-                size.vocabulary(),
-                steps.session.intraOpThreads())) {
+            PyTorch.start(hidden, size.batch(), size.steps(), size.vocabulary(), steps.cores())) {
       List<Timed> timed = new ArrayList<>(steps.timed());
       timed.add(Timed.warmed("PyTorch's ceiling", 2, () -> peer.run("product")));
       timed.add(Timed.warmed("PyTorch's training", 2, () -> peer.run("train " + steps.nextCell())));
@@ -175,7 +184,8 @@ final class StepProcess implements AutoCloseable {
       Rounds times = Rounds.time(rounds, timed);
       return List.of(
           Result.of("Steps, compared with PyTorch " + peer.version(), size.toString())
-              .with("threads", steps.session.intraOpThreads())
+              .with("intra-op threads", steps.session.intraOpThreads())
+              .with("inter-op threads", steps.session.interOpThreads())
               .with("training s", times.seconds()[1])
               .with("PyTorch", times.seconds()[4])
               .with("times as fast", times.ratio(4, 1))
@@ -186,6 +196,40 @@ final class StepProcess implements AutoCloseable {
               .with("PyTorch's GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(3)))
               .with("CPU of others %", times.othersCpuPercent()));
     }
+  }
+
+  /**
+   * Traces training steps of each size, and reports the operations of the step with the median
+   * duration.
+   *
+   * @param picture the SVG file to which the timelines are written
+   */
+  static List<Result> profile(int threads, int rounds, Path picture) throws IOException {
+    List<StepTimeline> timelines = new ArrayList<>();
+    for (Size size : Size.ALL) {
+      try (StepProcess steps = new StepProcess(size, threads)) {
+        List<StepTimeline> traced =
+            Stream.generate(steps::trace)
+                .limit(rounds)
+                .sorted(Comparator.comparingLong(StepTimeline::nanos))
+                .toList();
+        timelines.add(traced.get(rounds / 2));
+      }
+    }
+    Files.writeString(picture, StepTimeline.svg(timelines));
+    return timelines.stream().map(StepTimeline::result).toList();
+  }
+
+  /** Returns the number of cores that a step can use. */
+  private int cores() {
+    return Math.max(session.intraOpThreads(), session.interOpThreads());
+  }
+
+  private StepTimeline trace() {
+    return StepTimeline.of(
+        "H = " + size.hidden(),
+        session.interOpThreads(),
+        model.traceTraining(nextCell(), minibatch, carry));
   }
 
   private List<Timed> timed() throws Exception {
