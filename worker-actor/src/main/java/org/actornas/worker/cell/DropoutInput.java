@@ -1,7 +1,5 @@
 package org.actornas.worker.cell;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.actornas.protocol.weights.WeightsShape;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
@@ -11,35 +9,28 @@ import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
 
 /**
- * The dropout masks as tensors. A mask is null if its dropout rate is zero. In evaluation, all
- * masks are null.
+ * The dropout masks of a {@link Shard} as tensors. A mask is null if its dropout rate is zero. In
+ * evaluation, all masks are null.
  *
  * @param words the word dropout mask of each token, [T*B, 1]
  * @param input the mask for the cell's input, [B, E]
  * @param state the mask for the previous hidden state, [B, H]
  * @param output the mask for the cell's output, [B, H]
- * @param matrices one [H, C] mask for each node's weight matrix; empty if weight dropout is off
  */
 record DropoutInput(
     @Nullable Operand<TFloat32> words,
     @Nullable Operand<TFloat32> input,
     @Nullable Operand<TFloat32> state,
-    @Nullable Operand<TFloat32> output,
-    List<Operand<TFloat32>> matrices) {
+    @Nullable Operand<TFloat32> output) {
 
-  static final DropoutInput NONE = new DropoutInput(null, null, null, null, List.of());
+  static final DropoutInput NONE = new DropoutInput(null, null, null, null);
 
   static DropoutInput create(Ops tf, Dropouts rates, WeightsShape shape) {
-    List<Operand<TFloat32>> matrices = new ArrayList<>();
-    for (int node = 0; rates.weights() > 0 && node < shape.nodes(); node++) {
-      matrices.add(placeholder(tf, shape.cellColumns()));
-    }
     return new DropoutInput(
         rates.embedding() == 0 ? null : placeholder(tf, 1),
         rates.input() == 0 ? null : placeholder(tf, shape.embedding()),
         rates.state() == 0 ? null : placeholder(tf, shape.hidden()),
-        rates.output() == 0 ? null : placeholder(tf, shape.hidden()),
-        matrices);
+        rates.output() == 0 ? null : placeholder(tf, shape.hidden()));
   }
 
   private static Operand<TFloat32> placeholder(Ops tf, int columns) {
@@ -53,9 +44,6 @@ record DropoutInput(
     feed(feeds, input, masks.input());
     feed(feeds, state, masks.state());
     feed(feeds, output, masks.output());
-    for (int node = 0; node < matrices.size(); node++) {
-      feed(feeds, matrices.get(node), masks.matrices().get(node));
-    }
   }
 
   private static void feed(Feeds feeds, @Nullable Operand<TFloat32> placeholder, float[] mask) {

@@ -1,6 +1,5 @@
 package org.actornas.worker.cell;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.weights.WeightsShape;
 import org.tensorflow.Operand;
@@ -61,7 +60,7 @@ public final class LanguageModel {
             new NodeEquations(shape.nodeForm()),
             new HiddenNormClip(maxHiddenNorm),
             wiring,
-            sideBySide(wiring.groups(), matrixDropout(weights.matrices())),
+            sideBySide(wiring.groups(), weights.matrices()),
             text,
             dropout.state() == null ? null : transpose(dropout.state()));
     this.projection = projection();
@@ -86,15 +85,6 @@ public final class LanguageModel {
     }
     Operand<TFloat32> byStep = text.byStep(tf, kept, shape.embedding()); // [T, B, E]
     return TextInput.rows(tf, tf.math.mul(byStep, dropout.input()), shape.embedding());
-  }
-
-  /** Applies weight dropout to the cell's matrices, or to their gradients. */
-  private List<Operand<TFloat32>> matrixDropout(List<Operand<TFloat32>> matrices) {
-    List<Operand<TFloat32>> kept = new ArrayList<>(matrices);
-    for (int node = 0; node < dropout.matrices().size(); node++) {
-      kept.set(node, tf.math.mul(matrices.get(node), dropout.matrices().get(node)));
-    }
-    return kept;
   }
 
   /**
@@ -160,7 +150,7 @@ public final class LanguageModel {
             loss.dDecoder(),
             tf.linalg.matMul(words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
             tf.reduceSum(dz, tf.constant(0)),
-            matrixDropout(cell.matrices())));
+            cell.matrices()));
   }
 
   /**

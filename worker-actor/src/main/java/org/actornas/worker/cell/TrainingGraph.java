@@ -20,6 +20,7 @@ public final class TrainingGraph {
   private final CounterRandom random;
   private final int batch;
   private final List<Replica> replicas = new ArrayList<>();
+  private final WeightDropout weightDropout;
   private final Operand<TFloat32> learningRate;
   private final Operand<TFloat32> loss;
   private final Operand<TFloat32> carry;
@@ -51,7 +52,8 @@ public final class TrainingGraph {
     Ops tf = scope.tf();
     this.batch = batch;
     this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-    CellWeights weights = variables.weights();
+    this.weightDropout = WeightDropout.create(tf, regularization.dropouts(), shape);
+    CellWeights weights = weightDropout.apply(tf, variables.weights());
     for (Shard shard : Shard.divide(batch, scope.shards())) {
       replicas.add(replica(scope, shard, weights, wiring));
     }
@@ -64,7 +66,7 @@ public final class TrainingGraph {
         replicas.stream().map(Replica::gradients).reduce((a, b) -> a.plus(tf, b)).orElseThrow();
     this.loss = gradients.loss();
     Sgd sgd = new Sgd(tf, regularization.penalties().l2());
-    variables.addTo(sgd, gradients.weights());
+    variables.addTo(sgd, weightDropout.apply(tf, gradients.weights()));
     this.descent = sgd.step(regularization.maxGradientNorm(), loss, learningRate);
   }
 
@@ -100,6 +102,7 @@ public final class TrainingGraph {
     }
     DropoutMasks masks =
         DropoutMasks.draw(random, counter, regularization.dropouts(), shape, batch);
+    weightDropout.feed(run, masks);
     for (Replica replica : replicas) {
       Shard shard = replica.shard();
       Minibatch streams = shard.streams(minibatch);
