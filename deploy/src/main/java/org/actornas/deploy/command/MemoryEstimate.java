@@ -11,7 +11,7 @@ final class MemoryEstimate {
   private static final long MIB = 1L << 20;
 
   /** Bytes used by the JVM (including its heap), TensorFlow and the memory buffer. */
-  private static final long FIXED = 750 * MIB;
+  private static final long FIXED = 700 * MIB;
 
   /**
    * The number of floats that each token of a minibatch needs per vocabulary word. They hold the
@@ -46,9 +46,9 @@ final class MemoryEstimate {
             * (VALUES_A_WORD * words
                 + VALUES_A_UNIT * model.cells().nodes() * (double) model.hidden());
     int workers = settings.workers().count();
-    // The store needs room for three copies of the weights, because replaced blocks stay in the
+    // The store needs room for two copies of the weights, because replaced blocks stay in the
     // heap for a while. Each worker holds two: the pulled blocks and the model's variables.
-    double floats = weights * (3 + 2.0 * workers) + step * workers;
+    double floats = weights * (2 + 2.0 * workers) + step * workers;
     return (long) (FIXED + Float.BYTES * (floats + tokens));
   }
 }

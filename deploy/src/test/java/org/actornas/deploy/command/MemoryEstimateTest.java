@@ -22,14 +22,14 @@ class MemoryEstimateTest {
 
   @Test
   void the_estimate_for_the_demo_is_close_to_the_measured_memory() throws Exception {
-    // docs/benchmarks.md: the peak RSS is about 900 MiB
+    // docs/benchmarks.md: the peak RSS is about 800 MiB
     assertThat(MemoryEstimate.bytes(settings("demo"), 2000, 1_700_000) / MIB)
-        .isCloseTo(900, within(180.0));
+        .isCloseTo(800, within(160.0));
   }
 
   /** The measured values are the peak RSS of short searches (docs/benchmarks.md). */
   @ParameterizedTest
-  @CsvSource({"200,1130", "650,2830", "1000,4530"})
+  @CsvSource({"200,1050", "650,2427", "1000,3642"})
   void the_estimate_for_larger_models_is_close_to_the_measured_memory(int hidden, double measured)
       throws Exception {
     SearchConfig settings = settings("paper", "model.hidden-size=" + hidden);
