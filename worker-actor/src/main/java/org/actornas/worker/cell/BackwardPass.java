@@ -93,7 +93,7 @@ final class BackwardPass {
     private final TimeLoop.Step step;
     private final Ops body;
     private final Operand<TInt32> time; // T-1 down to 0
-    private final Axis rows;
+    private final MatrixAxis rows;
     private final Wiring.Gradients gradients;
 
     TimeStep(TimeLoop.Step step) {
@@ -101,7 +101,7 @@ final class BackwardPass {
       this.body = step.tf();
       Operand<TInt32> last = body.math.sub(step.get(cell.text().steps()), body.constant(1));
       this.time = body.math.sub(last, step.index());
-      this.rows = Axis.rows(body);
+      this.rows = MatrixAxis.rows(body);
       this.gradients = cell.wiring().gradients(step, meanGradient());
     }
 
@@ -163,7 +163,7 @@ final class BackwardPass {
     for (int group = 1; group < cell.matrices().size(); group++) {
       List<Integer> nodes = cell.wiring().groups().get(group);
       Operand<TFloat32> sideBySide = matrixGradient(group, ofAllSteps(allDz, group)); // [H, k C]
-      List<Operand<TFloat32>> ofNodes = Axis.columns(tf).split(sideBySide, nodes.size());
+      List<Operand<TFloat32>> ofNodes = MatrixAxis.columns(tf).split(sideBySide, nodes.size());
       for (int i = 0; i < nodes.size(); i++) {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }

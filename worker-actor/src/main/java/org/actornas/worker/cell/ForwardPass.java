@@ -89,13 +89,13 @@ final class ForwardPass {
     private final TimeLoop.Step step;
     private final Ops tf;
     private final Wiring.Values values;
-    private final Axis rows;
+    private final MatrixAxis rows;
 
     TimeStep(TimeLoop.Step step) {
       this.step = step;
       this.tf = step.tf();
       this.values = cell.wiring().values(step);
-      this.rows = Axis.rows(tf);
+      this.rows = MatrixAxis.rows(tf);
     }
 
     void build() {

@@ -94,7 +94,7 @@ public final class LanguageModel {
   private List<Operand<TFloat32>> sideBySide(
       List<List<Integer>> groups, List<Operand<TFloat32>> matrices) {
     return groups.stream()
-        .map(group -> Axis.columns(tf).join(group.stream().map(matrices::get).toList()))
+        .map(group -> MatrixAxis.columns(tf).join(group.stream().map(matrices::get).toList()))
         .toList();
   }
 

@@ -45,7 +45,7 @@ public final class SoftmaxLoss {
 
   private static Operand<TFloat32> withColumn(
       Ops tf, Operand<TFloat32> matrix, Operand<TFloat32> column) {
-    return Axis.columns(tf).join(List.of(matrix, tf.expandDims(column, tf.constant(1))));
+    return MatrixAxis.columns(tf).join(List.of(matrix, tf.expandDims(column, tf.constant(1))));
   }
 
   /** Returns the logits {@code o D^T + b}, with shape [T*B, V]. */

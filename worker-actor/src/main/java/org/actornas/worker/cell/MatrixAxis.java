@@ -10,23 +10,23 @@ import org.tensorflow.types.TInt32;
  * Joins and splits matrices along one axis. All operations share one constant for the axis, because
  * a loop runs each constant in each step.
  */
-final class Axis {
+final class MatrixAxis {
   private final Ops tf;
   private final Operand<TInt32> axis;
 
-  private Axis(Ops tf, int axis) {
+  private MatrixAxis(Ops tf, int axis) {
     this.tf = tf;
     this.axis = tf.constant(axis);
   }
 
   /** Returns the axis along which matrices lie above each other. */
-  static Axis rows(Ops tf) {
-    return new Axis(tf, 0);
+  static MatrixAxis rows(Ops tf) {
+    return new MatrixAxis(tf, 0);
   }
 
   /** Returns the axis along which matrices lie side by side. */
-  static Axis columns(Ops tf) {
-    return new Axis(tf, 1);
+  static MatrixAxis columns(Ops tf) {
+    return new MatrixAxis(tf, 1);
   }
 
   Operand<TFloat32> join(List<Operand<TFloat32>> matrices) {
