@@ -67,7 +67,7 @@ record StepTimeline(String title, int threads, List<Span> spans) {
       if (type.equals("Softmax")) {
         return SOFTMAX;
       }
-      if (type.contains("TensorList") || COPIES.contains(type)) {
+      if (type.contains("TensorList") || type.startsWith("Optional") || COPIES.contains(type)) {
         return COPY;
       }
       return CONTROLS.contains(type) ? CONTROL : ARITHMETIC;

@@ -242,8 +242,8 @@ public record SearchConfig(
     /** Replaces each 0 by a number of threads that suits this machine. */
     Threads chosen(int hidden, int cores) {
       if (intraOp == 0 && interOp == 0 && hidden >= LARGE && cores == 2) {
-        return new Threads(
-            1, 2); // two shards of one thread are faster than two threads per operation
+        // Two shards of one thread are faster than two threads per operation.
+        return new Threads(1, 2);
       }
       int intra = intraOp == 0 ? (hidden < LARGE ? 1 : cores) : intraOp;
       return new Threads(intra, interOp == 0 ? Math.min(intra, 2) : interOp);

@@ -20,6 +20,7 @@ import org.tensorflow.types.TInt32;
  * the search space.
  */
 public final class ArchitectureInput implements Wiring {
+  private final Ops outside; // builds operations outside the loops
   private final int nodes; // N
   private final Operand<TInt32> activations; // the index of each node's activation, [N]
   private final Operand<TInt32> parents; // the parents of nodes 1 to N-1, [N-1]
@@ -43,6 +44,7 @@ public final class ArchitectureInput implements Wiring {
   private final Operand<TInt32> addedSlots;
 
   public ArchitectureInput(Ops tf, int nodes) {
+    this.outside = tf;
     this.nodes = nodes;
     this.activations = tf.placeholder(TInt32.class);
     this.parents = tf.placeholder(TInt32.class);
@@ -79,9 +81,9 @@ public final class ArchitectureInput implements Wiring {
         .vector(addedSlots, added);
   }
 
-  /** Returns the ids of the edges that connect nodes 1 to N-1 to their parents, [N-1]. */
-  public Operand<TInt32> edges() {
-    return edges;
+  /** Returns the ids of the edges that connect nodes 1 to N-1 to their parents. */
+  public List<Operand<TInt32>> edges() {
+    return scalars(edges, nodes - 1);
   }
 
   @Override
@@ -95,39 +97,39 @@ public final class ArchitectureInput implements Wiring {
     return IntStream.range(0, nodes).mapToObj(List::of).toList();
   }
 
-  @Override
-  public void in(TimeLoop loop) {
-    loop.in(activations, parents, averaged, share, gradientSlots, addedSlots);
-  }
-
   /** Splits a vector into scalars. */
-  private static List<Operand<TInt32>> scalars(Ops tf, Operand<TInt32> vector, int size) {
-    return size == 0 ? List.of() : List.copyOf(tf.unstack(vector, (long) size).output());
+  private List<Operand<TInt32>> scalars(Operand<TInt32> vector, int size) {
+    return size == 0 ? List.of() : List.copyOf(outside.unstack(vector, (long) size).output());
+  }
+
+  /** Splits a vector into scalars, and makes them available in a loop. */
+  private List<Operand<TInt32>> scalars(TimeLoop loop, Operand<TInt32> vector, int size) {
+    return scalars(vector, size).stream().map(loop::invariant).toList();
   }
 
   @Override
-  public Values values(TimeLoop.Step step) {
-    return new FoundValues(step);
+  public Values values(TimeLoop loop) {
+    return new FoundValues(loop);
   }
 
   @Override
-  public Gradients gradients(TimeLoop.Step step, Operand<TFloat32> dMean) {
-    return new FoundGradients(step, dMean);
+  public Gradients gradients(TimeLoop loop, Operand<TFloat32> dMean) {
+    return new FoundGradients(loop, dMean);
   }
 
   /** Stores node values in a list, so that parents can be looked up at run time. */
   private final class FoundValues implements Values {
-    private final TimeLoop.Step step;
+    private final TimeLoop loop;
     private final Ops tf;
     private final List<Operand<TInt32>> choices;
     private final List<Operand<TInt32>> parentNodes;
     private TensorList values;
 
-    FoundValues(TimeLoop.Step step) {
-      this.step = step;
-      this.tf = step.tf();
-      this.choices = scalars(tf, step.get(activations), nodes);
-      this.parentNodes = scalars(tf, step.get(parents), nodes - 1);
+    FoundValues(TimeLoop loop) {
+      this.loop = loop;
+      this.tf = loop.tf();
+      this.choices = scalars(loop, activations, nodes);
+      this.parentNodes = scalars(loop, parents, nodes - 1);
       this.values = TensorList.empty(tf);
     }
 
@@ -148,7 +150,7 @@ public final class ArchitectureInput implements Wiring {
 
     @Override
     public Operand<TFloat32> mean() {
-      return tf.math.mean(values.gather(tf, step.get(averaged)), tf.constant(0));
+      return tf.math.mean(values.gather(tf, loop.invariant(averaged)), tf.constant(0));
     }
   }
 
@@ -161,15 +163,15 @@ public final class ArchitectureInput implements Wiring {
     private final List<Operand<TInt32>> added;
     private TensorList gradients;
 
-    FoundGradients(TimeLoop.Step step, Operand<TFloat32> dMean) {
-      this.tf = step.tf();
-      this.choices = scalars(tf, step.get(activations), nodes);
-      this.parentNodes = scalars(tf, step.get(parents), nodes - 1);
-      this.slots = scalars(tf, step.get(gradientSlots), nodes);
-      this.added = scalars(tf, step.get(addedSlots), nodes - 1);
+    FoundGradients(TimeLoop loop, Operand<TFloat32> dMean) {
+      this.tf = loop.tf();
+      this.choices = scalars(loop, activations, nodes);
+      this.parentNodes = scalars(loop, parents, nodes - 1);
+      this.slots = scalars(loop, gradientSlots, nodes);
+      this.added = scalars(loop, addedSlots, nodes - 1);
       this.gradients =
           TensorList.reserve(tf, tf.shape(dMean), tf.constant(nodes + 1))
-              .with(tf, tf.constant(nodes), tf.math.mul(dMean, step.get(share)));
+              .with(tf, tf.constant(nodes), tf.math.mul(dMean, loop.invariant(share)));
     }
 
     @Override

@@ -2,14 +2,14 @@ package org.actornas.worker.cell;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import org.actornas.worker.cell.TimeLoop.LoopVariable;
+import org.actornas.worker.cell.TimeLoop.Sequences;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt32;
 
 /**
  * Backpropagation through time, from the last step to the first. A loop over the time steps
@@ -18,14 +18,12 @@ import org.tensorflow.types.TInt32;
  */
 final class BackwardPass {
   private final Recurrence cell;
-  private final Ops tf;
-  private final ForwardPass.Trace trace;
-  private final Operand<TFloat32> dStates; // [T, H, B]
+  private final ForwardPass forward;
+  private final TimeLoop loop;
 
-  // initial values of the loop variables:
-  private final Operand<TFloat32> dState; // gradient of h_t from step t+1, [H, B]
-  private final TensorList dz; // each group's pre-activation gradient, [k C, B]
-  private final @Nullable TensorList dValues; // gradient of each node's value, [H, B]
+  // tensors of the loop's body:
+  private final List<Operand<TFloat32>> dz = new ArrayList<>(); // by group, [k C, B] each
+  private final SortedMap<Integer, Operand<TFloat32>> dValues = new TreeMap<>(); // [H, B] each
 
   /**
    * The gradients of the weights and inputs of the recurrence.
@@ -39,152 +37,79 @@ final class BackwardPass {
    * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
    *     penalties, [T, B, H]
    */
-  BackwardPass(Recurrence cell, ForwardPass.Trace trace, Operand<TFloat32> dStates) {
-    this(cell, trace, dStates, null);
+  BackwardPass(Recurrence cell, ForwardPass forward, Operand<TFloat32> dStates) {
+    this.cell = cell;
+    this.forward = forward;
+    this.loop = TimeLoop.backward(cell.scope(), forward.steps());
+    Ops body = loop.tf();
+    MatrixAxis rows = MatrixAxis.rows(body);
+    ForwardPass.Trace trace = forward.replay(loop);
+
+    // The gradient of h_t comes from step t+1 and from the output.
+    LoopVariable<TFloat32> fromNext =
+        loop.variable(cell.scope().tf().zerosLike(cell.transpose(forward.carry())));
+    Operand<TFloat32> dState =
+        body.math.add(fromNext.value(), loop.current(cell.transposeSteps(dStates)));
+    Wiring.Gradients gradients =
+        cell.wiring().gradients(loop, cell.normClip().gradient(body, dState, trace.state()));
+
+    for (int group = cell.matrices().size() - 1; group >= 0; group--) {
+      List<Operand<TFloat32>> parts = new ArrayList<>();
+      List<Operand<TFloat32>> viaHighway = new ArrayList<>();
+      List<Integer> nodes = cell.wiring().groups().get(group);
+      for (int i = nodes.size() - 1; i >= 0; i--) {
+        int node = nodes.get(i);
+        NodeEquations.Gradient gradient =
+            cell.equations().gradient(body, gradients, node, trace.nodes().get(node));
+        dValues.put(node, gradient.value());
+        parts.addAll(0, gradient.z());
+        viaHighway.addAll(gradient.viaHighway());
+      }
+      Operand<TFloat32> joined = rows.join(parts); // [k C, B]
+      dz.add(0, joined);
+      // The parent's gradient is W dz plus the highway gradients in the list "viaHighway".
+      Operand<TFloat32> through =
+          body.linalg.matMul(loop.invariant(cell.matrices().get(group)), joined);
+      if (group > 0) {
+        gradients.addToParent(group, through, viaHighway);
+      } else {
+        viaHighway.add(0, forward.dropped(loop, through));
+        var unused = fromNext.update(body.math.addN(viaHighway));
+      }
+    }
   }
 
-  private BackwardPass(
-      Recurrence cell,
-      ForwardPass.Trace trace,
-      Operand<TFloat32> dStates,
-      @Nullable TensorList dValues) {
-    this.dValues = dValues;
-    this.cell = cell;
-    this.tf = cell.scope().tf();
-    this.trace = trace;
-    this.dStates = cell.transposeSteps(dStates);
-    this.dState = tf.zerosLike(trace.last());
-    this.dz = TensorList.empty(tf);
+  /** Returns the gradients of the values of nodes 0 to N-1, [T, H, B] each. */
+  Sequences valueGradients() {
+    return loop.collect(List.copyOf(dValues.values()));
   }
 
   /**
-   * Returns the gradient of each node's value, from the last node of the last step to the first
-   * node of the first step.
+   * Returns the gradients of the weights. A group's matrix has the gradient {@code dW = sum over t
+   * of p^T dz}, where p is the group's input.
    */
-  static TensorList ofValues(Recurrence cell, ForwardPass.Trace trace, Operand<TFloat32> dStates) {
-    TensorList values = TensorList.empty(cell.scope().tf());
-    return new BackwardPass(cell, trace, dStates, values).loop().result(values);
-  }
-
-  /** Adds the backward loop and the weight gradients to the graph. */
-  Gradients run() {
-    return gradients(loop().result(dz));
-  }
-
-  private TimeLoop loop() {
-    TimeLoop loop = cell.loop();
-    loop.in(dStates, dState);
-    cell.matrices().forEach(loop::in);
-    loop.in(trace.states(), trace.clipScales());
-    loop.in(trace.activated(), trace.gates(), trace.changes(), dz);
-    if (dValues != null) {
-      loop.in(dValues);
-    }
-    loop.run("backward", this::step);
-    return loop;
-  }
-
-  private void step(TimeLoop.Step step) {
-    new TimeStep(step).build();
-  }
-
-  /** Builds the graph of one time step. */
-  private final class TimeStep {
-    private final TimeLoop.Step step;
-    private final Ops body;
-    private final Operand<TInt32> time; // T-1 down to 0
-    private final MatrixAxis rows;
-    private final Wiring.Gradients gradients;
-
-    TimeStep(TimeLoop.Step step) {
-      this.step = step;
-      this.body = step.tf();
-      Operand<TInt32> last = body.math.sub(step.get(cell.text().steps()), body.constant(1));
-      this.time = body.math.sub(last, step.index());
-      this.rows = MatrixAxis.rows(body);
-      this.gradients = cell.wiring().gradients(step, meanGradient());
-    }
-
-    /**
-     * Returns {@code dm_t}, the gradient of the hidden state before norm clipping, [H, B]. The
-     * method adds the gradients from the output and from step t+1, and backpropagates the sum
-     * through the clipping.
-     */
-    private Operand<TFloat32> meanGradient() {
-      Operand<TFloat32> fromOutputs = body.gather(step.get(dStates), time, body.constant(0));
-      return cell.normClip()
-          .gradient(
-              body,
-              body.math.add(step.get(dState), fromOutputs),
-              step.pop(trace.states()),
-              step.pop(trace.clipScales()));
-    }
-
-    void build() {
-      for (int group = cell.matrices().size() - 1; group >= 0; group--) {
-        List<Operand<TFloat32>> parts = new ArrayList<>();
-        List<Operand<TFloat32>> viaHighway = new ArrayList<>();
-        List<Integer> nodes = cell.wiring().groups().get(group);
-        for (int i = nodes.size() - 1; i >= 0; i--) {
-          NodeEquations.Gradient gradient = nodeGradient(nodes.get(i));
-          if (dValues != null) {
-            step.push(dValues, gradient.value());
-          }
-          parts.addAll(0, gradient.z());
-          viaHighway.addAll(gradient.viaHighway());
-        }
-        Operand<TFloat32> joined = rows.join(parts); // [k C, B]
-        step.push(dz, joined);
-        // The parent's gradient is W dz plus the highway gradients in the list "viaHighway".
-        Operand<TFloat32> through =
-            body.linalg.matMul(step.get(cell.matrices().get(group)), joined);
-        if (group > 0) {
-          gradients.addToParent(group, through, viaHighway);
-        } else {
-          viaHighway.add(0, cell.dropped(step, through));
-          step.set(dState, body.math.addN(viaHighway));
-        }
-      }
-    }
-
-    private NodeEquations.Gradient nodeGradient(int node) {
-      NodeEquations.Highway highway =
-          cell.equations().isHighway()
-              ? new NodeEquations.Highway(step.pop(trace.gates()), step.pop(trace.changes()))
-              : null;
-      return cell.equations().gradient(body, gradients, node, step.pop(trace.activated()), highway);
-    }
-  }
-
-  private Gradients gradients(TensorList allDz) {
-    Operand<TFloat32> dProjection = ofAllSteps(allDz, 0);
-    Map<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
-    matrices.put(0, matrixGradient(0, dProjection));
-    for (int group = 1; group < cell.matrices().size(); group++) {
+  Gradients weightGradients() {
+    Ops tf = cell.scope().tf();
+    Sequences parents = forward.parents();
+    Sequences dzByStep = loop.collect(dz);
+    List<Operand<TFloat32>> dzByToken = new ArrayList<>(); // by group, [T*B, k C] each
+    SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
+    for (int group = 0; group < dz.size(); group++) {
+      // The groups take turns, so that each copy is still in the cache when it is read.
+      Ops inTurn =
+          tf.withControlDependencies(
+              group == 0 ? dzByStep.list().handle() : dzByToken.get(group - 1));
       List<Integer> nodes = cell.wiring().groups().get(group);
-      Operand<TFloat32> sideBySide = matrixGradient(group, ofAllSteps(allDz, group)); // [H, k C]
+      int columns = nodes.size() * cell.equations().parts() * cell.hidden();
+      Operand<TFloat32> p = cell.byToken(parents.get(inTurn, group), cell.hidden());
+      dzByToken.add(cell.byToken(dzByStep.get(inTurn, group), columns));
+      Operand<TFloat32> sideBySide = // [H, k C]
+          tf.linalg.matMul(p, dzByToken.get(group), MatMul.transposeA(true));
       List<Operand<TFloat32>> ofNodes = MatrixAxis.columns(tf).split(sideBySide, nodes.size());
       for (int i = 0; i < nodes.size(); i++) {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }
     }
-    return new Gradients(List.copyOf(matrices.values()), dProjection);
-  }
-
-  /** Returns a group's pre-activation gradients dz for all time steps: [T*B, k C]. */
-  private Operand<TFloat32> ofAllSteps(TensorList allDz, int group) {
-    List<Integer> nodes = cell.wiring().groups().get(group);
-    int columns = nodes.size() * cell.equations().parts() * cell.text().hidden();
-    return TextInput.rows(tf, cell.ofBackward(allDz, group), columns);
-  }
-
-  /**
-   * Returns the gradient of a group's weight matrix: {@code dW = sum over t of p^T dz}, where p is
-   * the group's input. The first group's input is the previous hidden state after dropout.
-   */
-  private Operand<TFloat32> matrixGradient(int group, Operand<TFloat32> dzOfAllSteps) {
-    Operand<TFloat32> parents = cell.ofForward(trace.parents(), group); // [T, B, H]
-    return tf.linalg.matMul(
-        TextInput.rows(tf, parents, cell.text().hidden()), dzOfAllSteps, MatMul.transposeA(true));
+    return new Gradients(List.copyOf(matrices.values()), dzByToken.get(0));
   }
 }

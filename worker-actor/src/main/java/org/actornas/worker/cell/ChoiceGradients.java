@@ -2,9 +2,9 @@ package org.actornas.worker.cell;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Activation;
+import org.actornas.worker.cell.TimeLoop.Sequences;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -26,17 +26,24 @@ import org.tensorflow.types.TFloat32;
 final class ChoiceGradients {
   private final Recurrence cell;
   private final Ops tf;
-  private final ForwardPass.Trace trace;
-  private final Operand<TFloat32> dValues; // the gradients of all node values, [N, T*B, H]
+  private final Operand<TFloat32> previous; // h_{t-1} of all steps, [1, T*B, H]
+  private final Operand<TFloat32> values; // the values of all nodes, [N, T*B, H]
+  private final Operand<TFloat32> dValues; // their gradients, [N, T*B, H]
 
-  /**
-   * @param dValues the gradients of the values of all nodes, from {@link BackwardPass#ofValues}
-   */
-  ChoiceGradients(Recurrence cell, ForwardPass.Trace trace, TensorList dValues) {
+  ChoiceGradients(Recurrence cell, ForwardPass forward, BackwardPass backward) {
     this.cell = cell;
     this.tf = cell.scope().tf();
-    this.trace = trace;
-    this.dValues = byNode(node -> cell.ofBackward(dValues, node));
+    this.previous = stack(forward.parents(), 1);
+    this.values = stack(forward.values(), cell.wiring().nodes());
+    this.dValues = stack(backward.valueGradients(), cell.wiring().nodes());
+  }
+
+  /** Stacks the first {@code count} sequences, with one row per token: [count, T*B, H]. */
+  private Operand<TFloat32> stack(Sequences sequences, int count) {
+    return tf.stack(
+        IntStream.range(0, count)
+            .mapToObj(i -> cell.byToken(sequences.get(tf, i), cell.hidden()))
+            .toList());
   }
 
   /**
@@ -48,20 +55,15 @@ final class ChoiceGradients {
    */
   Operand<TFloat32> of(Operand<TFloat32> projection, Operand<TFloat32> edges) {
     int nodes = cell.wiring().nodes();
-    int columns = cell.equations().parts() * cell.text().hidden();
-    Operand<TFloat32> parents = byNode(node -> cell.ofForward(trace.parents(), node));
-    Operand<TFloat32> previous = first(parents, 0, 1); // h_{t-1} of all steps
+    int columns = cell.equations().parts() * cell.hidden();
     Operand<TFloat32> input = tf.reshape(projection, tf.constant(new int[] {1, -1, columns}));
     Operand<TFloat32> z =
         tf.math.add(
             input, product(previous, tf.expandDims(cell.matrices().get(0), tf.constant(0))));
     List<Operand<TFloat32>> rows = new ArrayList<>(List.of(of(0, z, previous)));
-    if (nodes > 1) {
-      Operand<TFloat32> values = values(parents);
-      for (int node = 1; node < nodes; node++) {
-        Operand<TFloat32> read = first(values, 0, node);
-        rows.add(of(node, product(read, first(edges, node * (node - 1) / 2, node)), read));
-      }
+    for (int node = 1; node < nodes; node++) {
+      Operand<TFloat32> read = first(values, 0, node);
+      rows.add(of(node, product(read, first(edges, node * (node - 1) / 2, node)), read));
     }
     return tf.concat(rows, tf.constant(0));
   }
@@ -87,24 +89,6 @@ final class ChoiceGradients {
       columns.add(tf.reduceSum(tf.math.mul(dv, value), tf.constant(new int[] {1, 2})));
     }
     return tf.linalg.transpose(tf.stack(columns), tf.constant(new int[] {1, 0}));
-  }
-
-  /** The values of all nodes: [N, T*B, H]. */
-  private Operand<TFloat32> values(Operand<TFloat32> parents) {
-    return cell.equations().isHighway()
-        ? tf.math.add(parents, byNode(node -> cell.ofForward(trace.changes(), node)))
-        : byNode(node -> cell.ofForward(trace.activated(), node));
-  }
-
-  /**
-   * Stacks one [T, B, H] tensor per node: [N, T*B, H]. With an {@link ArchitectureInput}, each node
-   * is a group of its own.
-   */
-  private Operand<TFloat32> byNode(IntFunction<Operand<TFloat32>> ofNode) {
-    return tf.stack(
-        IntStream.range(0, cell.wiring().nodes())
-            .mapToObj(node -> TextInput.rows(tf, ofNode.apply(node), cell.text().hidden()))
-            .toList());
   }
 
   /** Returns {@code count} matrices, starting at index {@code begin}. */

@@ -40,14 +40,13 @@ public final class ChoiceGraph {
       Operand<TFloat32> edges,
       ArchitectureInput architecture) {
     this.hidden = shape.hidden();
+    LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, architecture);
     for (int i = 0; i < scope.shards(); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);
-      LanguageModel model =
-          new LanguageModel(
-              scope, shape, maxHiddenNorm, weights, architecture, text, DropoutInput.NONE, true);
-      SoftmaxLoss.WithGradients softmax = model.softmax().meanWithGradients(1);
+      Prediction prediction = model.predict(text);
+      SoftmaxLoss.WithGradients softmax = prediction.softmax().meanWithGradients(1);
       replicas.add(
-          new Replica(text, softmax.mean(), model.choiceGradients(softmax.dOutputs(), edges)));
+          new Replica(text, softmax.mean(), prediction.choiceGradients(softmax.dOutputs(), edges)));
     }
   }
 
@@ -62,7 +61,7 @@ public final class ChoiceGraph {
     List<Shard> shards = Shard.divide(minibatch.batch(), replicas.size());
     for (int i = 0; i < shards.size(); i++) {
       Replica replica = replicas.get(i);
-      replica.text().feed(run, shards.get(i).streams(minibatch), shards.get(i).rows(state));
+      replica.text().feed(run, shards.get(i), minibatch, state);
       run.fetch(replica.loss()).fetch(replica.gradients());
     }
     try (Result result = run.run()) {

@@ -1,6 +1,7 @@
 package org.actornas.worker.cell;
 
 import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.worker.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
@@ -37,13 +38,14 @@ record DropoutInput(
     return tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, columns)));
   }
 
-  void feed(Feeds feeds, DropoutMasks masks, int[] tokens) {
+  /** Feeds one shard's part of the masks of a minibatch. All shards drop the same words. */
+  void feed(Feeds feeds, Shard shard, Minibatch minibatch, DropoutMasks masks) {
     if (words != null) {
-      feed(feeds, words, masks.wordsAt(tokens));
+      feed(feeds, words, masks.wordsAt(shard.tokens(minibatch.inputs())));
     }
-    feed(feeds, input, masks.input());
-    feed(feeds, state, masks.state());
-    feed(feeds, output, masks.output());
+    feed(feeds, input, shard.rows(masks.input()));
+    feed(feeds, state, shard.rows(masks.state()));
+    feed(feeds, output, shard.rows(masks.output()));
   }
 
   private static void feed(Feeds feeds, @Nullable Operand<TFloat32> placeholder, float[] mask) {

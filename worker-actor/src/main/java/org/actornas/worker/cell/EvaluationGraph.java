@@ -24,10 +24,11 @@ public final class EvaluationGraph {
       CellWeights weights,
       Wiring wiring) {
     this.hidden = shape.hidden();
+    LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring);
     for (int i = 0; i < scope.shards(); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);
-      LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring, text);
-      replicas.add(new Replica(text, model.softmax().total(), model.carry()));
+      Prediction prediction = model.predict(text);
+      replicas.add(new Replica(text, prediction.softmax().total(), prediction.carry()));
     }
   }
 
@@ -47,7 +48,7 @@ public final class EvaluationGraph {
     }
     for (int i = 0; i < shards.size(); i++) {
       Replica replica = replicas.get(i);
-      replica.text().feed(run, shards.get(i).streams(minibatch), shards.get(i).rows(state));
+      replica.text().feed(run, shards.get(i), minibatch, state);
       run.fetch(replica.totalLoss()).fetch(replica.carry());
     }
     try (Result result = run.run()) {

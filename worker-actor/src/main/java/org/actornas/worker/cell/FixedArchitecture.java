@@ -53,13 +53,8 @@ public final class FixedArchitecture implements Wiring {
   }
 
   @Override
-  public void in(TimeLoop loop) {
-    // There are no tensors to pass, because the architecture is hard-coded in the graph.
-  }
-
-  @Override
-  public Values values(TimeLoop.Step step) {
-    Ops tf = step.tf();
+  public Values values(TimeLoop loop) {
+    Ops tf = loop.tf();
     Map<Integer, Operand<TFloat32>> values = new HashMap<>();
     return new Values() {
       @Override
@@ -91,8 +86,8 @@ public final class FixedArchitecture implements Wiring {
   }
 
   @Override
-  public Gradients gradients(TimeLoop.Step step, Operand<TFloat32> dMean) {
-    Ops tf = step.tf();
+  public Gradients gradients(TimeLoop loop, Operand<TFloat32> dMean) {
+    Ops tf = loop.tf();
     Operand<TFloat32> dAveraged =
         averaged.length == 1 ? dMean : tf.math.mul(dMean, tf.constant(1f / averaged.length));
     Map<Integer, List<Operand<TFloat32>>> terms = new HashMap<>();

@@ -37,12 +37,12 @@ record HiddenNormClip(float maxNorm) {
    * (h . dh) / r^2)}. For any other column, {@code dm = dh}.
    *
    * @param dh the gradient of the clipped state, [H, B]
-   * @param state the clipped state h, [H, B]
-   * @param scale the scale factor s of each column, [1, B]
+   * @param clipped the result of the clipping
    * @return the gradient dm of the state before clipping, [H, B]
    */
-  Operand<TFloat32> gradient(
-      Ops tf, Operand<TFloat32> dh, Operand<TFloat32> state, Operand<TFloat32> scale) {
+  Operand<TFloat32> gradient(Ops tf, Operand<TFloat32> dh, Clipped clipped) {
+    Operand<TFloat32> state = clipped.state();
+    Operand<TFloat32> scale = clipped.scale();
     Operand<TFloat32> wasScaled =
         tf.dtypes.cast(tf.math.less(scale, tf.constant(1f)), TFloat32.class); // [1, B]
     Operand<TFloat32> radial =

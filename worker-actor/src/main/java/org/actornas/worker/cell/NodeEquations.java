@@ -18,13 +18,33 @@ import org.tensorflow.types.TFloat32;
 record NodeEquations(NodeForm form) {
 
   /**
-   * A node's output and the intermediate values needed for backpropagation, [H, B] each.
+   * A node's output and the values needed for backpropagation.
    *
-   * @param value the node's value v
+   * @param value the node's value v, [H, B]
+   */
+  record Value(Operand<TFloat32> value, Intermediates intermediates) {}
+
+  /**
+   * The values of a node that are needed for backpropagation, [H, B] each.
+   *
    * @param activated the activation's output act(u), which equals v for a plain node
    * @param highway null for a plain node
    */
-  record Value(Operand<TFloat32> value, Operand<TFloat32> activated, @Nullable Highway highway) {}
+  record Intermediates(Operand<TFloat32> activated, @Nullable Highway highway) {
+    List<Operand<TFloat32>> all() {
+      return highway == null
+          ? List.of(activated)
+          : List.of(activated, highway.gate(), highway.change());
+    }
+
+    Intermediates map(UnaryOperator<Operand<TFloat32>> function) {
+      return new Intermediates(
+          function.apply(activated),
+          highway == null
+              ? null
+              : new Highway(function.apply(highway.gate()), function.apply(highway.change())));
+    }
+  }
 
   /**
    * The intermediate values of a highway node, [H, B] each.
@@ -45,10 +65,6 @@ record NodeEquations(NodeForm form) {
   record Gradient(
       Operand<TFloat32> value, List<Operand<TFloat32>> z, List<Operand<TFloat32>> viaHighway) {}
 
-  boolean isHighway() {
-    return form == NodeForm.HIGHWAY;
-  }
-
   /** The number of parts of z: two for a highway node (u and c), one for a plain node. */
   int parts() {
     return form.columns(1);
@@ -66,28 +82,23 @@ record NodeEquations(NodeForm form) {
       List<Operand<TFloat32>> z,
       Operand<TFloat32> parent) {
     Operand<TFloat32> activated = activation.apply(z.get(0));
-    if (!isHighway()) {
-      return new Value(activated, activated, null);
+    if (form != NodeForm.HIGHWAY) {
+      return new Value(activated, new Intermediates(activated, null));
     }
     Operand<TFloat32> gate = tf.math.sigmoid(z.get(1));
     Operand<TFloat32> change = tf.math.mul(gate, tf.math.sub(activated, parent));
-    return new Value(tf.math.add(parent, change), activated, new Highway(gate, change));
+    return new Value(
+        tf.math.add(parent, change), new Intermediates(activated, new Highway(gate, change)));
   }
 
   /**
    * Backpropagates through a node. For a highway node, let a = act(u) and g = sigmoid(c). Then
    * {@code du = dv g act'(u)} and {@code dc = dv (a - p) g (1 - g)}. The parent receives {@code dv
    * (1 - g)} through the highway connection. For a plain node, {@code dz = dv act'(z)}.
-   *
-   * @param activated the activation's output a, [H, B]
-   * @param highway null for a plain node
    */
-  Gradient gradient(
-      Ops tf,
-      Wiring.Gradients gradients,
-      int node,
-      Operand<TFloat32> activated,
-      @Nullable Highway highway) {
+  Gradient gradient(Ops tf, Wiring.Gradients gradients, int node, Intermediates intermediates) {
+    Operand<TFloat32> activated = intermediates.activated();
+    Highway highway = intermediates.highway();
     Operand<TFloat32> dv = gradients.value(node);
     if (highway == null) {
       return new Gradient(dv, List.of(gradients.activation(node, activated, dv)), List.of());

@@ -37,25 +37,30 @@ public final class Sgd {
   }
 
   /**
-   * Registers slices of a variable for updates.
+   * Registers one slice of a variable for updates.
    *
-   * @param ids the indices of the slices, [n]
-   * @param values the current weights in the slices, [n, ...]
-   * @param gradient the gradient of these weights, [n, ...]
+   * @param id the index of the slice, a scalar
+   * @param values the current weights in the slice
+   * @param gradient the gradient of these weights
    */
   public void add(
       Operand<? extends TType> handle,
-      Operand<TInt32> ids,
+      Operand<TInt32> id,
       Operand<TFloat32> values,
       Operand<TFloat32> gradient) {
     Operand<TFloat32> g = decayed(gradient, values);
     gradients.add(g);
-    updates.add(rate -> tf.resourceScatterSub(handle, ids, tf.math.mul(g, rate)));
+    updates.add(rate -> tf.resourceScatterSub(handle, id, tf.math.mul(g, rate)));
   }
 
   /** Adds weight decay to a gradient: {@code g + l2 w}. */
   private Operand<TFloat32> decayed(Operand<TFloat32> gradient, Operand<TFloat32> values) {
-    return l2 == 0 ? gradient : tf.math.add(gradient, tf.math.mul(values, tf.constant(l2)));
+    if (l2 == 0) {
+      return gradient;
+    }
+    // Without the dependency, this product would run first and take memory during the whole step.
+    Ops afterGradient = tf.withControlDependencies(gradient);
+    return tf.math.add(gradient, afterGradient.math.mul(values, tf.constant(l2)));
   }
 
   /**

@@ -3,7 +3,6 @@ package org.actornas.worker.cell;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.worker.corpus.Minibatch;
 
 /**
  * A range of a minibatch's streams. Streams do not depend on each other, so several threads can
@@ -25,24 +24,14 @@ record Shard(int from, int to, int batch) {
         .toList();
   }
 
+  /** Returns the number of this shard's streams. */
+  int streams() {
+    return to - from;
+  }
+
   /** Returns the fraction of all streams that this shard has. */
   float fraction() {
-    return (float) (to - from) / batch;
-  }
-
-  /** Returns this shard's streams of a minibatch. */
-  Minibatch streams(Minibatch whole) {
-    return new Minibatch(whole.steps(), to - from, tokens(whole.inputs()), tokens(whole.targets()));
-  }
-
-  /** Returns the masks for this shard's streams. All shards drop the same words and weights. */
-  DropoutMasks masks(DropoutMasks whole) {
-    return new DropoutMasks(
-        whole.words(),
-        rows(whole.input()),
-        rows(whole.state()),
-        rows(whole.output()),
-        whole.matrices());
+    return (float) streams() / batch;
   }
 
   /** Returns this shard's rows of a row-major matrix that has one row per stream. */
@@ -51,9 +40,10 @@ record Shard(int from, int to, int batch) {
     return Arrays.copyOfRange(matrix, from * columns, to * columns);
   }
 
-  private int[] tokens(int[] timeMajor) {
+  /** Returns this shard's tokens of a minibatch's tokens, [T*B]. */
+  int[] tokens(int[] timeMajor) {
     int steps = timeMajor.length / batch;
-    int streams = to - from;
+    int streams = streams();
     int[] tokens = new int[steps * streams];
     for (int step = 0; step < steps; step++) {
       System.arraycopy(timeMajor, step * batch + from, tokens, step * streams, streams);

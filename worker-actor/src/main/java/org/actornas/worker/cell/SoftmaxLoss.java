@@ -20,26 +20,29 @@ public final class SoftmaxLoss {
   private static final float MIN_PROBABILITY = 1e-30f;
 
   private final Ops tf;
+  private final Layer layer;
   private final Operand<TFloat32> outputs; // o, [T*B, H]
-  private final Operand<TFloat32> decoder; // D, [V, H]
-  private final Operand<TFloat32> bias; // b, [V]
+  private final Operand<TFloat32> outputsAndOne; // [o, 1], [T*B, H+1]
   private final Operand<TInt32> targets; // y, [T*B]
 
-  private final Operand<TFloat32> outputsAndOne; // [o, 1], [T*B, H+1]
-  private final Operand<TFloat32> decoderAndBias; // [D, b], [V, H+1]
+  /**
+   * The weights of the softmax layer.
+   *
+   * @param decoder the matrix D, [V, H]
+   * @param bias the bias b, [V]
+   * @param joined both side by side, [V, H+1]
+   */
+  record Layer(Operand<TFloat32> decoder, Operand<TFloat32> bias, Operand<TFloat32> joined) {
+    static Layer of(Ops tf, Operand<TFloat32> decoder, Operand<TFloat32> bias) {
+      return new Layer(decoder, bias, withColumn(tf, decoder, bias));
+    }
+  }
 
-  SoftmaxLoss(
-      Ops tf,
-      Operand<TFloat32> outputs,
-      Operand<TFloat32> decoder,
-      Operand<TFloat32> bias,
-      Operand<TInt32> targets) {
+  SoftmaxLoss(Ops tf, Layer layer, Operand<TFloat32> outputs, Operand<TInt32> targets) {
     this.tf = tf;
+    this.layer = layer;
     this.outputs = outputs;
-    this.decoder = decoder;
-    this.bias = bias;
     this.outputsAndOne = withColumn(tf, outputs, tf.fill(tf.shape(targets), tf.constant(1f)));
-    this.decoderAndBias = withColumn(tf, decoder, bias);
     this.targets = targets;
   }
 
@@ -50,7 +53,8 @@ public final class SoftmaxLoss {
 
   /** Returns the logits {@code o D^T + b}, with shape [T*B, V]. */
   public Operand<TFloat32> logits() {
-    return tf.nn.biasAdd(tf.linalg.matMul(outputs, decoder, MatMul.transposeB(true)), bias);
+    return tf.nn.biasAdd(
+        tf.linalg.matMul(outputs, layer.decoder(), MatMul.transposeB(true)), layer.bias());
   }
 
   /**
@@ -58,7 +62,7 @@ public final class SoftmaxLoss {
    * a pass over the logits. It is faster than {@link #logits} for a whole minibatch.
    */
   private Operand<TFloat32> fusedLogits(Operand<TFloat32> left) {
-    return tf.linalg.matMul(left, decoderAndBias, MatMul.transposeB(true));
+    return tf.linalg.matMul(left, layer.joined(), MatMul.transposeB(true));
   }
 
   /** Returns the total loss of all targets, as a scalar. */
@@ -113,7 +117,9 @@ public final class SoftmaxLoss {
     Operand<TFloat32> share =
         tf.math.div(tf.constant(weight), tf.dtypes.cast(tf.size(targets), TFloat32.class));
     Operand<TFloat32> dOutputs =
-        tf.math.sub(tf.linalg.matMul(p, decoder), tf.gather(decoder, targets, tf.constant(0)));
+        tf.math.sub(
+            tf.linalg.matMul(p, layer.decoder()),
+            tf.gather(layer.decoder(), targets, tf.constant(0)));
 
     Operand<TFloat32> scaled = tf.math.mul(outputsAndOne, share);
     // For small H, this product is faster than its transpose p^T [o, 1].

@@ -23,13 +23,9 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
 
   /** Creates an empty list, to which a loop can append matrices of any shape. */
   static TensorList empty(Ops tf) {
-    Operand<TInt32> shape = anyShape(tf);
+    Operand<TInt32> anyShape = tf.array(-1, -1);
     Operand<TInt32> unlimited = tf.constant(-1);
-    return new TensorList(tf.emptyTensorList(shape, unlimited, TFloat32.class), shape);
-  }
-
-  static Operand<TInt32> anyShape(Ops tf) {
-    return tf.constant(new int[] {-1, -1});
+    return new TensorList(tf.emptyTensorList(anyShape, unlimited, TFloat32.class), anyShape);
   }
 
   /** Returns a copy of this list with {@code element} at {@code index}. */
@@ -49,10 +45,5 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
   /** Stacks the elements at {@code indices} into a tensor of shape [indices, rows, columns]. */
   Operand<TFloat32> gather(Ops tf, Operand<TInt32> indices) {
     return tf.tensorListGather(handle, indices, elementShape, TFloat32.class);
-  }
-
-  /** Stacks all elements into a tensor of shape [elements, rows, columns]. */
-  Operand<TFloat32> stack(Ops tf) {
-    return tf.tensorListStack(handle, elementShape, TFloat32.class);
   }
 }

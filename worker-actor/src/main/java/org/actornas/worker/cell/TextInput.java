@@ -52,14 +52,16 @@ public record TextInput(
   }
 
   /**
-   * @param state the hidden state before the minibatch, [B, H] row-major
+   * Feeds one shard of a minibatch.
+   *
+   * @param state the hidden state before the whole minibatch, [B, H] row-major
    */
-  void feed(Feeds feeds, Minibatch minibatch, float[] state) {
+  void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state) {
     feeds
         .scalar(steps, minibatch.steps())
-        .vector(tokens, minibatch.inputs())
-        .vector(targets, minibatch.targets())
-        .array(carry, Shape.of(minibatch.batch(), hidden), state);
+        .vector(tokens, shard.tokens(minibatch.inputs()))
+        .vector(targets, shard.tokens(minibatch.targets()))
+        .array(carry, Shape.of(shard.streams(), hidden), shard.rows(state));
   }
 
   /** Reshapes [T*B, columns] to [T, B, columns]. */

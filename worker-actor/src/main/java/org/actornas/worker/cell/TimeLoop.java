@@ -1,145 +1,147 @@
 package org.actornas.worker.cell;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import org.actornas.tensorflow.BackEdges;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.TensorListPopBack;
+import org.tensorflow.op.core.Enter;
+import org.tensorflow.op.core.Merge;
+import org.tensorflow.op.core.SwitchCond;
+import org.tensorflow.types.TBool;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TType;
 
 /**
- * A loop over the time steps 0 to T-1 in a graph. Its body is a separate graph that can only use
- * the tensors passed to the {@code in} methods. If the body assigns a new value to a tensor, that
- * tensor becomes a loop variable. All other tensors stay constant.
+ * A loop over the time steps in a graph. It consists of the control flow operations of Yu et al.,
+ * "Dynamic Control Flow in Large-Scale Machine Learning" (2018), section 4.
+ *
+ * <p>The operations that {@link #tf} builds form the loop's body. Tensors enter the body only
+ * through {@link #invariant}, {@link #current} and {@link #variable}. They leave it only through
+ * {@link #collect} and {@link LoopVariable#update}.
  */
 final class TimeLoop {
+  /** Each time step needs the result of the one before, so overlapping them gains nothing. */
+  private static final Enter.Options ONE_AT_A_TIME = Enter.parallelIterations(1L);
+
   private final GraphScope scope;
-  private final Operand<TInt32> counter;
+  private final String frame;
   private final Operand<TInt32> steps;
-  private final List<Output<?>> inputs = new ArrayList<>();
-  private final Map<Output<?>, Integer> places = new HashMap<>();
-  private Output<?>[] results = {};
+  private final boolean backward;
+  private final Map<Output<?>, Operand<?>> invariants = new HashMap<>();
+  private final Operand<TBool> running;
+  private final Ops body;
+  private final Operand<TInt32> time;
+
+  /** Creates a loop from time step 0 to T-1. The scalar {@code steps} is T. */
+  static TimeLoop forward(GraphScope scope, Operand<TInt32> steps) {
+    return new TimeLoop(scope.named("forward"), steps, false);
+  }
+
+  /** Creates a loop from time step T-1 down to 0. The scalar {@code steps} is T. */
+  static TimeLoop backward(GraphScope scope, Operand<TInt32> steps) {
+    return new TimeLoop(scope.named("backward"), steps, true);
+  }
+
+  private TimeLoop(GraphScope scope, Operand<TInt32> steps, boolean backward) {
+    Ops tf = scope.tf();
+    this.scope = scope;
+    this.frame = tf.scope().makeOpName("frame"); // unique in the graph
+    this.steps = steps;
+    this.backward = backward;
+    Operand<TInt32> stride = tf.constant(backward ? -1 : 1);
+    Merge<TInt32> counter = enter(backward ? tf.math.add(steps, stride) : tf.constant(0));
+    Operand<TInt32> end = backward ? tf.constant(-1) : steps;
+    this.running = tf.loopCond(tf.math.notEqual(counter.output(), invariant(end)));
+    LoopVariable<TInt32> step = new LoopVariable<>(counter);
+    this.time = step.value();
+    // This dependency puts operations without inputs into the loop, and stops them at its end.
+    this.body = tf.withControlDependencies(tf.identity(time));
+    var unused = step.update(body.math.add(time, invariant(stride)));
+  }
+
+  /** Returns the builder that adds operations to the body. */
+  Ops tf() {
+    return body;
+  }
+
+  /** Makes a tensor from outside the loop available in each iteration. */
+  @SuppressWarnings("unchecked") // a tensor keeps its type in the loop
+  <T extends TType> Operand<T> invariant(Operand<T> tensor) {
+    return (Operand<T>)
+        invariants.computeIfAbsent(
+            tensor.asOutput(),
+            outer -> scope.tf().enter(outer, frame, ONE_AT_A_TIME, Enter.isConstant(true)));
+  }
+
+  /** Returns the current time step's slice of a tensor from outside the loop, [T, ...]. */
+  Operand<TFloat32> current(Operand<TFloat32> sequence) {
+    return body.gather(invariant(sequence), time, body.constant(0));
+  }
+
+  /** Adds a loop variable. The caller must {@linkplain LoopVariable#update update} it once. */
+  <T extends TType> LoopVariable<T> variable(Operand<T> initial) {
+    return new LoopVariable<>(enter(initial));
+  }
+
+  private <T extends TType> Merge<T> enter(Operand<T> initial) {
+    Operand<T> entered = scope.tf().enter(initial, frame, ONE_AT_A_TIME);
+    return scope.tf().merge(List.of(entered, entered)); // the update replaces the second input
+  }
+
+  /** Records the values that matrices of the body have in all time steps. */
+  Sequences collect(List<Operand<TFloat32>> matrices) {
+    Ops tf = scope.tf();
+    // All matrices share one list, because each loop variable adds operations to each iteration.
+    TensorList empty = TensorList.empty(tf);
+    LoopVariable<TType> variable = variable(empty.handle());
+    TensorList list = new TensorList(variable.value(), empty.elementShape());
+    for (Operand<TFloat32> matrix : matrices) {
+      list = list.plus(body, matrix);
+    }
+    TensorList all = new TensorList(variable.update(list.handle()), empty.elementShape());
+    Operand<TInt32> count = tf.constant(matrices.size());
+    Operand<TInt32> ascending = tf.range(tf.constant(0), tf.math.mul(steps, count), count);
+    return new Sequences(all, backward ? tf.reverse(ascending, tf.array(0)) : ascending);
+  }
 
   /**
-   * @param steps the number of time steps T, a scalar
+   * The values of several matrices in all time steps.
+   *
+   * @param starts the index in the list of each time step's first matrix, [T]
    */
-  TimeLoop(GraphScope scope, Operand<TInt32> steps) {
-    this.scope = scope;
-    this.counter = scope.tf().constant(0);
-    this.steps = steps;
-    in(counter, steps);
-  }
-
-  /** Passes tensors to the loop. */
-  void in(Operand<?>... tensors) {
-    for (Operand<?> tensor : tensors) {
-      if (places.putIfAbsent(tensor.asOutput(), inputs.size()) == null) {
-        inputs.add(tensor.asOutput());
-      }
+  record Sequences(TensorList list, Operand<TInt32> starts) {
+    /**
+     * Copies the values of one matrix into a tensor, [T, rows, columns]. Time step 0 comes first,
+     * even if the loop runs backward.
+     */
+    Operand<TFloat32> get(Ops tf, int matrix) {
+      return list.gather(tf, tf.math.add(starts, tf.constant(matrix)));
     }
   }
 
-  /** Passes lists to the loop. */
-  void in(TensorList... lists) {
-    for (TensorList list : lists) {
-      in(list.handle());
-    }
-  }
+  /** A tensor that each iteration passes to the next one. */
+  final class LoopVariable<T extends TType> {
+    private final Merge<T> merge;
+    private final SwitchCond<T> branches;
 
-  /** Builds the loop. Pass in all tensors first. */
-  void run(String name, Consumer<Step> body) {
-    results =
-        scope
-            .graph()
-            .whileLoop(
-                inputs.toArray(new Output<?>[0]),
-                (condition, in, out) ->
-                    out[0] =
-                        Ops.create(condition)
-                            .math
-                            .less(
-                                in[place(counter)].expect(TInt32.class),
-                                in[place(steps)].expect(TInt32.class))
-                            .asOutput(),
-                (graph, in, out) -> {
-                  System.arraycopy(in, 0, out, 0, in.length);
-                  Step step = new Step(Ops.create(graph).withDevice(scope.device()), out);
-                  body.accept(step);
-                  step.set(counter, step.tf.math.add(step.index, step.tf.constant(1)));
-                },
-                // the names of loops must be unique in a graph
-                scope.tf().scope().makeOpName(name));
-  }
-
-  private int place(Operand<?> tensor) {
-    Integer place = places.get(tensor.asOutput());
-    if (place == null) {
-      throw new IllegalArgumentException(tensor + " was not handed in to the loop");
-    }
-    return place;
-  }
-
-  /** Returns the value of a tensor after the last step. */
-  @SuppressWarnings("unchecked") // a tensor keeps its type in the loop
-  <T extends TType> Operand<T> result(Operand<T> tensor) {
-    return places.containsKey(tensor.asOutput()) ? (Operand<T>) results[place(tensor)] : tensor;
-  }
-
-  TensorList result(TensorList list) {
-    return new TensorList(result(list.handle()), list.elementShape());
-  }
-
-  /** One iteration of the loop, as seen by the code that builds the body. */
-  final class Step {
-    private final Ops tf;
-    private final Output<?>[] values;
-    private final Operand<TInt32> index;
-    private final Operand<TInt32> anyShape;
-
-    private Step(Ops tf, Output<?>[] values) {
-      this.tf = tf;
-      this.values = values;
-      this.index = get(counter);
-      this.anyShape = TensorList.anyShape(tf);
+    private LoopVariable(Merge<T> merge) {
+      this.merge = merge;
+      this.branches = scope.tf().switchCond(merge.output(), running);
     }
 
-    /** Returns the builder that adds operations to the loop body. */
-    Ops tf() {
-      return tf;
+    /** Returns the value at the start of an iteration. */
+    Operand<T> value() {
+      return branches.outputTrue();
     }
 
-    /** The number of steps before this one, 0 to T-1. */
-    Operand<TInt32> index() {
-      return index;
-    }
-
-    /** Returns the current value of a tensor. */
-    @SuppressWarnings("unchecked") // a tensor keeps its type in the loop
-    <T extends TType> Operand<T> get(Operand<T> tensor) {
-      return (Operand<T>) values[place(tensor)];
-    }
-
-    <T extends TType> void set(Operand<T> variable, Operand<T> value) {
-      values[place(variable)] = value.asOutput();
-    }
-
-    /** Appends an element to a list. */
-    void push(TensorList list, Operand<TFloat32> element) {
-      set(list.handle(), tf.tensorListPushBack(get(list.handle()), element));
-    }
-
-    /** Removes and returns the last element of a list. */
-    Operand<TFloat32> pop(TensorList list) {
-      TensorListPopBack<TFloat32> popped =
-          tf.tensorListPopBack(get(list.handle()), anyShape, TFloat32.class);
-      values[place(list.handle())] = popped.outputHandle();
-      return popped.tensor();
+    /** Sets the value for the next iteration, and returns the value after the loop. */
+    Operand<T> update(Operand<T> next) {
+      BackEdges.connect(scope.graph(), body.nextIteration(next), merge);
+      return scope.tf().exit(branches.outputFalse());
     }
   }
 }

@@ -32,7 +32,7 @@ public final class TrainingGraph {
       TextInput text,
       DropoutInput dropout,
       Operand<TFloat32> carry,
-      LanguageModel.Gradients gradients) {}
+      Prediction.Gradients gradients) {}
 
   /**
    * @param batch the number of streams in each minibatch, B
@@ -54,15 +54,17 @@ public final class TrainingGraph {
     this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
     this.weightDropout = WeightDropout.create(tf, regularization.dropouts(), shape);
     CellWeights weights = weightDropout.apply(tf, variables.weights());
+    LanguageModel model =
+        new LanguageModel(scope, shape, regularization.maxHiddenNorm(), weights, wiring);
     for (Shard shard : Shard.divide(batch, scope.shards())) {
-      replicas.add(replica(scope, shard, weights, wiring));
+      replicas.add(replica(tf, model, shard));
     }
     this.carry =
         replicas.stream()
             .map(Replica::carry)
             .reduce((above, below) -> tf.concat(List.of(above, below), tf.constant(0)))
             .orElseThrow();
-    LanguageModel.Gradients gradients =
+    Prediction.Gradients gradients =
         replicas.stream().map(Replica::gradients).reduce((a, b) -> a.plus(tf, b)).orElseThrow();
     this.loss = gradients.loss();
     Sgd sgd = new Sgd(tf, regularization.penalties().l2());
@@ -70,18 +72,16 @@ public final class TrainingGraph {
     this.descent = sgd.step(regularization.maxGradientNorm(), loss, learningRate);
   }
 
-  private Replica replica(GraphScope scope, Shard shard, CellWeights weights, Wiring wiring) {
-    TextInput text = TextInput.create(scope.tf(), shape.hidden());
-    DropoutInput dropout = DropoutInput.create(scope.tf(), regularization.dropouts(), shape);
-    LanguageModel model =
-        new LanguageModel(
-            scope, shape, regularization.maxHiddenNorm(), weights, wiring, text, dropout, true);
+  private Replica replica(Ops tf, LanguageModel model, Shard shard) {
+    TextInput text = TextInput.create(tf, shape.hidden());
+    DropoutInput dropout = DropoutInput.create(tf, regularization.dropouts(), shape);
+    Prediction prediction = model.predict(text, dropout);
     return new Replica(
         shard,
         text,
         dropout,
-        model.carry(),
-        model.gradients(regularization.penalties(), shard.fraction()));
+        prediction.carry(),
+        prediction.gradients(regularization.penalties(), shard.fraction()));
   }
 
   /**
@@ -104,10 +104,8 @@ public final class TrainingGraph {
         DropoutMasks.draw(random, counter, regularization.dropouts(), shape, batch);
     weightDropout.feed(run, masks);
     for (Replica replica : replicas) {
-      Shard shard = replica.shard();
-      Minibatch streams = shard.streams(minibatch);
-      replica.text().feed(run, streams, shard.rows(state));
-      replica.dropout().feed(run, shard.masks(masks), streams.inputs());
+      replica.text().feed(run, replica.shard(), minibatch, state);
+      replica.dropout().feed(run, replica.shard(), minibatch, masks);
     }
     run.scalar(learningRate, rate)
         .fetch(loss)

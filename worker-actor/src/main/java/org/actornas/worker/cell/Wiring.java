@@ -18,10 +18,8 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
    */
   List<List<Integer>> groups();
 
-  /** Passes the tensors of the architecture to a loop. */
-  void in(TimeLoop loop);
-
-  Values values(TimeLoop.Step step);
+  /** Returns the node values of one time step, which are empty at first. */
+  Values values(TimeLoop loop);
 
   /**
    * Returns the initial node gradients for backpropagating through one time step. The cell's output
@@ -30,7 +28,7 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
    *
    * @param dMean the gradient of the cell's output before norm clipping, [H, B]
    */
-  Gradients gradients(TimeLoop.Step step, Operand<TFloat32> dMean);
+  Gradients gradients(TimeLoop loop, Operand<TFloat32> dMean);
 
   /** The values of the nodes in one time step, [H, B] each. */
   interface Values {

@@ -78,14 +78,12 @@ final class ModelWeights {
   }
 
   private final class FedCell implements CellVariables {
-    private final Ops tf;
-    private final ArchitectureInput architecture;
-    private final Operand<TFloat32> matrices; // the matrices of nodes 1 to N-1, [N-1, H, C]
+    private final List<Operand<TInt32>> ids; // the edges into nodes 1 to N-1, scalars
+    private final List<Operand<TFloat32>> matrices = new ArrayList<>(); // of these edges, [H, C]
 
     FedCell(Ops tf, ArchitectureInput architecture) {
-      this.tf = tf;
-      this.architecture = architecture;
-      this.matrices = tf.resourceGather(edges, architecture.edges(), TFloat32.class);
+      this.ids = architecture.edges();
+      ids.forEach(id -> matrices.add(tf.resourceGather(edges, id, TFloat32.class)));
     }
 
     private Operand<TFloat32> value(BlockName block) {
@@ -96,9 +94,7 @@ final class ModelWeights {
     public CellWeights weights() {
       List<Operand<TFloat32>> byNode = new ArrayList<>();
       byNode.add(value(BlockName.RECURRENT));
-      if (shape.nodes() > 1) {
-        byNode.addAll(tf.unstack(matrices, shape.nodes() - 1L).output());
-      }
+      byNode.addAll(matrices);
       return new CellWeights(
           value(BlockName.EMBEDDING),
           value(BlockName.SOFTMAX_BIAS),
@@ -118,9 +114,8 @@ final class ModelWeights {
       sgd.add(variable(BlockName.INPUT), gradients.input());
       sgd.add(variable(BlockName.INPUT_BIAS), gradients.inputBias());
       sgd.add(variable(BlockName.RECURRENT), gradients.matrices().get(0));
-      if (shape.nodes() > 1) {
-        Operand<TFloat32> ofEdges = tf.stack(gradients.matrices().subList(1, shape.nodes()));
-        sgd.add(edges, architecture.edges(), matrices, ofEdges);
+      for (int i = 0; i < ids.size(); i++) {
+        sgd.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
       }
     }
   }

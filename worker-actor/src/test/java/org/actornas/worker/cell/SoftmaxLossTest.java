@@ -24,9 +24,9 @@ class SoftmaxLossTest {
       SoftmaxLoss.WithGradients loss =
           new SoftmaxLoss(
                   tf,
+                  SoftmaxLoss.Layer.of(
+                      tf, tf.constant(new float[][] {{0}, {other / 2}}), tf.constant(new float[2])),
                   tf.constant(new float[][] {{2}}),
-                  tf.constant(new float[][] {{0}, {other / 2}}),
-                  tf.constant(new float[2]),
                   tf.constant(new int[] {0}))
               .meanWithGradients(1);
       float p = (float) (1 / (1 + Math.exp(-other)));

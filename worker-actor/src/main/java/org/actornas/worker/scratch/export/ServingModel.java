@@ -11,6 +11,7 @@ import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.FixedArchitecture;
 import org.actornas.worker.cell.GraphScope;
 import org.actornas.worker.cell.LanguageModel;
+import org.actornas.worker.cell.Prediction;
 import org.actornas.worker.cell.TextInput;
 import org.actornas.worker.scratch.TrainedCell;
 import org.tensorflow.Graph;
@@ -100,19 +101,19 @@ final class ServingModel {
                     name,
                     tf.withName(name)
                         .constant(array.tensorShape(), DataBuffers.of(array.values()))));
-    LanguageModel model =
+    Prediction prediction =
         new LanguageModel(
-            scope,
-            trained.shape().sizes(),
-            trained.maxHiddenNorm(),
-            trained.shape().tensors(name -> Objects.requireNonNull(constants.get(name), name)),
-            new FixedArchitecture(trained.shape().cell()),
-            new TextInput(hidden, steps, timeMajor, timeMajor, state));
+                scope,
+                trained.shape().sizes(),
+                trained.maxHiddenNorm(),
+                trained.shape().tensors(name -> Objects.requireNonNull(constants.get(name), name)),
+                new FixedArchitecture(trained.shape().cell()))
+            .predict(new TextInput(hidden, steps, timeMajor, timeMajor, state));
 
     Operand<TInt32> vocabulary = tf.constant(trained.shape().sizes().vocabulary());
     Operand<TFloat32> byStep = // [T, B, V]
         tf.reshape(
-            tf.nn.logSoftmax(model.softmax().logits()),
+            tf.nn.logSoftmax(prediction.softmax().logits()),
             tf.stack(List.of(steps, tf.constant(-1), vocabulary)));
     return Signature.builder(Signature.DEFAULT_KEY)
         .methodName("tensorflow/serving/predict")
@@ -126,7 +127,8 @@ final class ServingModel {
         .output(
             NEXT_STATE,
             // Reshape to restore the static shape, which TensorFlow loses in the time loop.
-            tf.withName(NEXT_STATE).reshape(model.carry(), tf.constant(new int[] {-1, hidden})))
+            tf.withName(NEXT_STATE)
+                .reshape(prediction.carry(), tf.constant(new int[] {-1, hidden})))
         .build();
   }
 
