@@ -1,4 +1,4 @@
-/** Sessions and devices of the TensorFlow runtime. */
+/** Access to the TensorFlow runtime: sessions, devices, and functions that only its C API has. */
 @NullMarked
 package org.actornas.tensorflow;
 

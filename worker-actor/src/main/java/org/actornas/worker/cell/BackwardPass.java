@@ -46,8 +46,7 @@ final class BackwardPass {
     ForwardPass.Trace trace = forward.replay(loop);
 
     // The gradient of h_t comes from step t+1 and from the output.
-    LoopVariable<TFloat32> fromNext =
-        loop.variable(cell.scope().tf().zerosLike(cell.transpose(forward.carry())));
+    LoopVariable<TFloat32> fromNext = loop.variable(cell.scope().tf().zerosLike(forward.last()));
     Operand<TFloat32> dState =
         body.math.add(fromNext.value(), loop.current(cell.transposeSteps(dStates)));
     Wiring.Gradients gradients =
@@ -79,7 +78,7 @@ final class BackwardPass {
     }
   }
 
-  /** Returns the gradients of the values of nodes 0 to N-1, [T, H, B] each. */
+  /** Records the gradients of the values of nodes 0 to N-1, [T, H, B] each. */
   Sequences valueGradients() {
     return loop.collect(List.copyOf(dValues.values()));
   }
@@ -95,7 +94,7 @@ final class BackwardPass {
     List<Operand<TFloat32>> dzByToken = new ArrayList<>(); // by group, [T*B, k C] each
     SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
     for (int group = 0; group < dz.size(); group++) {
-      // The groups take turns, so that each copy is still in the cache when it is read.
+      // Copy one group at a time, so that its product is likely to find the copy in the cache.
       Ops inTurn =
           tf.withControlDependencies(
               group == 0 ? dzByStep.list().handle() : dzByToken.get(group - 1));

@@ -62,8 +62,8 @@ final class ChoiceGradients {
             input, product(previous, tf.expandDims(cell.matrices().get(0), tf.constant(0))));
     List<Operand<TFloat32>> rows = new ArrayList<>(List.of(of(0, z, previous)));
     for (int node = 1; node < nodes; node++) {
-      Operand<TFloat32> read = first(values, 0, node);
-      rows.add(of(node, product(read, first(edges, node * (node - 1) / 2, node)), read));
+      Operand<TFloat32> read = slice(values, 0, node);
+      rows.add(of(node, product(read, slice(edges, node * (node - 1) / 2, node)), read));
     }
     return tf.concat(rows, tf.constant(0));
   }
@@ -77,7 +77,7 @@ final class ChoiceGradients {
    * @return a row for each parent and a column for each activation, [k, 4]
    */
   private Operand<TFloat32> of(int node, Operand<TFloat32> z, Operand<TFloat32> parents) {
-    Operand<TFloat32> dv = first(dValues, node, 1); // [1, T*B, H]
+    Operand<TFloat32> dv = slice(dValues, node, 1); // [1, T*B, H]
     List<Operand<TFloat32>> parts =
         List.copyOf(tf.split(tf.constant(2), z, (long) cell.equations().parts()).output());
     List<Operand<TFloat32>> columns = new ArrayList<>();
@@ -92,7 +92,7 @@ final class ChoiceGradients {
   }
 
   /** Returns {@code count} matrices, starting at index {@code begin}. */
-  private Operand<TFloat32> first(Operand<TFloat32> matrices, int begin, int count) {
+  private Operand<TFloat32> slice(Operand<TFloat32> matrices, int begin, int count) {
     return tf.slice(
         matrices, tf.constant(new int[] {begin, 0, 0}), tf.constant(new int[] {count, -1, -1}));
   }

@@ -12,7 +12,9 @@ import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.types.TFloat32;
 
-/** Scores a cell on a minibatch, and computes how the loss depends on each of its decisions. */
+/**
+ * Scores a cell on a minibatch, and computes how the loss depends on each of the cell's decisions.
+ */
 public final class ChoiceGraph {
   private final int hidden;
   private final List<Replica> replicas = new ArrayList<>();

@@ -100,25 +100,25 @@ final class ForwardPass {
     return stateMask == null ? state : in.tf().math.mul(state, in.invariant(stateMask));
   }
 
-  /** Returns the hidden state after the last time step, h_T: [B, H]. */
-  Operand<TFloat32> carry() {
-    return cell.transpose(last);
+  /** Returns the hidden state after the last time step, h_T: [H, B]. */
+  Operand<TFloat32> last() {
+    return last;
   }
 
-  /** Returns the hidden states h_1 to h_T, [T, B, H]. */
+  /** Records the hidden states h_1 to h_T, [T, B, H]. */
   Operand<TFloat32> states() {
     return cell.transposeSteps(loop.collect(List.of(state.state())).get(cell.scope().tf(), 0));
   }
 
   /**
-   * Returns each group's input to its matrix product, [T, H, B]. For the first group, this is
+   * Records each group's input to its matrix product, [T, H, B]. For the first group, this is
    * h_{t-1} after dropout.
    */
   Sequences parents() {
     return loop.collect(parents);
   }
 
-  /** Returns the values of nodes 0 to N-1, [T, H, B] each. */
+  /** Records the values of nodes 0 to N-1, [T, H, B] each. */
   Sequences values() {
     return loop.collect(nodes.values().stream().map(NodeEquations.Value::value).toList());
   }
@@ -128,7 +128,7 @@ final class ForwardPass {
     return steps;
   }
 
-  /** Returns the intermediate values as tensors of a backward loop's body. */
+  /** Records the intermediate values, and returns them as tensors of a backward loop's body. */
   Trace replay(TimeLoop backward) {
     List<Operand<TFloat32>> needed = new ArrayList<>(List.of(state.state(), state.scale()));
     nodes.values().forEach(node -> needed.addAll(node.intermediates().all()));

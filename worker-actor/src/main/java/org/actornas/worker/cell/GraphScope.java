@@ -9,11 +9,10 @@ import org.tensorflow.op.Ops;
 /**
  * The graph and the device for a part of the model.
  *
- * @param device the device on which new operations are placed
  * @param tf the builder that adds operations to the graph and places them on the device
  * @param cpuThreads how many operations the CPU can run at once; 1 if the device is a GPU
  */
-public record GraphScope(Graph graph, DeviceSpec device, Ops tf, int cpuThreads) {
+public record GraphScope(Graph graph, Ops tf, int cpuThreads) {
   /** Each shard needs a copy of the graph and memory for its gradients. */
   private static final int MAX_SHARDS = 4;
 
@@ -25,10 +24,7 @@ public record GraphScope(Graph graph, DeviceSpec device, Ops tf, int cpuThreads)
             .deviceIndex(device.isGpu() ? device.index() : 0)
             .build();
     return new GraphScope(
-        graph,
-        spec,
-        Ops.create(graph).withDevice(spec),
-        device.isGpu() ? 1 : session.interOpThreads());
+        graph, Ops.create(graph).withDevice(spec), device.isGpu() ? 1 : session.interOpThreads());
   }
 
   /** Returns the number of {@linkplain Shard shards} into which a model divides a minibatch. */
@@ -38,6 +34,6 @@ public record GraphScope(Graph graph, DeviceSpec device, Ops tf, int cpuThreads)
 
   /** Returns a scope that prefixes operation names with {@code name}. */
   public GraphScope named(String name) {
-    return new GraphScope(graph, device, tf.withSubScope(name), cpuThreads);
+    return new GraphScope(graph, tf.withSubScope(name), cpuThreads);
   }
 }

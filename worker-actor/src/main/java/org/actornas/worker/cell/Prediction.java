@@ -67,7 +67,7 @@ public final class Prediction {
 
   /** The hidden state after the last time step, h_T: [B, H]. */
   public Operand<TFloat32> carry() {
-    return forward.carry();
+    return recurrence.transpose(forward.last());
   }
 
   /** Returns the softmax layer, which predicts the next tokens from the cell's outputs. */

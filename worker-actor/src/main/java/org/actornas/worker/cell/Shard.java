@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * A range of a minibatch's streams. Streams do not depend on each other, so several threads can
- * each compute one shard.
+ * each compute one shard. A shard that has all streams returns arrays without copying them.
  *
  * @param from the first stream of the shard
  * @param to the stream after the last one
@@ -36,12 +36,18 @@ record Shard(int from, int to, int batch) {
 
   /** Returns this shard's rows of a row-major matrix that has one row per stream. */
   float[] rows(float[] matrix) {
+    if (streams() == batch) {
+      return matrix;
+    }
     int columns = matrix.length / batch;
     return Arrays.copyOfRange(matrix, from * columns, to * columns);
   }
 
-  /** Returns this shard's tokens of a minibatch's tokens, [T*B]. */
+  /** Returns this shard's columns of a time-major [T, B] array. */
   int[] tokens(int[] timeMajor) {
+    if (streams() == batch) {
+      return timeMajor;
+    }
     int steps = timeMajor.length / batch;
     int streams = streams();
     int[] tokens = new int[steps * streams];

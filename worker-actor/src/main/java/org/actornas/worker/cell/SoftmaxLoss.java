@@ -30,11 +30,15 @@ public final class SoftmaxLoss {
    *
    * @param decoder the matrix D, [V, H]
    * @param bias the bias b, [V]
-   * @param joined both side by side, [V, H+1]
+   * @param joined the matrix {@code [D, b]^T}, [H+1, V]. For small H, a product with this copy is
+   *     faster than one that transposes D itself
    */
   record Layer(Operand<TFloat32> decoder, Operand<TFloat32> bias, Operand<TFloat32> joined) {
     static Layer of(Ops tf, Operand<TFloat32> decoder, Operand<TFloat32> bias) {
-      return new Layer(decoder, bias, withColumn(tf, decoder, bias));
+      List<Operand<TFloat32>> parts =
+          List.of(
+              tf.linalg.transpose(decoder, tf.array(1, 0)), tf.expandDims(bias, tf.constant(0)));
+      return new Layer(decoder, bias, MatrixAxis.rows(tf).join(parts));
     }
   }
 
@@ -42,13 +46,10 @@ public final class SoftmaxLoss {
     this.tf = tf;
     this.layer = layer;
     this.outputs = outputs;
-    this.outputsAndOne = withColumn(tf, outputs, tf.fill(tf.shape(targets), tf.constant(1f)));
+    Operand<TFloat32> ones =
+        tf.fill(tf.stack(List.of(tf.size(targets), tf.constant(1))), tf.constant(1f));
+    this.outputsAndOne = MatrixAxis.columns(tf).join(List.of(outputs, ones));
     this.targets = targets;
-  }
-
-  private static Operand<TFloat32> withColumn(
-      Ops tf, Operand<TFloat32> matrix, Operand<TFloat32> column) {
-    return MatrixAxis.columns(tf).join(List.of(matrix, tf.expandDims(column, tf.constant(1))));
   }
 
   /** Returns the logits {@code o D^T + b}, with shape [T*B, V]. */
@@ -62,7 +63,7 @@ public final class SoftmaxLoss {
    * a pass over the logits. It is faster than {@link #logits} for a whole minibatch.
    */
   private Operand<TFloat32> fusedLogits(Operand<TFloat32> left) {
-    return tf.linalg.matMul(left, layer.joined(), MatMul.transposeB(true));
+    return tf.linalg.matMul(left, layer.joined());
   }
 
   /** Returns the total loss of all targets, as a scalar. */
@@ -130,11 +131,15 @@ public final class SoftmaxLoss {
     List<Output<TFloat32>> observed =
         tf.splitV(scaled, tf.array(-1, 1), tf.constant(1), 2L).output();
     Operand<TInt32> rows = tf.expandDims(targets, tf.constant(1));
+    Operand<TFloat32> dDecoder =
+        tf.tensorScatterNdSub(
+            tf.linalg.transpose(predicted.get(0), tf.array(1, 0)), rows, observed.get(0));
+    // The backward pass waits for the decoder's gradient. Otherwise TensorFlow may run that long
+    // product last, while the other threads are idle.
     return new WithGradients(
         tf.math.mul(total(p), share),
-        tf.math.mul(dOutputs, share),
-        tf.tensorScatterNdSub(
-            tf.linalg.transpose(predicted.get(0), tf.array(1, 0)), rows, observed.get(0)),
+        tf.withControlDependencies(dDecoder).math.mul(dOutputs, share),
+        dDecoder,
         tf.tensorScatterNdSub(flat(predicted.get(1)), rows, flat(observed.get(1))));
   }
 

@@ -18,9 +18,11 @@ import org.tensorflow.types.family.TType;
  * loop.
  *
  * <p>The tape is a list with one tuple per time step. TensorFlow calls such a tuple an optional. A
- * tuple refers to its tensors, so recording copies nothing, and takes two operations however many
- * tensors there are. The Java API has no class for the tuples' type, {@code DT_VARIANT}. Operations
- * that name this type are therefore built by hand.
+ * tuple refers to its tensors, so recording copies nothing. The number of operations does not
+ * depend on the number of tensors.
+ *
+ * <p>The Java API has no class for the tuples' type, {@code DT_VARIANT}. Operations that name this
+ * type are therefore built by hand.
  */
 final class Tape {
   private final List<Output<TFloat32>> recorded;
@@ -67,7 +69,8 @@ final class Tape {
   Operand<TFloat32> replay(Operand<TFloat32> tensor) {
     int index = recorded.indexOf(tensor.asOutput());
     if (index < 0) {
-      throw new IllegalArgumentException(tensor + " is not on the tape");
+      throw new IllegalArgumentException(
+          tensor + " is not on the tape. Pass it to the constructor.");
     }
     return replayed.output(index);
   }

@@ -52,10 +52,14 @@ final class TimeLoop {
     this.frame = tf.scope().makeOpName("frame"); // unique in the graph
     this.steps = steps;
     this.backward = backward;
+    Operand<TInt32> zero = tf.constant(0);
     Operand<TInt32> stride = tf.constant(backward ? -1 : 1);
-    Merge<TInt32> counter = enter(backward ? tf.math.add(steps, stride) : tf.constant(0));
-    Operand<TInt32> end = backward ? tf.constant(-1) : steps;
-    this.running = tf.loopCond(tf.math.notEqual(counter.output(), invariant(end)));
+    Merge<TInt32> counter = enter(backward ? tf.math.add(steps, stride) : zero);
+    this.running =
+        tf.loopCond(
+            backward
+                ? tf.math.greaterEqual(counter.output(), invariant(zero))
+                : tf.math.less(counter.output(), invariant(steps)));
     LoopVariable<TInt32> step = new LoopVariable<>(counter);
     this.time = step.value();
     // This dependency puts operations without inputs into the loop, and stops them at its end.

@@ -24,8 +24,8 @@ import org.tensorflow.proto.StepStats;
  * trains and evaluates any architecture of the search space.
  *
  * <p>Close the model to free its native memory. All weights are zero until you {@link #write} them.
- * Only one thread may train and write at a time. Results are bit-for-bit reproducible, given the
- * same weights, calls and thread count.
+ * Only one thread may use the model at a time. Results are bit-for-bit reproducible, given the same
+ * weights, calls and thread count.
  */
 public final class SharedModel implements AutoCloseable {
   private final ModelSettings settings;

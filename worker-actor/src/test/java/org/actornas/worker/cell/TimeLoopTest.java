@@ -86,9 +86,9 @@ class TimeLoopTest {
     assertThat(value(replayed.get(tf, 1))).containsExactly(1, 2, 3);
   }
 
-  /** TensorFlow would overflow the native stack if it freed the tape's steps recursively. */
+  /** If the tape were a linked list, TensorFlow would overflow the native stack to free it. */
   @Test
-  void a_failed_run_frees_a_long_tape() {
+  void a_failed_run_with_a_long_tape_does_not_crash_the_process() {
     Operand<TInt32> steps = tf.constant(50_000);
     TimeLoop forward = TimeLoop.forward(scope, steps);
     TimeLoop backward = TimeLoop.backward(scope, steps);
