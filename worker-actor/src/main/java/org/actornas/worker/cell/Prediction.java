@@ -95,10 +95,12 @@ public final class Prediction {
    */
   Gradients gradients(Penalties penalties, float fraction) {
     SoftmaxLoss.WithGradients loss = softmax.meanWithGradients(fraction);
-    BackwardPass.Gradients cell =
-        new BackwardPass(
-                recurrence, forward, statesGradient(loss.dOutputs(), penalties.times(fraction)))
-            .weightGradients();
+    // The backward pass waits for the decoder's gradient. Otherwise TensorFlow may run that long
+    // product last, while the other threads are idle.
+    Operand<TFloat32> dOutputs =
+        tf.withControlDependencies(loss.dDecoder()).identity(loss.dOutputs());
+    Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
+    BackwardPass.Gradients cell = new BackwardPass(recurrence, forward, dStates).weightGradients();
     Operand<TFloat32> dz = cell.projection(); // [T*B, C]
     Operand<TFloat32> dEmbedding =
         shape.tied() ? loss.dDecoder() : tf.zerosLike(weights.embedding());

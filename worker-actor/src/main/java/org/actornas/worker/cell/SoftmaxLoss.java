@@ -131,15 +131,11 @@ public final class SoftmaxLoss {
     List<Output<TFloat32>> observed =
         tf.splitV(scaled, tf.array(-1, 1), tf.constant(1), 2L).output();
     Operand<TInt32> rows = tf.expandDims(targets, tf.constant(1));
-    Operand<TFloat32> dDecoder =
-        tf.tensorScatterNdSub(
-            tf.linalg.transpose(predicted.get(0), tf.array(1, 0)), rows, observed.get(0));
-    // The backward pass waits for the decoder's gradient. Otherwise TensorFlow may run that long
-    // product last, while the other threads are idle.
     return new WithGradients(
         tf.math.mul(total(p), share),
-        tf.withControlDependencies(dDecoder).math.mul(dOutputs, share),
-        dDecoder,
+        tf.math.mul(dOutputs, share),
+        tf.tensorScatterNdSub(
+            tf.linalg.transpose(predicted.get(0), tf.array(1, 0)), rows, observed.get(0)),
         tf.tensorScatterNdSub(flat(predicted.get(1)), rows, flat(observed.get(1))));
   }
 
