@@ -2,6 +2,7 @@ package org.actornas.controller.policy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.actornas.controller.policy.Variables.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.Session;
@@ -32,25 +33,23 @@ final class Adam {
   /**
    * Adds the step to the graph.
    *
-   * @param learned the variables that the step changes
-   * @param gradients the gradient of each of these variables, in the same order
+   * @param gradients the gradient of each variable that the step changes
    * @param loss a scalar. The step is taken only if the loss is finite
    */
   Adam(
       Ops tf,
       Variables variables,
-      List<Variable> learned,
-      List<? extends Operand<TFloat32>> gradients,
+      Map<Variable, Operand<TFloat32>> gradients,
       Operand<TFloat32> loss,
       float learningRate) {
     this.beta1Power = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
     this.beta2Power = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
     List<Operand<TFloat32>> halfSquares = new ArrayList<>();
-    gradients.forEach(gradient -> halfSquares.add(tf.nn.l2Loss(gradient)));
+    gradients.values().forEach(gradient -> halfSquares.add(tf.nn.l2Loss(gradient)));
     this.gradientNorm = tf.math.sqrt(tf.math.mul(tf.constant(2f), tf.math.addN(halfSquares)));
     this.taken = tf.math.logicalAnd(tf.math.isFinite(gradientNorm), tf.math.isFinite(loss));
-    for (int i = 0; i < learned.size(); i++) {
-      Variable variable = learned.get(i);
+    for (Map.Entry<Variable, Operand<TFloat32>> gradient : gradients.entrySet()) {
+      Variable variable = gradient.getKey();
       steps.add(
           tf.train.resourceApplyAdam(
               variable.handle(),
@@ -67,7 +66,7 @@ final class Adam {
               tf.constant(BETA_2),
               tf.constant(EPSILON),
               // if "taken" is false, this output is absent and TensorFlow skips the step
-              tf.switchCond(gradients.get(i), taken).outputTrue()));
+              tf.switchCond(gradient.getValue(), taken).outputTrue()));
     }
   }
 

@@ -1,6 +1,6 @@
 package org.actornas.controller.policy;
 
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.actornas.controller.policy.Variables.Variable;
 import org.tensorflow.Operand;
@@ -29,15 +29,12 @@ import org.tensorflow.types.TFloat32;
 record AutoencodeDecoder(
     Variable context, Variable recurrent, Variable bias, Variable output, Variable outputBias) {
 
-  /** The name of the recurrent weights, which are unused if only one decision is reconstructed. */
-  static final String RECURRENT = "decoder-recurrent";
-
   static AutoencodeDecoder add(Variables variables, DecisionLayout layout, int hidden) {
     int gates = 4 * hidden;
     int steps = layout.decisions() - 1;
     return new AutoencodeDecoder(
         variables.add("decoder-context", Shape.of(hidden, gates)),
-        variables.add(RECURRENT, Shape.of(hidden, gates)),
+        variables.add("decoder-recurrent", Shape.of(hidden, gates)),
         variables.add("decoder-bias", Shape.of(gates)),
         variables.add("decoder-output", Shape.of(steps, hidden, layout.width())),
         variables.add(
@@ -53,12 +50,8 @@ record AutoencodeDecoder(
     Lstm lstm = new Lstm(tf, recurrent.value());
     Operand<TFloat32> projected =
         tf.math.add(tf.linalg.matMul(finalHidden, context.value()), bias.value());
-    Lstm.State state = lstm.first(projected);
-    List<Operand<TFloat32>> hidden = new ArrayList<>(List.of(state.hidden()));
-    for (int step = 1; step < layout.decisions() - 1; step++) {
-      state = lstm.next(projected, state);
-      hidden.add(state.hidden());
-    }
+    List<Operand<TFloat32>> hidden =
+        lstm.unroll(Collections.nCopies(layout.decisions() - 1, projected));
     return OutputLayers.plain(tf, layout, output, outputBias).logits(tf.stack(hidden));
   }
 }

@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -19,7 +18,6 @@ import org.tensorflow.Session;
 import org.tensorflow.Tensor;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.Gradients;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.op.core.ReduceSum;
 import org.tensorflow.op.core.Squeeze;
@@ -95,16 +93,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
             tf.math.mul(
                 tf.constant(RECONSTRUCTION),
                 tf.math.mean(likelihoods, tf.constant(new int[] {0, 1}))));
-    List<Variable> learned = variables.all();
-    Gradients gradients = tf.gradients(loss, learned.stream().map(Variable::value).toList());
-    this.adam =
-        new Adam(
-            tf,
-            variables,
-            learned,
-            IntStream.range(0, learned.size()).mapToObj(i -> gradients.<TFloat32>dy(i)).toList(),
-            loss,
-            LEARNING_RATE);
+    this.adam = new Adam(tf, variables, variables.gradients(loss), loss, LEARNING_RATE);
 
     List<Operand<TInt32>> path = new ArrayList<>();
     Operand<TFloat32> point = embedding;

@@ -1,5 +1,7 @@
 package org.actornas.controller.policy;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Split;
@@ -42,6 +44,21 @@ record Lstm(Ops tf, Operand<TFloat32> recurrent) {
         gates,
         tf.math.add(
             tf.math.mul(gates.forget, previous.cell), tf.math.mul(gates.input, gates.candidate)));
+  }
+
+  /**
+   * Runs the LSTM from the zero state, and returns the hidden state of each step.
+   *
+   * @param projected the projected input of each step, [R, 4H] each; must not be empty
+   */
+  List<Operand<TFloat32>> unroll(List<? extends Operand<TFloat32>> projected) {
+    State state = first(projected.get(0));
+    List<Operand<TFloat32>> hidden = new ArrayList<>(List.of(state.hidden));
+    for (Operand<TFloat32> input : projected.subList(1, projected.size())) {
+      state = next(input, state);
+      hidden.add(state.hidden);
+    }
+    return hidden;
   }
 
   private State state(Gates gates, Operand<TFloat32> cell) {

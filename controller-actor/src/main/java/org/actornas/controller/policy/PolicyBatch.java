@@ -17,25 +17,17 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * The inputs of {@link PolicyTrainingGraph}: R architectures of D decisions. A batch holds either K
- * sampled architectures or M remembered ones (from the memory buffer).
+ * The inputs of {@link TeacherForcing}: R architectures of D decisions.
  *
  * @param inputs the index of the embedding row that the LSTM reads at each step, [D, R]
  * @param decisions the choice that was made at each step, [D, R]
- * @param advantages each architecture's advantage divided by K, [R]. The values are 0 in a
- *     remembered batch
- * @param sampled the weights for averaging over sampled architectures, [R]. They are 1 / K in a
- *     sampled batch, and otherwise 0
- * @param remembered the weights for averaging over remembered architectures, [R]. They are 1 / M in
- *     a remembered batch, and otherwise 0
+ * @param weights the weight 1 / R of each architecture in a mean, [R]
  */
 record PolicyBatch(
     DecisionLayout layout,
     Placeholder<TInt32> inputs,
     Placeholder<TInt32> decisions,
-    Placeholder<TFloat32> advantages,
-    Placeholder<TFloat32> sampled,
-    Placeholder<TFloat32> remembered) {
+    Placeholder<TFloat32> weights) {
 
   /** Adds the placeholders to the graph. */
   static PolicyBatch add(Ops tf, DecisionLayout layout) {
@@ -46,8 +38,6 @@ record PolicyBatch(
         layout,
         tf.placeholder(TInt32.class, matrix),
         tf.placeholder(TInt32.class, matrix),
-        tf.placeholder(TFloat32.class, vector),
-        tf.placeholder(TFloat32.class, vector),
         tf.placeholder(TFloat32.class, vector));
   }
 
@@ -60,13 +50,13 @@ record PolicyBatch(
    */
   <T> T run(
       Session session,
-      Rows rows,
+      List<Architecture> architectures,
       BiConsumer<Session.Runner, List<Tensor>> request,
       Function<Result, T> read) {
     List<Tensor> fed = new ArrayList<>();
     try {
       Session.Runner runner = session.runner();
-      feed(runner, rows, fed);
+      feed(runner, architectures, fed);
       request.accept(runner, fed);
       try (Result result = runner.run()) {
         return read.apply(result);
@@ -76,52 +66,20 @@ record PolicyBatch(
     }
   }
 
-  private void feed(Session.Runner runner, Rows rows, List<Tensor> fed) {
-    int count = rows.architectures().size();
-    int[] decisionsOf = layout.decisionsOf(rows.architectures(), count);
-    float[] advantageOf = new float[count];
-    for (int row = 0; row < rows.advantages().length; row++) {
-      advantageOf[row] = rows.advantages()[row] / count;
-    }
-    float[] share = new float[count];
-    Arrays.fill(share, 1f / count);
-    float[] none = new float[count];
+  private void feed(Session.Runner runner, List<Architecture> architectures, List<Tensor> fed) {
+    int count = architectures.size();
+    int[] decisionsOf = layout.decisionsOf(architectures, count);
+    float[] shares = new float[count];
+    Arrays.fill(shares, 1f / count);
 
     Shape matrix = Shape.of(layout.decisions(), count);
-    Shape vector = Shape.of(count);
     feed(runner, inputs, Tensors.of(matrix, layout.inputsOf(decisionsOf, count)), fed);
     feed(runner, decisions, Tensors.of(matrix, decisionsOf), fed);
-    feed(runner, advantages, Tensors.of(vector, advantageOf), fed);
-    feed(runner, sampled, Tensors.of(vector, rows.areRemembered() ? none : share), fed);
-    feed(runner, remembered, Tensors.of(vector, rows.areRemembered() ? share : none), fed);
+    feed(runner, weights, Tensors.of(Shape.of(count), shares), fed);
   }
 
   static void feed(Session.Runner runner, Operand<?> placeholder, Tensor tensor, List<Tensor> fed) {
     fed.add(tensor);
     runner.feed(placeholder, tensor);
-  }
-
-  /**
-   * The architectures for one run of the graph.
-   *
-   * @param advantages the advantage of each sampled architecture; empty if the architectures come
-   *     from the memory buffer
-   */
-  @SuppressWarnings("ArrayRecordComponent")
-  record Rows(List<Architecture> architectures, float[] advantages, boolean areRemembered) {
-
-    static Rows remembered(List<Architecture> architectures) {
-      return new Rows(architectures, new float[0], true);
-    }
-
-    static Rows sampled(List<Architecture> architectures, float[] advantages) {
-      if (architectures.isEmpty() || architectures.size() != advantages.length) {
-        throw new IllegalArgumentException(
-            "an update takes at least one sampled architecture and an advantage for each, but has "
-                + "%d architectures and %d advantages"
-                    .formatted(architectures.size(), advantages.length));
-      }
-      return new Rows(architectures, advantages, false);
-    }
   }
 }

@@ -3,8 +3,9 @@ package org.actornas.controller.policy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.controller.policy.PolicyBatch.Rows;
-import org.actornas.controller.policy.PolicyTrainingGraph.Reconstruction;
+import org.actornas.controller.policy.PolicyTrainingGraph.Experience;
+import org.actornas.controller.policy.ReconstructionGraph.Reconstruction;
+import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -26,7 +27,7 @@ public final class PolicyNetwork implements AutoCloseable {
   private final Variables variables;
   private final SamplingGraph sampling;
   private final PolicyTrainingGraph training;
-  private final boolean remembers;
+  private final Optional<ReconstructionGraph> memory; // empty without a reconstruction loss
   private long version;
 
   /** The result of {@link #reconstruct}, cached for the next update. */
@@ -42,13 +43,18 @@ public final class PolicyNetwork implements AutoCloseable {
       SessionSettings sessionSettings,
       AuxiliaryTask auxiliary) {
     this.graph = graph;
-    this.remembers = auxiliary == AuxiliaryTask.RECONSTRUCTION;
     Ops tf = Ops.create(graph);
     DecisionLayout layout = new DecisionLayout(space);
     this.variables = new Variables(tf);
     PolicyVariables policy = PolicyVariables.add(variables, layout, settings.hidden());
     this.sampling = new SamplingGraph(tf, layout, settings, policy, random);
-    this.training = new PolicyTrainingGraph(tf, layout, settings, variables, policy, auxiliary);
+    this.memory =
+        auxiliary == AuxiliaryTask.RECONSTRUCTION
+            ? Optional.of(new ReconstructionGraph(tf, layout, settings, variables, policy))
+            : Optional.empty();
+    List<Variable> reconstructing = memory.map(ReconstructionGraph::variables).orElse(List.of());
+    this.training =
+        new PolicyTrainingGraph(tf, layout, settings, variables, policy, auxiliary, reconstructing);
     this.session = sessionSettings.sequential().open(graph);
   }
 
@@ -119,7 +125,7 @@ public final class PolicyNetwork implements AutoCloseable {
       List<Architecture> sampled, float[] advantages, List<Architecture> remembered) {
     PolicyUpdate update =
         training.update(
-            session, version + 1, Rows.sampled(sampled, advantages), reconstruction(remembered));
+            session, version + 1, new Experience(sampled, advantages), reconstruction(remembered));
     prepared = Optional.empty();
     if (update.applied()) {
       version++;
@@ -135,9 +141,9 @@ public final class PolicyNetwork implements AutoCloseable {
    */
   public void reconstruct(List<Architecture> remembered) {
     prepared =
-        remembers && !remembered.isEmpty()
-            ? Optional.of(new Prepared(remembered, training.reconstruct(session, remembered)))
-            : Optional.empty();
+        memory
+            .filter(unused -> !remembered.isEmpty())
+            .map(each -> new Prepared(remembered, each.reconstruct(session, remembered)));
   }
 
   private Optional<Reconstruction> reconstruction(List<Architecture> remembered) {
@@ -151,7 +157,7 @@ public final class PolicyNetwork implements AutoCloseable {
   Map<String, float[]> gradients(
       List<Architecture> sampled, float[] advantages, List<Architecture> remembered) {
     return training.gradients(
-        session, Rows.sampled(sampled, advantages), reconstruction(remembered));
+        session, new Experience(sampled, advantages), reconstruction(remembered));
   }
 
   /**

@@ -14,8 +14,7 @@ import org.tensorflow.types.TFloat32;
  * the tensor shapes.
  *
  * @param tf the API that adds operations to the graph
- * @param weights the weight of each row, [R]. It is 1/M for a row from the memory buffer, and
- *     otherwise 0. If M is 0, the loss is 0
+ * @param weights the weight 1 / M of each architecture, [R], where R = M
  */
 record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
 
@@ -40,8 +39,8 @@ record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
    *
    * <p>Because p is at most 1, the loss of a decision with C choices cannot fall below {@code log(e
    * + C - 1) - 1}, and its gradient is weak. Teacher forcing starts from the zero state with the
-   * first decision as input, as in their code; see {@link PolicyTrainingGraph}. Unlike this class,
-   * their code uses different embedding rows for this loss and for sampling.
+   * first decision as input, as in their code; see {@link TeacherForcing#restartedHidden}. Unlike
+   * this class, their code uses different embedding rows for this loss and for sampling.
    *
    * @param policy the policy's distributions, [D, R, C]
    * @param oneHot the decisions, [D, R, C]

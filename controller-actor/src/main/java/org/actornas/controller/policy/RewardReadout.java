@@ -28,15 +28,13 @@ record RewardReadout(Variable output, Variable outputBias) {
   }
 
   /**
-   * Computes the mean squared error over K sampled architectures, scaled by {@link #WEIGHT}.
+   * Computes the mean squared error over R sampled architectures, scaled by {@link #WEIGHT}.
    * Expanding the square gives a constant term {@code advantage^2}, which is left out because it
    * has no gradient.
    *
-   * @param hidden the final hidden state for each of the R architectures in the batch, [R, H]
-   * @param advantages each architecture's advantage divided by K, [R]. The value is 0 for an
-   *     architecture from the memory buffer
-   * @param weights each architecture's weight in the mean, [R]. It is 1 / K for a sampled
-   *     architecture, and 0 for one from the memory buffer
+   * @param hidden the final hidden state of each architecture, [R, H]
+   * @param advantages each architecture's advantage divided by R, [R]
+   * @param weights each architecture's weight 1 / R in the mean, [R]
    */
   Operand<TFloat32> loss(
       Ops tf, Operand<TFloat32> hidden, Operand<TFloat32> advantages, Operand<TFloat32> weights) {

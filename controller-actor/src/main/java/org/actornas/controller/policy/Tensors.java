@@ -18,6 +18,10 @@ final class Tensors {
     return TInt32.tensorOf(shape, DataBuffers.of(values, true, false));
   }
 
+  static float scalar(Tensor tensor) {
+    return ((TFloat32) tensor).getFloat();
+  }
+
   static float[] floats(Tensor tensor) {
     float[] values = new float[Math.toIntExact(tensor.size())];
     tensor.asRawTensor().data().asFloats().read(values);

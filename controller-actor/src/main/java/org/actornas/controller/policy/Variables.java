@@ -1,18 +1,23 @@
 package org.actornas.controller.policy;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.tensorflow.Graph;
+import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.AssignVariableOp;
+import org.tensorflow.op.core.Gradients;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.op.core.VarHandleOp;
 import org.tensorflow.types.TFloat32;
@@ -60,9 +65,22 @@ final class Variables {
     return variable;
   }
 
-  /** All variables, in the order in which they were added. */
-  List<Variable> all() {
-    return List.copyOf(variables.values());
+  /**
+   * Adds the gradients of a scalar loss to the graph. The result has only the variables that affect
+   * the loss, because TensorFlow rejects the gradient of any other variable.
+   */
+  Map<Variable, Operand<TFloat32>> gradients(Operand<TFloat32> loss) {
+    Set<GraphOperation> upstream = ((Graph) loss.env()).subgraphTo(Set.of(loss));
+    List<Variable> affecting =
+        variables.values().stream().filter(each -> upstream.contains(each.value().op())).toList();
+    Map<Variable, Operand<TFloat32>> gradients = new LinkedHashMap<>();
+    if (!affecting.isEmpty()) {
+      Gradients all = tf.gradients(loss, affecting.stream().map(Variable::value).toList());
+      for (int i = 0; i < affecting.size(); i++) {
+        gradients.put(affecting.get(i), all.<TFloat32>dy(i));
+      }
+    }
+    return gradients;
   }
 
   /**
@@ -90,12 +108,19 @@ final class Variables {
   Map<String, float[]> read(Session session) {
     Session.Runner runner = session.runner();
     variables.values().forEach(variable -> runner.fetch(variable.value()));
-    Map<String, float[]> values = new LinkedHashMap<>();
     try (Result result = runner.run()) {
-      int i = 0;
-      for (String name : variables.keySet()) {
-        values.put(name, Tensors.floats(result.get(i++)));
-      }
+      return arrays(variables.values(), result);
+    }
+  }
+
+  /**
+   * Copies the first tensors of a result, one for each variable. The keys are the variables' names.
+   */
+  static Map<String, float[]> arrays(Collection<Variable> variables, Result result) {
+    Map<String, float[]> values = new LinkedHashMap<>();
+    int i = 0;
+    for (Variable variable : variables) {
+      values.put(variable.name(), Tensors.floats(result.get(i++)));
     }
     return values;
   }
