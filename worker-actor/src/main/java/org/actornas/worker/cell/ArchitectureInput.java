@@ -20,11 +20,10 @@ import org.tensorflow.types.TInt32;
  * the search space.
  */
 public final class ArchitectureInput implements Wiring {
-  private final Ops outside; // builds operations outside the loops
   private final int nodes; // N
-  private final Operand<TInt32> activations; // the index of each node's activation, [N]
-  private final Operand<TInt32> parents; // the parents of nodes 1 to N-1, [N-1]
-  private final Operand<TInt32> edges; // the ids of their incoming edges, [N-1]
+  private final Scalars activations; // the index of each node's activation, [N]
+  private final Scalars parents; // the parents of nodes 1 to N-1, [N-1]
+  private final Scalars edges; // the ids of their incoming edges, [N-1]
   private final Operand<TInt32> averaged; // the n nodes whose mean is the cell's output, [n]
   private final Operand<TFloat32> share; // 1 / n, a scalar
 
@@ -33,7 +32,7 @@ public final class ArchitectureInput implements Wiring {
    * slot N, because they all receive the same gradient from the cell's output. Every other node has
    * a slot of its own, to which its children add their gradients.
    */
-  private final Operand<TInt32> gradientSlots;
+  private final Scalars gradientSlots;
 
   /**
    * The slots from which nodes 1 to N-1 read their parents' accumulated gradients, [N-1]. Each node
@@ -41,18 +40,31 @@ public final class ArchitectureInput implements Wiring {
    * the same slot. The exception is a parent that is averaged into the cell's output. Its gradient
    * starts in slot N, so the first child to contribute reads that slot.
    */
-  private final Operand<TInt32> addedSlots;
+  private final Scalars addedSlots;
+
+  /** A vector that is fed as a whole, and its elements as scalars. */
+  private record Scalars(Operand<TInt32> vector, List<Operand<TInt32>> each) {
+    static Scalars create(Ops tf, int size) {
+      Operand<TInt32> vector = tf.placeholder(TInt32.class);
+      return new Scalars(
+          vector, size == 0 ? List.of() : List.copyOf(tf.unstack(vector, (long) size).output()));
+    }
+
+    /** Makes the scalars available in a loop. */
+    List<Operand<TInt32>> in(TimeLoop loop) {
+      return each.stream().map(loop::invariant).toList();
+    }
+  }
 
   public ArchitectureInput(Ops tf, int nodes) {
-    this.outside = tf;
     this.nodes = nodes;
-    this.activations = tf.placeholder(TInt32.class);
-    this.parents = tf.placeholder(TInt32.class);
-    this.edges = tf.placeholder(TInt32.class);
+    this.activations = Scalars.create(tf, nodes);
+    this.parents = Scalars.create(tf, nodes - 1);
+    this.edges = Scalars.create(tf, nodes - 1);
     this.averaged = tf.placeholder(TInt32.class);
     this.share = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-    this.gradientSlots = tf.placeholder(TInt32.class);
-    this.addedSlots = tf.placeholder(TInt32.class);
+    this.gradientSlots = Scalars.create(tf, nodes);
+    this.addedSlots = Scalars.create(tf, nodes - 1);
   }
 
   public Feeds feed(Feeds feeds, RecurrentCell cell) {
@@ -69,21 +81,21 @@ public final class ArchitectureInput implements Wiring {
     }
     return feeds
         .vector(
-            activations,
+            activations.vector(),
             IntStream.range(0, nodes).map(n -> cell.activation(n).decision()).toArray())
-        .vector(parents, IntStream.range(1, nodes).map(cell::parent).toArray())
+        .vector(parents.vector(), IntStream.range(1, nodes).map(cell::parent).toArray())
         .vector(
-            edges,
+            edges.vector(),
             IntStream.range(1, nodes).map(n -> BlockName.edgeId(cell.parent(n), n)).toArray())
         .vector(averaged, averagedNodes)
         .scalar(share, 1f / averagedNodes.length)
-        .vector(gradientSlots, slots)
-        .vector(addedSlots, added);
+        .vector(gradientSlots.vector(), slots)
+        .vector(addedSlots.vector(), added);
   }
 
   /** Returns the ids of the edges that connect nodes 1 to N-1 to their parents. */
   public List<Operand<TInt32>> edges() {
-    return scalars(edges, nodes - 1);
+    return edges.each();
   }
 
   @Override
@@ -95,16 +107,6 @@ public final class ArchitectureInput implements Wiring {
   @Override
   public List<List<Integer>> groups() {
     return IntStream.range(0, nodes).mapToObj(List::of).toList();
-  }
-
-  /** Splits a vector into scalars. */
-  private List<Operand<TInt32>> scalars(Operand<TInt32> vector, int size) {
-    return size == 0 ? List.of() : List.copyOf(outside.unstack(vector, (long) size).output());
-  }
-
-  /** Splits a vector into scalars, and makes them available in a loop. */
-  private List<Operand<TInt32>> scalars(TimeLoop loop, Operand<TInt32> vector, int size) {
-    return scalars(vector, size).stream().map(loop::invariant).toList();
   }
 
   @Override
@@ -128,8 +130,8 @@ public final class ArchitectureInput implements Wiring {
     FoundValues(TimeLoop loop) {
       this.loop = loop;
       this.tf = loop.tf();
-      this.choices = scalars(loop, activations, nodes);
-      this.parentNodes = scalars(loop, parents, nodes - 1);
+      this.choices = activations.in(loop);
+      this.parentNodes = parents.in(loop);
       this.values = TensorList.empty(tf);
     }
 
@@ -165,10 +167,10 @@ public final class ArchitectureInput implements Wiring {
 
     FoundGradients(TimeLoop loop, Operand<TFloat32> dMean) {
       this.tf = loop.tf();
-      this.choices = scalars(loop, activations, nodes);
-      this.parentNodes = scalars(loop, parents, nodes - 1);
-      this.slots = scalars(loop, gradientSlots, nodes);
-      this.added = scalars(loop, addedSlots, nodes - 1);
+      this.choices = activations.in(loop);
+      this.parentNodes = parents.in(loop);
+      this.slots = gradientSlots.in(loop);
+      this.added = addedSlots.in(loop);
       this.gradients =
           TensorList.reserve(tf, tf.shape(dMean), tf.constant(nodes + 1))
               .with(tf, tf.constant(nodes), tf.math.mul(dMean, loop.invariant(share)));

@@ -20,8 +20,12 @@ final class BackwardPass {
   private final Recurrence cell;
   private final ForwardPass forward;
   private final TimeLoop loop;
+  private final Ops body;
+  private final MatrixAxis rows;
 
   // tensors of the loop's body:
+  private final ForwardPass.Trace trace;
+  private final Wiring.Gradients gradients;
   private final List<Operand<TFloat32>> dz = new ArrayList<>(); // by group, [k C, B] each
   private final SortedMap<Integer, Operand<TFloat32>> dValues = new TreeMap<>(); // [H, B] each
 
@@ -37,45 +41,56 @@ final class BackwardPass {
    * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
    *     penalties, [T, B, H]
    */
-  BackwardPass(Recurrence cell, ForwardPass forward, Operand<TFloat32> dStates) {
-    this.cell = cell;
+  BackwardPass(ForwardPass forward, Operand<TFloat32> dStates) {
+    this.cell = forward.cell();
     this.forward = forward;
     this.loop = TimeLoop.backward(cell.scope(), forward.steps());
-    Ops body = loop.tf();
-    MatrixAxis rows = MatrixAxis.rows(body);
-    ForwardPass.Trace trace = forward.replay(loop);
+    this.body = loop.tf();
+    this.rows = MatrixAxis.rows(body);
+    this.trace = forward.replay(loop);
 
     // The gradient of h_t comes from step t+1 and from the output.
     LoopVariable<TFloat32> fromNext = loop.variable(cell.scope().tf().zerosLike(forward.last()));
     Operand<TFloat32> dState =
         body.math.add(fromNext.value(), loop.current(cell.transposeSteps(dStates)));
-    Wiring.Gradients gradients =
+    this.gradients =
         cell.wiring().gradients(loop, cell.normClip().gradient(body, dState, trace.state()));
 
-    for (int group = cell.matrices().size() - 1; group >= 0; group--) {
-      List<Operand<TFloat32>> parts = new ArrayList<>();
-      List<Operand<TFloat32>> viaHighway = new ArrayList<>();
-      List<Integer> nodes = cell.wiring().groups().get(group);
-      for (int i = nodes.size() - 1; i >= 0; i--) {
-        int node = nodes.get(i);
-        NodeEquations.Gradient gradient =
-            cell.equations().gradient(body, gradients, node, trace.nodes().get(node));
-        dValues.put(node, gradient.value());
-        parts.addAll(0, gradient.z());
-        viaHighway.addAll(gradient.viaHighway());
-      }
-      Operand<TFloat32> joined = rows.join(parts); // [k C, B]
-      dz.add(0, joined);
-      // The parent's gradient is W dz plus the highway gradients in the list "viaHighway".
-      Operand<TFloat32> through =
-          body.linalg.matMul(loop.invariant(cell.matrices().get(group)), joined);
-      if (group > 0) {
-        gradients.addToParent(group, through, viaHighway);
-      } else {
-        viaHighway.add(0, forward.dropped(loop, through));
-        var unused = fromNext.update(body.math.addN(viaHighway));
-      }
+    for (int group = cell.matrices().size() - 1; group > 0; group--) {
+      InputGradient dParent = backpropagate(group);
+      gradients.addToParent(group, dParent.through(), dParent.viaHighway());
     }
+    InputGradient dPrevious = backpropagate(0);
+    List<Operand<TFloat32>> terms = new ArrayList<>(dPrevious.viaHighway());
+    terms.add(0, forward.dropped(loop, dPrevious.through()));
+    var unused = fromNext.update(body.math.addN(terms));
+  }
+
+  /**
+   * The terms of the gradient of a group's input, [H, B] each.
+   *
+   * @param through the term {@code W dz}
+   * @param viaHighway the term of each node's highway connection; empty for plain nodes
+   */
+  private record InputGradient(Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway) {}
+
+  /** Backpropagates through a group's nodes. Call it for the last group first. */
+  private InputGradient backpropagate(int group) {
+    List<Operand<TFloat32>> parts = new ArrayList<>();
+    List<Operand<TFloat32>> viaHighway = new ArrayList<>();
+    List<Integer> nodes = cell.wiring().groups().get(group);
+    for (int i = nodes.size() - 1; i >= 0; i--) {
+      int node = nodes.get(i);
+      NodeEquations.Gradient gradient =
+          cell.equations().gradient(body, gradients, node, trace.nodes().get(node));
+      dValues.put(node, gradient.value());
+      parts.addAll(0, gradient.z());
+      viaHighway.addAll(gradient.viaHighway());
+    }
+    Operand<TFloat32> joined = rows.join(parts); // [k C, B]
+    dz.add(0, joined);
+    return new InputGradient(
+        body.linalg.matMul(loop.invariant(cell.matrices().get(group)), joined), viaHighway);
   }
 
   /** Records the gradients of the values of nodes 0 to N-1, [T, H, B] each. */

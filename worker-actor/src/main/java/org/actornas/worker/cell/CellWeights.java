@@ -1,9 +1,7 @@
 package org.actornas.worker.cell;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import org.tensorflow.Operand;
-import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /**
@@ -25,17 +23,4 @@ public record CellWeights(
     Operand<TFloat32> decoder,
     Operand<TFloat32> input,
     Operand<TFloat32> inputBias,
-    List<Operand<TFloat32>> matrices) {
-  CellWeights plus(Ops tf, CellWeights other) {
-    return new CellWeights(
-        tf.math.add(embedding, other.embedding),
-        tf.math.add(softmaxBias, other.softmaxBias),
-        tf.math.add(decoder, other.decoder),
-        tf.math.add(input, other.input),
-        tf.math.add(inputBias, other.inputBias),
-        IntStream.range(0, matrices.size())
-            .<Operand<TFloat32>>mapToObj(
-                node -> tf.math.add(matrices.get(node), other.matrices.get(node)))
-            .toList());
-  }
-}
+    List<Operand<TFloat32>> matrices) {}

@@ -123,6 +123,11 @@ final class ForwardPass {
     return loop.collect(nodes.values().stream().map(NodeEquations.Value::value).toList());
   }
 
+  /** Returns the recurrence that this pass computes. */
+  Recurrence cell() {
+    return cell;
+  }
+
   /** Returns the number of time steps T, a scalar. */
   Operand<TInt32> steps() {
     return steps;

@@ -76,43 +76,28 @@ public final class Prediction {
   }
 
   /**
-   * The loss of a minibatch and its gradients.
-   *
-   * @param loss the scalar mean loss per token, excluding penalties
-   * @param weights the gradients of the weights. They include the activation penalties, but not
-   *     weight decay
-   */
-  record Gradients(Operand<TFloat32> loss, CellWeights weights) {
-    Gradients plus(Ops tf, Gradients other) {
-      return new Gradients(tf.math.add(loss, other.loss), weights.plus(tf, other.weights));
-    }
-  }
-
-  /**
    * Returns this {@link Shard}'s contribution to the loss and the gradients of a minibatch.
    *
    * @param fraction the fraction of the minibatch's streams that the shard has
    */
-  Gradients gradients(Penalties penalties, float fraction) {
+  ShardGradients gradients(Penalties penalties, float fraction) {
     SoftmaxLoss.WithGradients loss = softmax.meanWithGradients(fraction);
     // The backward pass waits for the decoder's gradient. Otherwise TensorFlow may run that long
     // product last, while the other threads are idle.
     Operand<TFloat32> dOutputs =
-        tf.withControlDependencies(loss.dDecoder()).identity(loss.dOutputs());
+        tf.withControlDependencies(loss.dLayer().predicted()).identity(loss.dOutputs());
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
-    BackwardPass.Gradients cell = new BackwardPass(recurrence, forward, dStates).weightGradients();
+    BackwardPass.Gradients cell = new BackwardPass(forward, dStates).weightGradients();
     Operand<TFloat32> dz = cell.projection(); // [T*B, C]
-    Operand<TFloat32> dEmbedding =
-        shape.tied() ? loss.dDecoder() : tf.zerosLike(weights.embedding());
-    return new Gradients(
+    Operand<TFloat32> dWords = // dx = dz W_x^T
+        inputDropout(tf.linalg.matMul(dz, weights.input(), MatMul.transposeB(true)));
+    return new ShardGradients(
         loss.mean(),
-        new CellWeights(
-            embeddingGradient(dz, dEmbedding),
-            loss.dBias(),
-            loss.dDecoder(),
-            tf.linalg.matMul(words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
-            tf.reduceSum(dz, tf.constant(0)),
-            cell.matrices()));
+        loss.dLayer(),
+        new SparseRows(text.tokens(), dWords),
+        tf.linalg.matMul(words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
+        tf.reduceSum(dz, tf.constant(0)),
+        cell.matrices());
   }
 
   /**
@@ -121,8 +106,7 @@ public final class Prediction {
    * @param dOutputs the gradient of the softmax loss with respect to the cell's outputs, [T*B, H]
    */
   Operand<TFloat32> choiceGradients(Operand<TFloat32> dOutputs, Operand<TFloat32> edges) {
-    BackwardPass backward =
-        new BackwardPass(recurrence, forward, statesGradient(dOutputs, Penalties.NONE));
+    BackwardPass backward = new BackwardPass(forward, statesGradient(dOutputs, Penalties.NONE));
     return new ChoiceGradients(recurrence, forward, backward).of(projection, edges);
   }
 
@@ -135,15 +119,5 @@ public final class Prediction {
     Operand<TFloat32> read =
         text.byStep(tf, penalty.addToOutputs(dOutputs, outputs), shape.hidden());
     return penalty.addToStates(DropoutInput.apply(tf, read, dropout.output()), states);
-  }
-
-  /**
-   * Adds each token's input gradient {@code dx = dz W_x^T} to that token's row of the embedding
-   * gradient, [V, E].
-   */
-  private Operand<TFloat32> embeddingGradient(Operand<TFloat32> dz, Operand<TFloat32> dEmbedding) {
-    Operand<TFloat32> dWords =
-        inputDropout(tf.linalg.matMul(dz, weights.input(), MatMul.transposeB(true)));
-    return tf.tensorScatterNdAdd(dEmbedding, tf.expandDims(text.tokens(), tf.constant(1)), dWords);
   }
 }

@@ -1,5 +1,6 @@
 package org.actornas.worker.cell;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
@@ -39,6 +40,38 @@ public final class SoftmaxLoss {
           List.of(
               tf.linalg.transpose(decoder, tf.array(1, 0)), tf.expandDims(bias, tf.constant(0)));
       return new Layer(decoder, bias, MatrixAxis.rows(tf).join(parts));
+    }
+  }
+
+  /**
+   * The gradient of {@code [D, b]}, as the difference of two terms.
+   *
+   * @param predicted the transposed term of the probabilities, {@code [o, 1]^T p}: [H+1, V]
+   * @param observed the term of the targets, {@code onehot(y)^T [o, 1]}: [V, H+1]
+   */
+  record LayerGradient(Operand<TFloat32> predicted, SparseRows observed) {
+    LayerGradient plus(Ops tf, LayerGradient other) {
+      return new LayerGradient(
+          tf.math.add(predicted, other.predicted), observed.plus(tf, other.observed));
+    }
+
+    /** The gradients of the decoder matrix, [V, H], and of the bias, [V]. */
+    record Dense(Operand<TFloat32> decoder, Operand<TFloat32> bias) {}
+
+    /** Subtracts the terms. */
+    Dense dense(Ops tf) {
+      // Each list has a part for the decoder and a part for the bias.
+      Operand<TInt32> sizes = tf.array(-1, 1);
+      List<Output<TFloat32>> left = tf.splitV(predicted, sizes, tf.constant(0), 2L).output();
+      List<Output<TFloat32>> right =
+          tf.splitV(observed.values(), sizes, tf.constant(1), 2L).output();
+      List<Operand<TFloat32>> parts = new ArrayList<>();
+      for (int i = 0; i < 2; i++) {
+        parts.add(
+            new SparseRows(observed.indices(), right.get(i))
+                .subtractFrom(tf, tf.linalg.transpose(left.get(i), tf.array(1, 0))));
+      }
+      return new Dense(parts.get(0), tf.reshape(parts.get(1), tf.array(-1)));
     }
   }
 
@@ -96,14 +129,9 @@ public final class SoftmaxLoss {
    *
    * @param mean the mean loss per token, a scalar
    * @param dOutputs the gradient of the cell's outputs, [T*B, H]
-   * @param dDecoder the gradient of the decoder matrix, [V, H]
-   * @param dBias the gradient of the bias, [V]
+   * @param dLayer the gradient of the decoder matrix and the bias
    */
-  record WithGradients(
-      Operand<TFloat32> mean,
-      Operand<TFloat32> dOutputs,
-      Operand<TFloat32> dDecoder,
-      Operand<TFloat32> dBias) {}
+  record WithGradients(Operand<TFloat32> mean, Operand<TFloat32> dOutputs, LayerGradient dLayer) {}
 
   /**
    * Computes the mean loss and its gradients. For targets y, the gradient of the logits is {@code
@@ -125,21 +153,9 @@ public final class SoftmaxLoss {
     Operand<TFloat32> scaled = tf.math.mul(outputsAndOne, share);
     // For small H, this product is faster than its transpose p^T [o, 1].
     Operand<TFloat32> product = tf.linalg.matMul(scaled, p, MatMul.transposeA(true)); // [H+1, V]
-    // Each list has a part for the decoder and a part for the bias.
-    List<Output<TFloat32>> predicted =
-        tf.splitV(product, tf.array(-1, 1), tf.constant(0), 2L).output();
-    List<Output<TFloat32>> observed =
-        tf.splitV(scaled, tf.array(-1, 1), tf.constant(1), 2L).output();
-    Operand<TInt32> rows = tf.expandDims(targets, tf.constant(1));
     return new WithGradients(
         tf.math.mul(total(p), share),
         tf.math.mul(dOutputs, share),
-        tf.tensorScatterNdSub(
-            tf.linalg.transpose(predicted.get(0), tf.array(1, 0)), rows, observed.get(0)),
-        tf.tensorScatterNdSub(flat(predicted.get(1)), rows, flat(observed.get(1))));
-  }
-
-  private Operand<TFloat32> flat(Operand<TFloat32> matrix) {
-    return tf.reshape(matrix, tf.array(-1));
+        new LayerGradient(product, new SparseRows(targets, scaled)));
   }
 }

@@ -32,7 +32,7 @@ public final class TrainingGraph {
       TextInput text,
       DropoutInput dropout,
       Operand<TFloat32> carry,
-      Prediction.Gradients gradients) {}
+      ShardGradients gradients) {}
 
   /**
    * @param batch the number of streams in each minibatch, B
@@ -64,11 +64,12 @@ public final class TrainingGraph {
             .map(Replica::carry)
             .reduce((above, below) -> tf.concat(List.of(above, below), tf.constant(0)))
             .orElseThrow();
-    Prediction.Gradients gradients =
+    ShardGradients gradients =
         replicas.stream().map(Replica::gradients).reduce((a, b) -> a.plus(tf, b)).orElseThrow();
     this.loss = gradients.loss();
     Sgd sgd = new Sgd(tf, regularization.penalties().l2());
-    variables.addTo(sgd, weightDropout.apply(tf, gradients.weights()));
+    CellWeights dWeights = gradients.weights(tf, weights.embedding(), shape.tied());
+    variables.addTo(sgd, weightDropout.apply(tf, dWeights));
     this.descent = sgd.step(regularization.maxGradientNorm(), loss, learningRate);
   }
 

@@ -29,14 +29,15 @@ class SoftmaxLossTest {
                   tf.constant(new float[][] {{2}}),
                   tf.constant(new int[] {0}))
               .meanWithGradients(1);
+      SoftmaxLoss.LayerGradient.Dense dLayer = loss.dLayer().dense(tf);
       float p = (float) (1 / (1 + Math.exp(-other)));
 
       try (Result result =
           session
               .runner()
               .fetch(loss.mean())
-              .fetch(loss.dBias())
-              .fetch(loss.dDecoder())
+              .fetch(dLayer.bias())
+              .fetch(dLayer.decoder())
               .fetch(loss.dOutputs())
               .run()) {
         assertThat(Feeds.scalar(result, 0))
