@@ -73,7 +73,7 @@
     <!-- slow tests and tests for GPUs do not run by default. This command runs the slow tests:
          ./mvnw verify -Dtest.groups=slow -Dtest.excluded-groups= -->
     <test.groups/>
-    <test.excluded-groups>slow,gpu</test.excluded-groups>
+    <test.excluded-groups>slow</test.excluded-groups>
     <!-- as in bin/nas: the optimizing compiler takes one of two cores, so it gets only the hottest code -->
     <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError -XX:Tier4InvocationThreshold=200000
       -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000
