@@ -89,8 +89,7 @@ final class BackwardPass {
     }
     Operand<TFloat32> joined = rows.join(parts); // [k C, B]
     dz.add(0, joined);
-    return new InputGradient(
-        body.linalg.matMul(loop.invariant(cell.matrices().get(group)), joined), viaHighway);
+    return new InputGradient(cell.matrices().get(group).backward(loop, joined), viaHighway);
   }
 
   /** Records the gradients of the values of nodes 0 to N-1, [T, H, B] each. */

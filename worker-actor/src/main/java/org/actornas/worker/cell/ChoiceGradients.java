@@ -59,7 +59,8 @@ final class ChoiceGradients {
     Operand<TFloat32> input = tf.reshape(projection, tf.constant(new int[] {1, -1, columns}));
     Operand<TFloat32> z =
         tf.math.add(
-            input, product(previous, tf.expandDims(cell.matrices().get(0), tf.constant(0))));
+            input,
+            product(previous, tf.expandDims(cell.matrices().get(0).value(), tf.constant(0))));
     List<Operand<TFloat32>> rows = new ArrayList<>(List.of(of(0, z, previous)));
     for (int node = 1; node < nodes; node++) {
       Operand<TFloat32> read = slice(values, 0, node);

@@ -9,7 +9,6 @@ import org.actornas.worker.cell.TimeLoop.Sequences;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
@@ -71,8 +70,7 @@ final class ForwardPass {
   /** Returns {@code W^T p} for the input p of a group, [k C, B]. */
   private Operand<TFloat32> product(int group, Operand<TFloat32> parent) {
     parents.add(parent);
-    return body.linalg.matMul(
-        loop.invariant(cell.matrices().get(group)), parent, MatMul.transposeA(true));
+    return cell.matrices().get(group).forward(loop, parent);
   }
 
   /**

@@ -2,8 +2,6 @@ package org.actornas.worker.cell;
 
 import java.util.List;
 import org.actornas.protocol.weights.WeightsShape;
-import org.tensorflow.Operand;
-import org.tensorflow.types.TFloat32;
 
 /**
  * A language model built on a recurrent cell. The embedding maps each token to an input x_t, from
@@ -28,9 +26,10 @@ public final class LanguageModel {
     this.shape = shape;
     this.weights = weights;
     MatrixAxis columns = MatrixAxis.columns(scope.tf());
-    List<Operand<TFloat32>> sideBySide =
+    List<GroupMatrix> matrices =
         wiring.groups().stream()
             .map(group -> columns.join(group.stream().map(weights.matrices()::get).toList()))
+            .map(sideBySide -> new GroupMatrix(scope.tf(), sideBySide, shape.hidden()))
             .toList();
     this.recurrence =
         new Recurrence(
@@ -39,7 +38,7 @@ public final class LanguageModel {
             new NodeEquations(shape.nodeForm()),
             new HiddenNormClip(maxHiddenNorm),
             wiring,
-            sideBySide);
+            matrices);
     this.softmax = SoftmaxLoss.Layer.of(scope.tf(), weights.decoder(), weights.softmaxBias());
   }
 

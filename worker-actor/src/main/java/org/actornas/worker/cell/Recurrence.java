@@ -15,8 +15,7 @@ import org.tensorflow.types.TFloat32;
  *
  * @param hidden the hidden size H
  * @param wiring the architecture of the cell
- * @param matrices one matrix per {@linkplain Wiring#groups node group}, which holds the nodes'
- *     weight matrices side by side. For k nodes, its shape is [H, k C]
+ * @param matrices the matrix of each {@linkplain Wiring#groups node group}
  */
 record Recurrence(
     GraphScope scope,
@@ -24,7 +23,7 @@ record Recurrence(
     NodeEquations equations,
     HiddenNormClip normClip,
     Wiring wiring,
-    List<Operand<TFloat32>> matrices) {
+    List<GroupMatrix> matrices) {
 
   /** Converts a state [B, H] to the layout of the loops, [H, B], and back. */
   Operand<TFloat32> transpose(Operand<TFloat32> state) {
