@@ -58,7 +58,7 @@ record StepTimeline(String title, int threads, List<Span> spans) {
     /** Classifies an operation by its label, which has the form {@code name = Type(inputs)}. */
     static Kind of(NodeExecStats operation) {
       String type = operation.getTimelineLabel().replaceFirst(".* = (?:_Mkl)?(\\w+)\\(.*", "$1");
-      if (type.equals("MatMul")) {
+      if (type.contains("MatMul")) {
         if (operation.getNodeName().contains("forward")) {
           return FORWARD_PRODUCT;
         }

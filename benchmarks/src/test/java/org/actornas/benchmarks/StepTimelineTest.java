@@ -17,7 +17,9 @@ class StepTimelineTest {
           StepStats.newBuilder()
               .addDevStats(
                   DeviceStepStats.newBuilder()
-                      .addNodeStats(operation("forward/MatMul", "_MklMatMul", 1_000, 60))
+                      .addNodeStats(operation("forward/MatMul", "_MklMatMul", 1_000, 30))
+                      .addNodeStats(
+                          operation("forward/BatchMatMul", "_MklBatchMatMulV2", 1_030, 30))
                       .addNodeStats(operation("MatMul_1", "MatMul", 1_060, 40))
                       .addNodeStats(operation("forward/Push", "TensorListPushBack", 1_000, 20))
                       .addNodeStats(operation("forward/Merge", "Merge", 1_020, 10))
