@@ -70,7 +70,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <!-- slow tests and tests for GPUs do not run by default. This command runs the slow tests:
+    <!-- slow tests do not run by default. This command runs them:
          ./mvnw verify -Dtest.groups=slow -Dtest.excluded-groups= -->
     <test.groups/>
     <test.excluded-groups>slow</test.excluded-groups>

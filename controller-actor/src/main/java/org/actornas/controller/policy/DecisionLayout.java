@@ -1,5 +1,6 @@
 package org.actornas.controller.policy;
 
+import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
@@ -55,8 +56,9 @@ record DecisionLayout(SearchSpace space) {
     return mask;
   }
 
-  /** Returns the decisions of the architectures as one time-major array, [D * count]. */
-  int[] decisionsOf(Iterable<Architecture> architectures, int count) {
+  /** Returns the decisions of the architectures as one time-major array, [D * R]. */
+  int[] decisionsOf(List<Architecture> architectures) {
+    int count = architectures.size();
     int[] decisions = new int[decisions() * count];
     int column = 0;
     for (Architecture architecture : architectures) {

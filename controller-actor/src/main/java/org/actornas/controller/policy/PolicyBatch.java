@@ -68,7 +68,7 @@ record PolicyBatch(
 
   private void feed(Session.Runner runner, List<Architecture> architectures, List<Tensor> fed) {
     int count = architectures.size();
-    int[] decisionsOf = layout.decisionsOf(architectures, count);
+    int[] decisionsOf = layout.decisionsOf(architectures);
     float[] shares = new float[count];
     Arrays.fill(shares, 1f / count);
 

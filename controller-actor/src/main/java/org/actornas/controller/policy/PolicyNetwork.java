@@ -27,7 +27,7 @@ public final class PolicyNetwork implements AutoCloseable {
   private final Variables variables;
   private final SamplingGraph sampling;
   private final PolicyTrainingGraph training;
-  private final Optional<ReconstructionGraph> memory; // empty without a reconstruction loss
+  private final Optional<ReconstructionGraph> reconstructionGraph;
   private long version;
 
   /** The result of {@link #reconstruct}, cached for the next update. */
@@ -48,11 +48,12 @@ public final class PolicyNetwork implements AutoCloseable {
     this.variables = new Variables(tf);
     PolicyVariables policy = PolicyVariables.add(variables, layout, settings.hidden());
     this.sampling = new SamplingGraph(tf, layout, settings, policy, random);
-    this.memory =
+    this.reconstructionGraph =
         auxiliary == AuxiliaryTask.RECONSTRUCTION
             ? Optional.of(new ReconstructionGraph(tf, layout, settings, variables, policy))
             : Optional.empty();
-    List<Variable> reconstructing = memory.map(ReconstructionGraph::variables).orElse(List.of());
+    List<Variable> reconstructing =
+        reconstructionGraph.map(ReconstructionGraph::variables).orElse(List.of());
     this.training =
         new PolicyTrainingGraph(tf, layout, settings, variables, policy, auxiliary, reconstructing);
     this.session = sessionSettings.sequential().open(graph);
@@ -141,9 +142,10 @@ public final class PolicyNetwork implements AutoCloseable {
    */
   public void reconstruct(List<Architecture> remembered) {
     prepared =
-        memory
-            .filter(unused -> !remembered.isEmpty())
-            .map(each -> new Prepared(remembered, each.reconstruct(session, remembered)));
+        remembered.isEmpty()
+            ? Optional.empty()
+            : reconstructionGraph.map(
+                each -> new Prepared(remembered, each.reconstruct(session, remembered)));
   }
 
   private Optional<Reconstruction> reconstruction(List<Architecture> remembered) {

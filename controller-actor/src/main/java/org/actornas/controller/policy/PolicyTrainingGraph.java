@@ -109,6 +109,7 @@ final class PolicyTrainingGraph {
           tf.placeholderWithDefault(
               tf.zeros(tf.constant(variable.shape()), TFloat32.class), variable.shape());
       reconstructionGradients.put(variable, input);
+      // The identity lets gradients() fetch this input.
       // TensorFlow cannot feed and fetch the same tensor.
       gradients.merge(variable, tf.identity(input), tf.math::add);
     }
@@ -134,8 +135,8 @@ final class PolicyTrainingGraph {
    * Takes a step of Adam.
    *
    * @param step the step number, starting at 1
-   * @param reconstruction the reconstruction by the current policy; empty if there is nothing to
-   *     reconstruct
+   * @param reconstruction L_Sup and its gradient for the current policy; empty if there is nothing
+   *     to reconstruct
    */
   PolicyUpdate update(
       Session session, long step, Experience experience, Optional<Reconstruction> reconstruction) {

@@ -14,7 +14,7 @@ import org.tensorflow.types.TFloat32;
  * the tensor shapes.
  *
  * @param tf the API that adds operations to the graph
- * @param weights the weight 1 / M of each architecture, [R], where R = M
+ * @param weights the weight 1 / M of each architecture, [M]
  */
 record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
 
@@ -23,8 +23,8 @@ record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
    * number of predicted decisions: D for the policy's distributions, and D-1 for those of the
    * {@link AutoencodeDecoder}.
    *
-   * @param distributions the predicted distributions, [S, R, C]
-   * @param oneHot the decisions, [S, R, C]
+   * @param distributions the predicted distributions, [S, M, C]
+   * @param oneHot the decisions, [S, M, C]
    */
   Operand<TFloat32> negativeLogLikelihood(
       Distributions distributions, Operand<TFloat32> oneHot, int steps) {
@@ -42,14 +42,14 @@ record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
    * first decision as input, as in their code; see {@link TeacherForcing#restartedHidden}. Unlike
    * this class, their code uses different embedding rows for this loss and for sampling.
    *
-   * @param policy the policy's distributions, [D, R, C]
-   * @param oneHot the decisions, [D, R, C]
+   * @param policy the policy's distributions, [D, M, C]
+   * @param oneHot the decisions, [D, M, C]
    * @param mask the mask of the logits, [D, 1, C]
    */
   Operand<TFloat32> softmaxCrossEntropy(
       Distributions policy, Operand<TFloat32> oneHot, Operand<TFloat32> mask, int steps) {
     Distributions ofProbabilities = Distributions.of(tf, tf.math.add(policy.probabilities(), mask));
-    Operand<TFloat32> losses = tf.math.neg(ofProbabilities.logProbabilitiesOf(oneHot)); // [D, R]
+    Operand<TFloat32> losses = tf.math.neg(ofProbabilities.logProbabilitiesOf(oneHot)); // [D, M]
     Operand<TFloat32> withoutFirst =
         tf.slice(losses, tf.constant(new int[] {1, 0}), tf.constant(new int[] {-1, -1}));
     return mean(withoutFirst, steps - 1);
@@ -59,7 +59,7 @@ record ReconstructionLoss(Ops tf, Operand<TFloat32> weights) {
    * Averages each row's losses over its S decisions, and returns the weighted sum of these
    * averages.
    *
-   * @param losses the loss of each decision, [S, R]
+   * @param losses the loss of each decision, [S, M]
    */
   private Operand<TFloat32> mean(Operand<TFloat32> losses, int steps) {
     Operand<TFloat32> sum =

@@ -93,6 +93,19 @@ class ConditionalSpaceTest {
         List<Architecture> cells =
             policy.sample(0, 4).stream().map(SampledArchitecture::architecture).toList();
         assertThat(policy.update(cells, new float[] {1, 0, 0, -1}, cells).applied()).isTrue();
+
+        // Adam tracks every variable, except the recurrent weights of an LSTM with a single step.
+        Set<String> names = policy.snapshot().variables().keySet();
+        List<String> unused =
+            decisions == 1
+                ? List.of("lstm-recurrent")
+                : decisions == 2 && form == ReconstructionForm.AUTOENCODE
+                    ? List.of("decoder-recurrent")
+                    : List.of();
+        assertThat(names)
+            .filteredOn(name -> !PolicySnapshot.isMoment(name))
+            .filteredOn(name -> !names.contains(name + PolicySnapshot.FIRST_MOMENT))
+            .containsExactlyElementsOf(unused);
       }
     }
   }

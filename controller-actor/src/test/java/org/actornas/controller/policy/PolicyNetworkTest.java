@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.actornas.controller.policy.PolicyUpdate.Outcome;
 import org.actornas.protocol.architecture.Architecture;
@@ -249,6 +250,30 @@ class PolicyNetworkTest {
       assertThat(update.outcome()).isEqualTo(Outcome.DROPPED_NOT_FINITE);
       assertThat(network.snapshot()).isEqualTo(before);
       assertThat(network.version()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void a_step_is_dropped_if_only_the_reconstruction_is_not_finite() {
+    PolicySettings recall =
+        Policies.settings(8, EntropyUse.REWARD, 0, ReconstructionForm.RECALL, 1);
+    try (PolicyNetwork network = Policies.network(recall, 4, 1)) {
+      Map<String, float[]> variables = new TreeMap<>(network.snapshot().variables());
+      float[] readout = Objects.requireNonNull(variables.get("recall-output")).clone();
+      Arrays.fill(readout, Float.NaN);
+      variables.put("recall-output", readout);
+      PolicySnapshot before = new PolicySnapshot(0, variables);
+      network.restore(before);
+
+      PolicyUpdate update =
+          network.update(
+              Policies.architectures(4, 2, 1),
+              new float[] {1, -1},
+              Policies.architectures(4, 3, 2));
+
+      assertThat(update.policyGradientLoss()).isFinite();
+      assertThat(update.outcome()).isEqualTo(Outcome.DROPPED_NOT_FINITE);
+      assertThat(network.snapshot()).isEqualTo(before);
     }
   }
 
