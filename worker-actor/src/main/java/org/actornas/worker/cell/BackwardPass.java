@@ -74,7 +74,9 @@ final class BackwardPass {
    */
   private record InputGradient(Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway) {}
 
-  /** Backpropagates through a group's nodes. Call it for the last group first. */
+  /**
+   * Backpropagates through a group's nodes. The caller must visit the groups from last to first.
+   */
   private InputGradient backpropagate(int group) {
     List<Operand<TFloat32>> parts = new ArrayList<>();
     List<Operand<TFloat32>> viaHighway = new ArrayList<>();

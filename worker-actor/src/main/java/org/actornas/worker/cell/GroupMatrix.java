@@ -19,11 +19,13 @@ final class GroupMatrix {
   static final int LARGE = 512;
 
   private final Operand<TFloat32> value;
-  private final @Nullable Operand<TFloat32> transposed; // null if the matrix is small
+  private final @Nullable Operand<TFloat32> transposed; // only for the matmul primitive
 
-  GroupMatrix(Ops tf, Operand<TFloat32> value, int hidden) {
+  GroupMatrix(GraphScope scope, Operand<TFloat32> value, int hidden) {
+    Ops tf = scope.tf();
     this.value = value;
-    this.transposed = hidden < LARGE ? null : tf.linalg.transpose(value, tf.array(1, 0));
+    this.transposed =
+        scope.isCpu() && hidden >= LARGE ? tf.linalg.transpose(value, tf.array(1, 0)) : null;
   }
 
   /** Returns W. */
@@ -45,7 +47,10 @@ final class GroupMatrix {
         : batchMatMul(loop.tf(), loop.invariant(value), dz);
   }
 
-  /** The Java API has a class only for {@code BatchMatMulV3}, which does not use the primitive. */
+  /**
+   * Multiplies two matrices with {@code BatchMatMulV2}. The Java API has a class only for {@code
+   * BatchMatMulV3}, which does not use the primitive.
+   */
   private static Operand<TFloat32> batchMatMul(
       Ops tf, Operand<TFloat32> left, Operand<TFloat32> right) {
     return tf.scope()

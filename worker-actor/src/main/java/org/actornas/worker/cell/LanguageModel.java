@@ -29,7 +29,7 @@ public final class LanguageModel {
     List<GroupMatrix> matrices =
         wiring.groups().stream()
             .map(group -> columns.join(group.stream().map(weights.matrices()::get).toList()))
-            .map(sideBySide -> new GroupMatrix(scope.tf(), sideBySide, shape.hidden()))
+            .map(sideBySide -> new GroupMatrix(scope, sideBySide, shape.hidden()))
             .toList();
     this.recurrence =
         new Recurrence(

@@ -82,8 +82,8 @@ public final class Prediction {
    */
   ShardGradients gradients(Penalties penalties, float fraction) {
     SoftmaxLoss.WithGradients loss = softmax.meanWithGradients(fraction);
-    // The backward pass waits for the decoder's gradient. Otherwise TensorFlow may run that long
-    // product last, while the other threads are idle.
+    // The backward pass waits for the product in the decoder's gradient. Otherwise TensorFlow may
+    // run that long product last, while the other threads are idle.
     Operand<TFloat32> dOutputs =
         tf.withControlDependencies(loss.dLayer().predicted()).identity(loss.dOutputs());
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));

@@ -10,8 +10,8 @@ import org.tensorflow.types.TFloat32;
  * The contribution of a {@link Shard} to the loss of a minibatch and to its gradients. The
  * gradients include the activation penalties, but not weight decay.
  *
- * <p>Add the contributions of all shards before you call {@link #weights}, because that method
- * copies matrices of the embedding's size.
+ * <p>Sum the shards with {@link #plus} before you call {@link #weights}, because that method copies
+ * matrices of the embedding's size.
  *
  * @param loss the scalar mean loss per token, excluding penalties
  * @param softmax the gradient of the softmax layer

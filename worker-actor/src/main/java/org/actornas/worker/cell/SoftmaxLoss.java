@@ -1,6 +1,5 @@
 package org.actornas.worker.cell;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
@@ -44,7 +43,8 @@ public final class SoftmaxLoss {
   }
 
   /**
-   * The gradient of {@code [D, b]}, as the difference of two terms.
+   * The gradient of {@code [D, b]}, as the difference of two terms. Both terms are scaled as the
+   * mean loss is.
    *
    * @param predicted the transposed term of the probabilities, {@code [o, 1]^T p}: [H+1, V]
    * @param observed the term of the targets, {@code onehot(y)^T [o, 1]}: [V, H+1]
@@ -60,18 +60,20 @@ public final class SoftmaxLoss {
 
     /** Subtracts the terms. */
     Dense dense(Ops tf) {
-      // Each list has a part for the decoder and a part for the bias.
-      Operand<TInt32> sizes = tf.array(-1, 1);
-      List<Output<TFloat32>> left = tf.splitV(predicted, sizes, tf.constant(0), 2L).output();
-      List<Output<TFloat32>> right =
+      Operand<TInt32> sizes = tf.array(-1, 1); // a part for the decoder and a part for the bias
+      List<Output<TFloat32>> predictedParts =
+          tf.splitV(predicted, sizes, tf.constant(0), 2L).output();
+      List<Output<TFloat32>> observedParts =
           tf.splitV(observed.values(), sizes, tf.constant(1), 2L).output();
-      List<Operand<TFloat32>> parts = new ArrayList<>();
-      for (int i = 0; i < 2; i++) {
-        parts.add(
-            new SparseRows(observed.indices(), right.get(i))
-                .subtractFrom(tf, tf.linalg.transpose(left.get(i), tf.array(1, 0))));
-      }
-      return new Dense(parts.get(0), tf.reshape(parts.get(1), tf.array(-1)));
+      return new Dense(
+          difference(tf, predictedParts.get(0), observedParts.get(0)),
+          tf.reshape(difference(tf, predictedParts.get(1), observedParts.get(1)), tf.array(-1)));
+    }
+
+    private Operand<TFloat32> difference(
+        Ops tf, Operand<TFloat32> predictedPart, Operand<TFloat32> observedPart) {
+      return new SparseRows(observed.indices(), observedPart)
+          .subtractFrom(tf, tf.linalg.transpose(predictedPart, tf.array(1, 0)));
     }
   }
 

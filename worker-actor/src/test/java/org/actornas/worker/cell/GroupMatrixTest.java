@@ -37,7 +37,7 @@ class GroupMatrixTest {
         Session session = SessionSettings.singleThreaded().open(graph)) {
       GraphScope scope = GraphScope.of(graph, SessionSettings.singleThreaded());
       Ops tf = scope.tf();
-      GroupMatrix matrix = new GroupMatrix(tf, tf.constant(w), hidden);
+      GroupMatrix matrix = new GroupMatrix(scope, tf.constant(w), hidden);
       TimeLoop loop = TimeLoop.forward(scope, tf.constant(1));
       TimeLoop.Sequences products =
           loop.collect(

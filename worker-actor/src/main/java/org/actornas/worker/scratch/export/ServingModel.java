@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.FixedArchitecture;
 import org.actornas.worker.cell.GraphScope;
 import org.actornas.worker.cell.LanguageModel;
@@ -76,7 +75,7 @@ final class ServingModel {
   }
 
   private static Signature build(Graph graph, TrainedCell trained) {
-    GraphScope scope = GraphScope.of(graph, SessionSettings.singleThreaded());
+    GraphScope scope = GraphScope.portable(graph);
     Ops tf = scope.tf();
     int hidden = trained.shape().sizes().hidden();
     Shape anyBatchAndSteps = Shape.of(Shape.UNKNOWN_SIZE, Shape.UNKNOWN_SIZE);
