@@ -107,24 +107,35 @@ final class BackwardPass {
     Ops tf = cell.scope().tf();
     Sequences parents = forward.parents();
     Sequences dzByStep = loop.collect(dz);
-    List<Operand<TFloat32>> dzByToken = new ArrayList<>(); // by group, [T*B, k C] each
+    List<Operand<TFloat32>> copies = new ArrayList<>(); // dz by group, [T*B, k C] or [k C, T*B]
     SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
     for (int group = 0; group < dz.size(); group++) {
       // Copy one group at a time, so that its product is likely to find the copy in the cache.
       Ops inTurn =
-          tf.withControlDependencies(
-              group == 0 ? dzByStep.list().handle() : dzByToken.get(group - 1));
+          tf.withControlDependencies(group == 0 ? dzByStep.list().handle() : copies.get(group - 1));
       List<Integer> nodes = cell.wiring().groups().get(group);
-      int columns = nodes.size() * cell.equations().parts() * cell.hidden();
-      Operand<TFloat32> p = cell.byToken(parents.get(inTurn, group), cell.hidden());
-      dzByToken.add(cell.byToken(dzByStep.get(inTurn, group), columns));
+      int width = nodes.size() * cell.equations().parts() * cell.hidden(); // k C
+      // The first group's copy is also the gradient of the projection, which needs rows.
+      boolean asColumns = group > 0 && transposesCheaply(cell.hidden(), width);
+      Operand<TFloat32> p = cell.tokenColumns(parents.get(inTurn, group), cell.hidden());
+      Operand<TFloat32> steps = dzByStep.get(inTurn, group);
+      copies.add(asColumns ? cell.tokenColumns(steps, width) : cell.tokenRows(steps, width));
       Operand<TFloat32> sideBySide = // [H, k C]
-          tf.linalg.matMul(p, dzByToken.get(group), MatMul.transposeA(true));
+          tf.linalg.matMul(p, copies.get(group), MatMul.transposeB(asColumns));
       List<Operand<TFloat32>> ofNodes = MatrixAxis.columns(tf).split(sideBySide, nodes.size());
       for (int i = 0; i < nodes.size(); i++) {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }
     }
-    return new Gradients(List.copyOf(matrices.values()), dzByToken.get(0));
+    return new Gradients(List.copyOf(matrices.values()), copies.get(0));
+  }
+
+  /**
+   * Returns whether a product with a result of this shape can transpose its right operand at no
+   * cost. For large results, oneDNN's sgemm repacks both operands in any case. The limit is from
+   * its function {@code nocopy_checker_avx512}.
+   */
+  static boolean transposesCheaply(int rows, int columns) {
+    return 1.0 / rows + 1.0 / columns < 0.00196;
   }
 }

@@ -42,7 +42,7 @@ final class ChoiceGradients {
   private Operand<TFloat32> stack(Sequences sequences, int count) {
     return tf.stack(
         IntStream.range(0, count)
-            .mapToObj(i -> cell.byToken(sequences.get(tf, i), cell.hidden()))
+            .mapToObj(i -> cell.tokenRows(sequences.get(tf, i), cell.hidden()))
             .toList());
   }
 

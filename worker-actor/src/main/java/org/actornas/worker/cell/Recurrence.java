@@ -2,6 +2,7 @@ package org.actornas.worker.cell;
 
 import java.util.List;
 import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /**
@@ -39,7 +40,16 @@ record Recurrence(
   }
 
   /** Converts the matrices of all time steps from [T, n, B] to one row per token, [T*B, n]. */
-  Operand<TFloat32> byToken(Operand<TFloat32> matrices, int n) {
+  Operand<TFloat32> tokenRows(Operand<TFloat32> matrices, int n) {
     return TextInput.rows(scope.tf(), transposeSteps(matrices), n);
+  }
+
+  /**
+   * Converts the matrices of all time steps from [T, n, B] to one column per token, [n, T*B]. This
+   * is faster than {@link #tokenRows}, because the values of the B streams stay together.
+   */
+  Operand<TFloat32> tokenColumns(Operand<TFloat32> matrices, int n) {
+    Ops tf = scope.tf();
+    return tf.reshape(tf.linalg.transpose(matrices, tf.array(1, 0, 2)), tf.array(n, -1));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.NodeForm;
@@ -156,6 +157,57 @@ class GradientTest {
       }
     }
     assertThat(results).hasSize(1);
+  }
+
+  /**
+   * Large matrices use other kernels and layouts. They have too many weights to check one by one,
+   * so the test checks the slope in one random direction for each block.
+   */
+  @ParameterizedTest
+  @EnumSource(Wired.class)
+  void the_gradients_of_a_large_model_agree_with_plain_double_precision(Wired wired) {
+    int hidden = 768;
+    assertThat(hidden).isGreaterThanOrEqualTo(GroupMatrix.LARGE);
+    assertThat(BackwardPass.transposesCheaply(hidden, 2 * hidden)).isTrue();
+    RecurrentCell siblings = RecurrentCell.parse("0 0 0 0 3");
+    WeightsShape shape =
+        new WeightsShape(Drawn.VOCABULARY, 3, hidden, siblings.nodes(), NodeForm.HIGHWAY);
+    List<float[]> before = weights(shape, siblings);
+    Minibatch minibatch = Drawn.minibatch(1);
+    float[] carry = Drawn.weights(-1, Drawn.BATCH * hidden);
+    for (float[] block : before) {
+      for (int j = 0; j < block.length; j++) {
+        block[j] /= 8; // larger weights would saturate the gates
+      }
+    }
+    ReferenceModel reference = new ReferenceModel(shape, siblings, ALL);
+    DropoutMasks masks = DropoutMasks.draw(Drawn.RANDOM, 1, ALL.dropouts(), shape, Drawn.BATCH);
+
+    List<double[]> gradients;
+    try (CellOfModel model = wired.open(siblings, shape, ALL, 2)) {
+      model.weights().accept(before);
+      assertThat(model.training().train(minibatch, carry, LEARNING_RATE, 1).applied()).isTrue();
+      gradients = gradients(before, model.read().get());
+    }
+
+    for (int i = 0; i < before.size(); i++) {
+      int block = i;
+      float[] direction = Drawn.weights(100 + block, before.get(block).length);
+      double[] distance = {0};
+      DoubleSupplier objective =
+          () -> {
+            List<double[]> moved = doubles(before);
+            Arrays.setAll(moved.get(block), j -> before.get(block)[j] + distance[0] * direction[j]);
+            return reference.run(moved, minibatch, carry, masks).objective();
+          };
+      double[] gradient = gradients.get(block);
+      assertThat(
+              IntStream.range(0, gradient.length)
+                  .mapToDouble(j -> gradient[j] * direction[j])
+                  .sum())
+          .as("slope in block %d", block)
+          .isCloseTo(slope(distance, 0, objective), within(1e-5 * norm(List.of(gradient)) + 1e-7));
+    }
   }
 
   private static void checkStep(
