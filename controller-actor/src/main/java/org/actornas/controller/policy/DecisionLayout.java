@@ -56,7 +56,7 @@ record DecisionLayout(SearchSpace space) {
     return mask;
   }
 
-  /** Returns the decisions of the architectures as one time-major array, [D * R]. */
+  /** Returns the decisions of R architectures as one time-major array, [D * R]. */
   int[] decisionsOf(List<Architecture> architectures) {
     int count = architectures.size();
     int[] decisions = new int[decisions() * count];

@@ -15,7 +15,9 @@ import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.SessionSettings;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests policies on a search space with conditional decisions. */
@@ -73,40 +75,47 @@ class ConditionalSpaceTest {
     }
   }
 
+  /** An LSTM with a single step does not use its recurrent weights. */
   @ParameterizedTest
-  @EnumSource
-  void each_form_of_reconstruction_works_for_few_decisions(ReconstructionForm form) {
-    for (int decisions = 1; decisions <= 3; decisions++) {
-      SearchSpace space =
-          new SearchSpace(
-              IntStream.range(0, decisions)
-                  .mapToObj(i -> new Decision("d" + i, List.of(1, 2)))
-                  .toList());
-      PolicySettings settings = Policies.settings(8, EntropyUse.REWARD, 0, form, 1);
-      try (PolicyNetwork policy =
-          PolicyNetwork.open(
-              settings,
-              space,
-              new CounterRandom(1),
-              SessionSettings.singleThreaded(),
-              AuxiliaryTask.RECONSTRUCTION)) {
-        List<Architecture> cells =
-            policy.sample(0, 4).stream().map(SampledArchitecture::architecture).toList();
-        assertThat(policy.update(cells, new float[] {1, 0, 0, -1}, cells).applied()).isTrue();
+  @CsvSource({
+    "NLL,1,lstm-recurrent",
+    "NLL,2,",
+    "NLL,3,",
+    "SOFTMAX_CE,1,lstm-recurrent",
+    "SOFTMAX_CE,2,",
+    "SOFTMAX_CE,3,",
+    "RECALL,1,lstm-recurrent",
+    "RECALL,2,",
+    "RECALL,3,",
+    "AUTOENCODE,1,lstm-recurrent",
+    "AUTOENCODE,2,decoder-recurrent",
+    "AUTOENCODE,3,"
+  })
+  void with_few_decisions_an_update_trains_every_variable_that_is_used(
+      ReconstructionForm form, int decisions, @Nullable String unused) {
+    SearchSpace space =
+        new SearchSpace(
+            IntStream.range(0, decisions)
+                .mapToObj(i -> new Decision("d" + i, List.of(1, 2)))
+                .toList());
+    PolicySettings settings = Policies.settings(8, EntropyUse.REWARD, 0, form, 1);
+    try (PolicyNetwork policy =
+        PolicyNetwork.open(
+            settings,
+            space,
+            new CounterRandom(1),
+            SessionSettings.singleThreaded(),
+            AuxiliaryTask.RECONSTRUCTION)) {
+      List<Architecture> cells =
+          policy.sample(0, 4).stream().map(SampledArchitecture::architecture).toList();
+      assertThat(policy.update(cells, new float[] {1, 0, 0, -1}, cells).applied()).isTrue();
 
-        // Adam tracks every variable, except the recurrent weights of an LSTM with a single step.
-        Set<String> names = policy.snapshot().variables().keySet();
-        List<String> unused =
-            decisions == 1
-                ? List.of("lstm-recurrent")
-                : decisions == 2 && form == ReconstructionForm.AUTOENCODE
-                    ? List.of("decoder-recurrent")
-                    : List.of();
-        assertThat(names)
-            .filteredOn(name -> !PolicySnapshot.isMoment(name))
-            .filteredOn(name -> !names.contains(name + PolicySnapshot.FIRST_MOMENT))
-            .containsExactlyElementsOf(unused);
-      }
+      // Adam has moments only for the variables that it has trained.
+      Set<String> names = policy.snapshot().variables().keySet();
+      assertThat(names)
+          .filteredOn(name -> !PolicySnapshot.isMoment(name))
+          .filteredOn(name -> !names.contains(name + PolicySnapshot.FIRST_MOMENT))
+          .containsExactlyElementsOf(unused == null ? List.of() : List.of(unused));
     }
   }
 

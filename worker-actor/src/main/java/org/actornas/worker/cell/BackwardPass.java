@@ -17,6 +17,13 @@ import org.tensorflow.types.TFloat32;
  * group computes the weight gradients for all steps. This is faster than one product per step.
  */
 final class BackwardPass {
+  /**
+   * If {@code 1/m + 1/n} is below this limit, oneDNN's sgemm repacks both operands of a product of
+   * shape [m, n]. Their layout then hardly matters. The value is from oneDNN's function {@code
+   * nocopy_checker_avx512}.
+   */
+  private static final double REPACKING_LIMIT = 0.00196;
+
   private final Recurrence cell;
   private final ForwardPass forward;
   private final TimeLoop loop;
@@ -115,11 +122,12 @@ final class BackwardPass {
           tf.withControlDependencies(group == 0 ? dzByStep.list().handle() : copies.get(group - 1));
       List<Integer> nodes = cell.wiring().groups().get(group);
       int width = nodes.size() * cell.equations().parts() * cell.hidden(); // k C
-      // The first group's copy is also the gradient of the projection, which needs rows.
+      // Columns are faster to copy, but the product must then transpose them. The first group's
+      // copy is also the gradient of the projection, which needs rows.
       boolean asColumns = group > 0 && transposesCheaply(cell.hidden(), width);
       Operand<TFloat32> p = cell.tokenColumns(parents.get(inTurn, group), cell.hidden());
-      Operand<TFloat32> steps = dzByStep.get(inTurn, group);
-      copies.add(asColumns ? cell.tokenColumns(steps, width) : cell.tokenRows(steps, width));
+      Operand<TFloat32> ofGroup = dzByStep.get(inTurn, group);
+      copies.add(asColumns ? cell.tokenColumns(ofGroup, width) : cell.tokenRows(ofGroup, width));
       Operand<TFloat32> sideBySide = // [H, k C]
           tf.linalg.matMul(p, copies.get(group), MatMul.transposeB(asColumns));
       List<Operand<TFloat32>> ofNodes = MatrixAxis.columns(tf).split(sideBySide, nodes.size());
@@ -130,12 +138,8 @@ final class BackwardPass {
     return new Gradients(List.copyOf(matrices.values()), copies.get(0));
   }
 
-  /**
-   * Returns whether a product with a result of this shape can transpose its right operand at no
-   * cost. For large results, oneDNN's sgemm repacks both operands in any case. The limit is from
-   * its function {@code nocopy_checker_avx512}.
-   */
+  /** Returns whether a product whose result has this shape transposes an operand at no cost. */
   static boolean transposesCheaply(int rows, int columns) {
-    return 1.0 / rows + 1.0 / columns < 0.00196;
+    return 1.0 / rows + 1.0 / columns < REPACKING_LIMIT;
   }
 }

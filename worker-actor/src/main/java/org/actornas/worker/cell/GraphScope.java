@@ -11,7 +11,8 @@ import org.tensorflow.op.Ops;
  *
  * @param tf the builder that adds operations to the graph and places them on the device
  * @param isCpu whether the graph is known to run on a CPU
- * @param shards the number of {@linkplain Shard shards} into which a model divides a minibatch
+ * @param shards the largest number of {@linkplain Shard shards} into which a model divides a
+ *     minibatch
  */
 public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards) {
   /** Each shard needs a copy of the graph and memory for its gradients. */

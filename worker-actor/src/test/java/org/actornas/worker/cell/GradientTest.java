@@ -160,8 +160,9 @@ class GradientTest {
   }
 
   /**
-   * Large matrices use other kernels and layouts. They have too many weights to check one by one,
-   * so the test checks the slope in one random direction for each block.
+   * Large matrices use the matmul primitive, and their gradients use one column per token. They
+   * have too many weights to check one by one, so the test checks the slope in one random direction
+   * for each block.
    */
   @ParameterizedTest
   @EnumSource(Wired.class)

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
 
 class GroupMatrixTest {
   private final Random random = new Random(1);
@@ -50,6 +52,21 @@ class GroupMatrixTest {
         assertThat(Feeds.array(result, 1)).isEqualTo(backward);
       }
     }
+  }
+
+  @Test
+  void a_graph_for_an_unknown_device_does_not_copy_a_large_matrix() {
+    try (Graph portable = new Graph();
+        Graph cpu = new Graph()) {
+      assertThat(copies(GraphScope.portable(portable))).isFalse();
+      assertThat(copies(GraphScope.of(cpu, SessionSettings.singleThreaded()))).isTrue();
+    }
+  }
+
+  private static boolean copies(GraphScope scope) {
+    var unused = new GroupMatrix(scope, scope.tf().placeholder(TFloat32.class), GroupMatrix.LARGE);
+    return scope.graph().toGraphDef().getNodeList().stream()
+        .anyMatch(node -> node.getOp().equals("Transpose"));
   }
 
   /** Returns small positive integers, whose sums do not depend on the order of addition. */

@@ -182,6 +182,9 @@ class BestCellFolderTest {
           .containsEntry(ServingModel.NEXT_STATE, "[-1, 7]")
           .containsEntry(
               ServingModel.LOG_PROBABILITIES, "[-1, -1, %d]".formatted(corpus.vocabulary().size()));
+      assertThat(model.metaGraphDef().getGraphDef().getNodeList())
+          .as("the program that loads the model chooses the device")
+          .allMatch(node -> node.getDevice().isEmpty());
       float[][] state = new float[3][7];
       // feeds the text in two chunks, carrying the state over
       for (int from = 0, to = 40; from < length - 1; from = to, to = length - 1) {
