@@ -60,13 +60,12 @@ record DecisionLayout(SearchSpace space) {
   int[] decisionsOf(List<Architecture> architectures) {
     int count = architectures.size();
     int[] decisions = new int[decisions() * count];
-    int column = 0;
-    for (Architecture architecture : architectures) {
+    for (int column = 0; column < count; column++) {
+      Architecture architecture = architectures.get(column);
       space.require(architecture);
       for (int step = 0; step < decisions(); step++) {
         decisions[step * count + column] = architecture.decision(step);
       }
-      column++;
     }
     return decisions;
   }

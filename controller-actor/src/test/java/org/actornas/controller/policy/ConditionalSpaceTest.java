@@ -3,6 +3,7 @@ package org.actornas.controller.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.util.List;
 import java.util.Random;
@@ -17,8 +18,9 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.SessionSettings;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests policies on a search space with conditional decisions. */
 class ConditionalSpaceTest {
@@ -75,22 +77,23 @@ class ConditionalSpaceTest {
     }
   }
 
-  /** An LSTM with a single step does not use its recurrent weights. */
+  /** Returns each form with 1 to 3 decisions, and the variable that is then not used, if any. */
+  static Stream<Arguments> smallSpaces() {
+    // An LSTM with a single step does not use its recurrent weights.
+    return Stream.of(ReconstructionForm.values())
+        .flatMap(
+            form ->
+                Stream.of(
+                    arguments(form, 1, "lstm-recurrent"),
+                    arguments(
+                        form,
+                        2,
+                        form == ReconstructionForm.AUTOENCODE ? "decoder-recurrent" : null),
+                    arguments(form, 3, null)));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "NLL,1,lstm-recurrent",
-    "NLL,2,",
-    "NLL,3,",
-    "SOFTMAX_CE,1,lstm-recurrent",
-    "SOFTMAX_CE,2,",
-    "SOFTMAX_CE,3,",
-    "RECALL,1,lstm-recurrent",
-    "RECALL,2,",
-    "RECALL,3,",
-    "AUTOENCODE,1,lstm-recurrent",
-    "AUTOENCODE,2,decoder-recurrent",
-    "AUTOENCODE,3,"
-  })
+  @MethodSource("smallSpaces")
   void with_few_decisions_an_update_trains_every_variable_that_is_used(
       ReconstructionForm form, int decisions, @Nullable String unused) {
     SearchSpace space =
