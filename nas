@@ -62,6 +62,7 @@ fi
 
 # The archive only makes the program start faster, so one attempt per build is enough.
 if [ "${NAS_BUILD:-}" != never ] && archive_due; then
+  echo "nas: archiving classes, so that later calls start faster ..." >&2
   "$distribution/bin/archive-classes" 2>/dev/null || true
   touch -- "$archived" 2>/dev/null || true
 fi
