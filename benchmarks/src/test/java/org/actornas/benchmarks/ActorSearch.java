@@ -13,8 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.buffer.MemoryBuffer;
 import org.actornas.buffer.state.BufferState;
@@ -34,6 +32,7 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeCalls;
+import org.actornas.tensorflow.NativeResources;
 import org.actornas.weights.WeightsStore;
 import org.actornas.worker.BusyTime;
 import org.actornas.worker.Worker;
@@ -42,18 +41,22 @@ import org.actornas.worker.Worker;
 final class ActorSearch implements AutoCloseable {
   private final SearchParts parts;
   private final ActorTestKit kit = ActorTestKit.create();
-  private final ExecutorService nativeThreads = Executors.newFixedThreadPool(4);
+  private final NativeResources natives = new NativeResources((resource, failure) -> {});
   private final NativeCalls<SearchStrategy> strategy;
   private final ActorRef<WeightsProtocol> store;
   private final ActorRef<ControllerProtocol> controller;
   private final TestProbe<RunRecorder.Command> recorder = kit.createTestProbe();
   private final TestProbe<Controller.News> listener = kit.createTestProbe();
   private final TestProbe<Worker.Rejection> rejections = kit.createTestProbe();
+
+  /** Numbers the engines, because the engine of a killed worker may still be open. */
+  private int engines;
+
   private boolean ended;
 
   ActorSearch(SearchParts parts) {
     this.parts = parts;
-    strategy = new NativeCalls<>(() -> parts.strategy(Optional.empty()), nativeThreads);
+    strategy = natives.open("policy", Device.CPU, () -> parts.strategy(Optional.empty()));
     store = kit.spawn(WeightsStore.create(parts.weights(Optional.empty())));
     ActorRef<BufferProtocol> buffer =
         kit.spawn(
@@ -93,7 +96,8 @@ final class ActorSearch implements AutoCloseable {
             new Worker.Partners(
                 controller,
                 store,
-                new NativeCalls<>(() -> parts.engine(Device.CPU, progress), nativeThreads),
+                natives.open(
+                    "engine-" + engines++, Device.CPU, () -> parts.engine(Device.CPU, progress)),
                 new Worker.Meters(progress, new BusyTime()),
                 parts::blocksOf,
                 rejections.ref(),
@@ -166,8 +170,8 @@ final class ActorSearch implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws InterruptedException {
     kit.shutdownTestKit();
-    nativeThreads.shutdown();
+    assertThat(natives.close(Duration.ofMinutes(1))).isEmpty();
   }
 }

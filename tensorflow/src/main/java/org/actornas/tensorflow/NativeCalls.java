@@ -26,11 +26,14 @@ public final class NativeCalls<R extends AutoCloseable> {
   private @Nullable R resource;
   private @Nullable CompletableFuture<Void> closing;
   private @Nullable Thread running;
-  private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
   /**
+   * Creates a queue for a test that controls when the calls run. Other code uses {@link
+   * NativeResources#open}.
+   *
    * @param open opens the resource, on the executor
-   * @param executor an executor with at least one thread that may block
+   * @param executor runs one task at a time, in the order of submission. A thread pool would run
+   *     calls concurrently
    */
   public NativeCalls(Supplier<? extends R> open, Executor executor) {
     this(open, executor, UnaryOperator.identity(), () -> {});
@@ -67,19 +70,18 @@ public final class NativeCalls<R extends AutoCloseable> {
   }
 
   /**
-   * Runs a call after all earlier calls, even if those failed.
+   * Runs a call after all earlier calls, even if those failed. An actor that passes each stage to
+   * {@code pipeToSelf} receives the results in the order of its calls.
    *
-   * @return a stage that completes with the call's result, on a thread of the executor. The stage
-   *     fails if the call throws an exception. It fails with an {@link IllegalStateException} if
-   *     {@link #close} was already called
+   * @return a stage that completes with the call's result, on the executor. The stage fails if the
+   *     call throws an exception. It fails with an {@link IllegalStateException} if {@link #close}
+   *     was already called
    */
   public synchronized <T> CompletionStage<T> call(Function<? super R, ? extends T> call) {
     if (closing != null) {
       return CompletableFuture.failedFuture(new IllegalStateException("closed before the call"));
     }
-    CompletableFuture<T> result = last.handleAsync((previous, failure) -> result(call), executor);
-    last = result;
-    return result;
+    return CompletableFuture.supplyAsync(() -> result(call), executor);
   }
 
   /**
@@ -101,7 +103,7 @@ public final class NativeCalls<R extends AutoCloseable> {
    */
   public synchronized CompletionStage<Void> close() {
     if (closing == null) {
-      closing = last.handleAsync((previous, failure) -> closeResource(), executor);
+      closing = CompletableFuture.runAsync(this::closeResource, executor);
       interrupt();
     }
     return closing;
@@ -135,12 +137,11 @@ public final class NativeCalls<R extends AutoCloseable> {
     }
   }
 
-  private @Nullable Void closeResource() {
+  private void closeResource() {
     try {
       if (resource != null) {
         resource.close();
       }
-      return null;
     } catch (Exception e) {
       throw new IllegalStateException("a native resource could not be closed", e);
     } finally {

@@ -6,28 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class NativeCallsTest {
-  private final ExecutorService executor = Executors.newFixedThreadPool(4);
   private final List<String> log = Collections.synchronizedList(new ArrayList<>());
   private final NativeCalls<AutoCloseable> calls =
-      new NativeCalls<>(
+      callsOn(
           () -> {
             log.add("open");
             return () -> log.add("close");
-          },
-          executor);
+          });
 
   @AfterEach
   void stop() {
-    executor.shutdownNow();
+    join(calls.close());
   }
 
   @Test
@@ -45,6 +44,20 @@ class NativeCallsTest {
         .hasSize(102)
         .startsWith("open", "call 0", "call 1")
         .endsWith("call 99", "close");
+  }
+
+  @Test
+  void the_thread_delivers_a_result_before_it_starts_the_next_call() {
+    CompletableFuture<Void> allQueued = new CompletableFuture<>();
+    CompletionStage<Void> delivered =
+        calls.call(resource -> allQueued.join()).thenRun(() -> logWithThread("first result"));
+    CompletionStage<Boolean> second = calls.call(resource -> logWithThread("second call"));
+
+    allQueued.complete(null);
+    join(delivered);
+    join(second);
+
+    assertThat(log).containsExactly("open", "first result on model", "second call on model");
   }
 
   @Test
@@ -94,20 +107,27 @@ class NativeCallsTest {
   void a_resource_that_could_not_be_opened_is_opened_by_the_next_call() {
     AtomicInteger attempts = new AtomicInteger();
     NativeCalls<AutoCloseable> failingOnce =
-        new NativeCalls<>(
+        callsOn(
             () -> {
               if (attempts.getAndIncrement() == 0) {
                 throw new IllegalStateException("no device");
               }
               return () -> log.add("close");
-            },
-            executor);
+            });
 
     assertThatThrownBy(() -> join(failingOnce.call(resource -> 1)))
         .hasRootCauseMessage("no device");
     assertThat(this.<Integer>join(failingOnce.call(resource -> 2))).isEqualTo(2);
     join(failingOnce.close());
     assertThat(log).containsExactly("close");
+  }
+
+  private boolean logWithThread(String event) {
+    return log.add(event + " on " + Thread.currentThread().getName());
+  }
+
+  private static NativeCalls<AutoCloseable> callsOn(Supplier<AutoCloseable> open) {
+    return NativeCalls.onOwnThread("model", UnaryOperator.identity(), open);
   }
 
   private <T> T join(CompletionStage<T> stage) {
