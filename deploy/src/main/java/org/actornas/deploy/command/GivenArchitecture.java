@@ -97,7 +97,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     } catch (InvalidArchitectureException e) {
       throw new CommandException(
           wrong,
-          "%s is not an architecture: %s. docs/architecture-forms.md describes all forms."
+          "%s is not an architecture: %s. docs/files.md describes all forms."
               .formatted(where, e.getMessage()),
           e);
     }

@@ -4,8 +4,8 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.weights.WeightsShape;
 
 /**
- * Estimates the memory that a search needs on CPUs. The constants are fitted to the peak memory
- * measurements in docs/benchmarks.md.
+ * Estimates the memory that a search needs on CPUs. The constants are fitted to the peak RSS of
+ * short searches, which MemoryEstimateTest lists.
  */
 final class MemoryEstimate {
   private static final long MIB = 1L << 20;

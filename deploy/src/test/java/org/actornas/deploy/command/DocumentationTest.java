@@ -2,8 +2,11 @@ package org.actornas.deploy.command;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,35 +16,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.actornas.deploy.Manual;
 import org.actornas.deploy.TestMachine;
+import org.actornas.deploy.config.ConfigSources;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine.ParseResult;
 
 /**
- * Runs the documented commands verbatim, in a distribution with small presets and a small corpus.
- * The test creates the placeholder folders {@code FOLDER} and {@code runs/NAME}.
+ * Checks the commands, configuration keys and links of the documentation.
+ *
+ * <p>Each line of an {@code sh} block that calls {@code ./nas} runs verbatim, in a distribution
+ * with small presets and a small corpus. The test creates the placeholder folders {@code FOLDER}
+ * and {@code runs/NAME}. The commands of a {@code shell} block are checked but do not run, because
+ * they need root, a GPU, other machines or hours.
  */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
+  private static final Path README = ROOT.resolve("README.md");
   private static final int PATIENCE = 180;
-  private static final int STUDY_PATIENCE = 900;
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```sh\\R(.*?)^ *```");
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
+  private static final Pattern NAS = Pattern.compile("(?:^|[ /])nas (.*)");
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
-  /** Matches commands that need a GPU, other machines or the source tree. */
-  private static final Pattern ELSEWHERE =
-      Pattern.compile("gpu:|\\.example|^export |mvnw|benchmarks/run|jq ");
+  /** Matches a dotted name at the beginning of inline code, or after {@code --set}. */
+  private static final Pattern DOTTED_NAME =
+      Pattern.compile("(?:`|--set \"?)(?:nas\\.)?(([a-z-]+)(?:\\.[a-z0-9-]+)+)(?=[`= ])");
+
+  private static final Pattern FILE_NAME = Pattern.compile(".*\\.(json|npz|conf)");
 
   @TempDir private Path folder;
   private final List<Process> nodes = new ArrayList<>();
@@ -74,100 +83,125 @@ class DocumentationTest {
     }
   }
 
-  private static List<Path> documents() throws IOException {
-    try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
-      return Stream.concat(
-              Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")),
-              docs.filter(file -> file.toString().endsWith(".md")))
-          .sorted()
-          .toList();
-    }
-  }
-
-  /** The lines of a document's examples; a backslash continues a line. */
-  private static List<String> commands(Path document) throws IOException {
-    return BLOCK
+  /** The contents of a document's code blocks whose language matches a regular expression. */
+  private static List<String> blocks(Path document, String language) throws IOException {
+    return Pattern.compile("(?ms)^ *```(?:" + language + ")\\R(.*?)^ *```")
         .matcher(Files.readString(document))
         .results()
-        .flatMap(block -> block.group(1).replaceAll("\\\\\\R", " ").lines())
+        .map(block -> block.group(1))
+        .toList();
+  }
+
+  /** The lines of a document's code blocks; a backslash continues a line. */
+  private static List<String> commands(Path document, String language) throws IOException {
+    return blocks(document, language).stream()
+        .flatMap(block -> block.replaceAll("\\\\\\R", " ").lines())
         .map(String::strip)
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .toList();
   }
 
+  private static List<String> runnableCommands(Path document) throws IOException {
+    return commands(document, "sh").stream().filter(line -> line.contains("./nas ")).toList();
+  }
+
   @Test
   void each_command_has_options_and_keys_that_exist() throws IOException {
-    int checked = 0;
-    for (Path document : documents()) {
-      for (String line : commands(document)) {
-        int start = line.indexOf("nas ");
-        if (start < 0 || line.contains("kubectl") || line.contains("mvnw")) {
+    int keys = 0;
+    for (Path document : Manual.pages(ROOT)) {
+      for (String line : commands(document, "sh|shell")) {
+        Matcher nas = NAS.matcher(line.replaceFirst(" #.*", ""));
+        if (!nas.find()) {
           continue;
         }
-        List<String> words =
-            WORD.matcher(line.substring(start + 4).replaceFirst(" #.*", ""))
+        String[] words =
+            WORD.matcher(nas.group(1))
                 .results()
                 .map(word -> word.group(1) == null ? word.group(2) : word.group(1))
-                .toList();
-        assertThat(Nas.commandLine().parseArgs(words.toArray(String[]::new)).errors())
-            .as(line)
-            .isEmpty();
-        checked++;
+                .toArray(String[]::new);
+        // throws if an option is unknown
+        ParseResult command = Nas.commandLine().parseArgs(words).subcommand();
+        ConfigSources sources =
+            new ConfigSources()
+                .preset(command.matchedOptionValue("--preset", ConfigSources.DEFAULT_PRESET));
+        if (command.hasMatchedOption("--config")) {
+          sources.file(ROOT.resolve(command.matchedOption("--config").<Path>getValue()));
+        }
+        List<String> assignments = command.matchedOptionValue("--set", List.of());
+        assignments.forEach(sources::assignment);
+        assertThatCode(sources::resolve).as("%s: %s", document, line).doesNotThrowAnyException();
+        keys += assignments.size();
       }
     }
-    assertThat(checked).isGreaterThan(30);
+    assertThat(keys).as("keys in commands").isPositive();
+  }
+
+  @Test
+  void each_configuration_example_is_valid() throws IOException {
+    int examples = 0;
+    for (Path document : Manual.pages(ROOT)) {
+      for (String block : blocks(document, "hocon")) {
+        Path file = Files.writeString(folder.resolve("example.conf"), block);
+        assertThatCode(new ConfigSources().file(file)::resolve)
+            .as("%s:%n%s", document, block)
+            .doesNotThrowAnyException();
+        examples++;
+      }
+    }
+    assertThat(examples).isPositive();
+  }
+
+  @Test
+  void each_key_in_the_text_exists() throws IOException {
+    Config reference =
+        ConfigFactory.parseFile(Path.of("src", "main", "resources", "reference.conf").toFile())
+            .getConfig("nas");
+    for (Path document : Manual.pages(ROOT)) {
+      List<String> unknown =
+          DOTTED_NAME
+              .matcher(Files.readString(document))
+              .results()
+              .filter(name -> reference.hasPath(name.group(2)))
+              .map(name -> name.group(1))
+              .filter(name -> !FILE_NAME.matcher(name).matches() && !reference.hasPath(name))
+              .toList();
+      assertThat(unknown).as("unknown keys in %s", document).isEmpty();
+    }
   }
 
   @Test
   void each_link_leads_to_a_file_and_a_heading() throws IOException {
-    for (Path document : documents()) {
-      for (MatchResult link : LINK.matcher(Files.readString(document)).results().toList()) {
-        Path target = document.resolveSibling(link.group(1)).normalize();
-        assertThat(target).as("%s: %s", document, link.group()).exists();
-        if (link.group(2) != null) {
-          assertThat(headings(target)).as(document.toString()).contains(link.group(2));
-        }
-      }
-    }
+    assertThat(Manual.brokenLinks(ROOT)).isEmpty();
   }
 
-  /** The anchors of a document's headings, as GitHub names them. */
-  private static List<String> headings(Path document) throws IOException {
-    return Files.readAllLines(document).stream()
-        .filter(line -> line.matches("#+ .*"))
-        .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
-        .map(line -> "#" + line.replaceAll("[^a-z0-9 _-]", "").replace(' ', '-'))
-        .toList();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"README.md", "docs/first-search.md"})
-  void the_commands_for_newcomers_succeed(String document) throws Exception {
-    runAll(document);
+  @Test
+  void the_commands_of_the_readme_succeed() throws Exception {
+    runAll(README);
   }
 
   @Tag("slow")
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "docs/how-to.md",
-        "docs/cluster.md",
-        "docs/certificates.md",
-        "docs/study.md",
-        "docs/tune.md",
-        "docs/reconstruction.md"
-      })
-  void the_other_commands_succeed(String document) throws Exception {
+  @MethodSource("otherPagesWithCommands")
+  void the_other_commands_succeed(Path document) throws Exception {
     runAll(document);
   }
 
-  private void runAll(String document) throws Exception {
-    for (String line : commands(ROOT.resolve(document))) {
-      if (ELSEWHERE.matcher(line).find()) {
-        continue;
+  static List<Path> otherPagesWithCommands() throws IOException {
+    List<Path> pages = new ArrayList<>();
+    for (Path document : Manual.pages(ROOT)) {
+      if (!document.equals(README) && !runnableCommands(document).isEmpty()) {
+        pages.add(document);
       }
+    }
+    return pages;
+  }
+
+  private void runAll(Path document) throws Exception {
+    List<String> lines = runnableCommands(document);
+    assertThat(lines).isNotEmpty();
+    for (String line : lines) {
       if (line.contains("runs/NAME")) {
-        createRun(!line.contains("--resume"));
+        createUnfinishedRun();
       }
       Path output = folder.resolve("output.txt");
       Files.deleteIfExists(output);
@@ -182,13 +216,12 @@ class DocumentationTest {
         await(line).atMost(PATIENCE, SECONDS).until(() -> start(line, output).waitFor() == 0);
         continue;
       }
-      Process command = start(line, output);
-      if (line.contains("nas top")) {
+      Process command = start(line.replace("nas web", "nas web --port 0"), output);
+      if (line.contains("nas top") || line.contains("nas web")) {
         await().atMost(PATIENCE, SECONDS).until(() -> Files.size(output) > 0);
         command.destroy();
       }
-      boolean ended =
-          command.waitFor(line.contains("nas study") ? STUDY_PATIENCE : PATIENCE, SECONDS);
+      boolean ended = command.waitFor(PATIENCE, SECONDS);
       command.destroyForcibly();
       assertThat(ended).as(line).isTrue();
       assertThat(command.exitValue()).as("%s%n%s", line, Files.readString(output)).isZero();
@@ -236,17 +269,15 @@ class DocumentationTest {
             () -> client.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode() == 200);
   }
 
-  /** Makes a new run in {@code runs/NAME}. */
-  private void createRun(boolean complete) throws Exception {
+  /** Makes a run in {@code runs/NAME} that {@code --resume} accepts. */
+  private void createUnfinishedRun() throws Exception {
     Path run = folder.resolve("runs").resolve("NAME");
     Path output = folder.resolve("output.txt");
     assertThat(start("rm -rf runs/NAME && ./nas run --run-id NAME", output).waitFor())
         .as(Files.readString(output))
         .isZero();
-    if (!complete) {
-      Path facts = run.resolve("run.json");
-      Files.writeString(
-          facts, Files.readString(facts).replace("\"complete\" : true", "\"complete\" : false"));
-    }
+    Path facts = run.resolve("run.json");
+    Files.writeString(
+        facts, Files.readString(facts).replace("\"complete\" : true", "\"complete\" : false"));
   }
 }

@@ -27,7 +27,7 @@ class MemoryEstimateTest {
         .isCloseTo(800, within(160.0));
   }
 
-  /** The measured values are the peak RSS of short searches (docs/benchmarks.md). */
+  /** The measured values are the peak RSS of short searches. */
   @ParameterizedTest
   @CsvSource({"200,1050", "650,2427", "1000,3642"})
   void the_estimate_for_larger_models_is_close_to_the_measured_memory(int hidden, double measured)

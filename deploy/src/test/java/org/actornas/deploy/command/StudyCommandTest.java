@@ -295,8 +295,7 @@ class StudyCommandTest {
 
     assertThat(refused.code()).isEqualTo(ExitCode.USAGE.code());
     assertThat(refused.err())
-        .contains(
-            "2N-1 decisions (1 to 127, odd), but 22 were given. docs/architecture-forms.md describes");
+        .contains("2N-1 decisions (1 to 127, odd), but 22 were given. docs/files.md describes");
   }
 
   private static List<Path> results() throws IOException {

@@ -12,141 +12,458 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * The events that the product logs, with their names, levels and keys, as listed in docs/logs.md.
- * Programs that read logs may rely on these names and keys. A console shows INFO and above, and a
- * node's log file contains all levels.
+ * The events that the product logs, with their names, levels, keys and meanings. The table in
+ * docs/logs.md is generated from them. Programs that read logs may rely on these names and keys. A
+ * console shows INFO and above, and a node's log file contains all levels.
  */
 public enum LogEvent implements Labelled {
-  SEARCH_STARTED(Level.INFO, "strategy", "epochs", "seed", "corpus", "vocabulary", "workers"),
-  SEARCH_FINISHED(Level.INFO, "perplexity", "architecture", "seconds", "reward"),
-  RESULT_POOR(Level.WARN, "perplexity", "unigram_perplexity", "vocabulary", "remedy"),
-  SEARCH_STOPPED(Level.WARN, "epoch", "phase", "reason"),
-  SEARCH_FAILED(Level.ERROR, "cause", "reason"),
+  SEARCH_STARTED(
+      Level.INFO,
+      List.of("strategy", "epochs", "seed", "corpus", "vocabulary", "workers"),
+      "A search begins. `vocabulary` is the number of words in the vocabulary. If a program"
+          + " evaluates the architectures, there is no `corpus` and no `vocabulary`."),
+  SEARCH_FINISHED(
+      Level.INFO,
+      List.of("perplexity", "architecture", "seconds", "reward"),
+      "All epochs are done, the candidates are scored and the best cell is written."
+          + " `perplexity` is the perplexity of the best candidate on the whole validation split,"
+          + " and `architecture` lists that candidate's decisions. If a program evaluates the"
+          + " architectures, there is no `perplexity`, and `reward` is the highest reward."),
+  RESULT_POOR(
+      Level.WARN,
+      List.of("perplexity", "unigram_perplexity", "vocabulary", "remedy"),
+      "The best cell of the search is worse than a model that uses only word frequencies,"
+          + " or no better than guessing words at random. `vocabulary` is the vocabulary size."
+          + " `remedy` lists the settings to change."),
+  SEARCH_STOPPED(
+      Level.WARN,
+      List.of("epoch", "phase", "reason"),
+      "The user stopped the search. Its results so far are saved. `reason` is the signal:"
+          + " `SIGINT` (Ctrl-C), `SIGTERM` or `SIGHUP`."),
+  SEARCH_FAILED(
+      Level.ERROR,
+      List.of("cause", "reason"),
+      "The search could not start or cannot continue. `cause` is `configuration`, `corpus`"
+          + " or `search`. This is the last event of the run."),
   DEVICES_FOUND(
-      Level.INFO, "devices", "used", "intra_op_threads", "inter_op_threads", "tensorflow"),
+      Level.INFO,
+      List.of("devices", "used", "intra_op_threads", "inter_op_threads", "tensorflow"),
+      "`devices` lists the devices that TensorFlow found, and `used` lists those assigned"
+          + " to workers. `intra_op_threads` is the number of threads per operation, and"
+          + " `inter_op_threads` the number of operations that a worker runs at once."),
   CORPUS_LOADED(
       Level.INFO,
-      "corpus",
-      "train",
-      "valid",
-      "test",
-      "vocabulary",
-      "unigram_perplexity",
-      "hash",
-      "unknown_train",
-      "unknown_valid",
-      "unknown_test"),
-  WORDS_UNKNOWN(Level.WARN, "corpus", "reason"),
-  SEARCH_RESUMED(Level.INFO, "term", "epoch", "phase", "open_tasks"),
-  PHASE_STARTED(Level.DEBUG, "epoch", "phase"),
+      List.of(
+          "corpus",
+          "train",
+          "valid",
+          "test",
+          "vocabulary",
+          "unigram_perplexity",
+          "hash",
+          "unknown_train",
+          "unknown_valid",
+          "unknown_test"),
+      "`nas` has read the text. `train`, `valid` and `test` are the numbers of tokens in"
+          + " each split, and `vocabulary` is the number of words. `unigram_perplexity` is the"
+          + " validation perplexity of a model that uses only word frequencies. `hash` is the"
+          + " beginning of the text's SHA-256, which must be the same for all workers."
+          + " `unknown_train`, `unknown_valid` and `unknown_test` are the fractions of"
+          + " out-of-vocabulary words."),
+  WORDS_UNKNOWN(
+      Level.WARN,
+      List.of("corpus", "reason"),
+      "In at least one split, 30 % of the words or more are not in the vocabulary, so"
+          + " perplexities may be misleading."),
+  SEARCH_RESUMED(
+      Level.INFO,
+      List.of("term", "epoch", "phase", "open_tasks"),
+      "A search continues from its last checkpoint. `term` is the leadership term,"
+          + " `open_tasks` the number of unfinished tasks."),
+  PHASE_STARTED(
+      Level.DEBUG,
+      List.of("epoch", "phase"),
+      "An epoch enters a phase: `shared`, `controller`, `memory` (if the epoch stores"
+          + " cells) or `epoch-end`. At the end of the search, the phases are `derivation`,"
+          + " `retraining` (if `search.retrained-cells` is above 0) and `done`."),
   EPOCH_FINISHED(
       Level.INFO,
-      "epoch",
-      "train_perplexity",
-      "perplexity",
-      "best_perplexity",
-      "reward",
-      "entropy",
-      "reconstruction_loss",
-      "buffer",
-      "seconds"),
-  TRAINING_UNSTABLE(Level.WARN, "epoch", "dropped", "minibatches"),
-  SEARCH_DIVERGED(Level.WARN, "epoch", "best_perplexity", "vocabulary", "remedy"),
-  CELLS_DIVERGED(Level.WARN, "epoch", "infinite", "evaluations"),
-  POLICY_COLLAPSED(Level.WARN, "epoch", "entropy", "remedy"),
-  LEASE_GRANTED(Level.DEBUG, "task", "attempt", "worker", "work", "architectures"),
-  LEASE_REISSUED(Level.INFO, "task", "attempt", "worker"),
+      List.of(
+          "epoch",
+          "train_perplexity",
+          "perplexity",
+          "best_perplexity",
+          "reward",
+          "entropy",
+          "reconstruction_loss",
+          "buffer",
+          "seconds"),
+      "An epoch is over. The values are those of its row in epochs.csv, with four digits."
+          + " Empty columns are omitted. `perplexity` is the mean over the cells evaluated in the"
+          + " controller phase. `reconstruction_loss` is `none` if no update used that loss."),
+  TRAINING_UNSTABLE(
+      Level.WARN,
+      List.of("epoch", "dropped", "minibatches"),
+      "In the shared training of the epoch, more than half of the minibatches were dropped,"
+          + " because the loss or the gradient was not finite. The search is about to diverge."),
+  SEARCH_DIVERGED(
+      Level.WARN,
+      List.of("epoch", "best_perplexity", "vocabulary", "remedy"),
+      "The epoch's best cell is no better than guessing words at random. The warning is not"
+          + " repeated while this remains true. `vocabulary` is the vocabulary size. `remedy`"
+          + " lists the settings to lower."),
+  CELLS_DIVERGED(
+      Level.WARN,
+      List.of("epoch", "infinite", "evaluations"),
+      "Some cells of the epoch (`infinite` out of `evaluations`) have no finite perplexity."
+          + " The epoch's mean leaves them out."),
+  POLICY_COLLAPSED(
+      Level.WARN,
+      List.of("epoch", "entropy", "remedy"),
+      "The policy samples the same cell in at least nine of ten cases: its entropy is below"
+          + " 0.1 nats per cell. `remedy` lists the settings to change."),
+  LEASE_GRANTED(
+      Level.DEBUG,
+      List.of("task", "attempt", "worker", "work", "architectures"),
+      "The controller leased a task to a worker. `work` is `train-shared`, `evaluate`,"
+          + " `score` or `train-from-scratch`; `architectures` counts the cells."),
+  LEASE_REISSUED(
+      Level.INFO,
+      List.of("task", "attempt", "worker"),
+      "The controller leased a task again, because an earlier lease of this task was lost."),
   LEASE_DONE(
       Level.DEBUG,
-      "task",
-      "attempt",
-      "worker",
-      "work",
-      "seconds",
-      "wait_seconds",
-      "tokens",
-      "loss"),
-  EVALUATION_PROMOTED(Level.INFO, "task", "worker", "rung", "reward"),
-  EVALUATION_STOPPED(Level.INFO, "task", "worker", "rung", "reward"),
-  EVALUATION_REPEATED(Level.WARN, "evaluation", "reason"),
-  EVALUATION_FAILED(Level.WARN, "evaluation", "reason"),
-  EVALUATION_CONTINUED(Level.INFO, "evaluation"),
-  FOLDER_NOT_COPIED(Level.WARN, "evaluation", "reason"),
-  LEASE_LOST(Level.WARN, "task", "attempt", "worker", "reason"),
-  RESULT_REFUSED(Level.INFO, "task", "attempt", "worker", "reason"),
-  REWARD_ACCEPTED(Level.DEBUG, "task", "step", "worker", "perplexity", "reward"),
-  CANDIDATE_SCORED(Level.DEBUG, "task", "candidate", "worker", "perplexity", "architecture"),
-  CANDIDATE_RETRAINED(Level.INFO, "task", "candidate", "worker", "perplexity", "architecture"),
-  REWARD_STALE(Level.INFO, "task", "step", "staleness"),
+      List.of("task", "attempt", "worker", "work", "seconds", "wait_seconds", "tokens", "loss"),
+      "A worker finished a leased task. `seconds` is the computation time. `wait_seconds`"
+          + " is the time the device was idle beforehand, waiting for a task or for weights."
+          + " `tokens` is the number of tokens processed, and `loss` is their mean loss in nats"
+          + " per token. The worker's node logs it."),
+  EVALUATION_PROMOTED(
+      Level.INFO,
+      List.of("task", "worker", "rung", "reward"),
+      "The controller compared a program with other programs that had reached the same"
+          + " training step. The program continues, because its reward is among the best third."
+          + " `rung` is the number of the comparison, from 0."),
+  EVALUATION_STOPPED(
+      Level.INFO,
+      List.of("task", "worker", "rung", "reward"),
+      "The controller has stopped a program, because other architectures were better at the"
+          + " same training step. If the program has already ended when the worker tries to stop"
+          + " it, its final result counts. `rung` is the number of the comparison, from 0."),
+  EVALUATION_REPEATED(
+      Level.WARN,
+      List.of("evaluation", "reason"),
+      "An attempt of the program failed, and the program runs again. `evaluation` is the"
+          + " name of the program's folder in `evaluations/`. The worker's node logs it."),
+  EVALUATION_FAILED(
+      Level.WARN,
+      List.of("evaluation", "reason"),
+      "The program failed on every attempt for one architecture. `evaluation` is the name"
+          + " of the program's folder in `evaluations/`. The worker's node logs it."),
+  EVALUATION_CONTINUED(
+      Level.INFO,
+      List.of("evaluation"),
+      "This node takes over an evaluation from another node. It receives a copy of the"
+          + " evaluation's folder, so the program can resume. The worker's node logs it."),
+  FOLDER_NOT_COPIED(
+      Level.WARN,
+      List.of("evaluation", "reason"),
+      "The folder of a program could not be copied between the worker's node and the core"
+          + " node. The program runs anyway. But if the worker is lost, the program cannot resume"
+          + " from its latest files. The worker's node logs it."),
+  LEASE_LOST(
+      Level.WARN,
+      List.of("task", "attempt", "worker", "reason"),
+      "The controller revoked a lease, because the worker did not renew it in time, failed,"
+          + " left, or asked for other work. The task will be leased again, ahead of any new"
+          + " tasks."),
+  RESULT_REFUSED(
+      Level.INFO,
+      List.of("task", "attempt", "worker", "reason"),
+      "The controller rejected a result, for example a second one for the same task."),
+  REWARD_ACCEPTED(
+      Level.DEBUG,
+      List.of("task", "step", "worker", "perplexity", "reward"),
+      "One cell of a controller step was evaluated on a validation minibatch. `step` counts"
+          + " the controller steps of the whole search, from 0."),
+  CANDIDATE_SCORED(
+      Level.DEBUG,
+      List.of("task", "candidate", "worker", "perplexity", "architecture"),
+      "A final candidate was scored on the validation split. `candidate` counts from 0."),
+  CANDIDATE_RETRAINED(
+      Level.INFO,
+      List.of("task", "candidate", "worker", "perplexity", "architecture"),
+      "A worker trained a final candidate from scratch for a short time."),
+  REWARD_STALE(
+      Level.INFO,
+      List.of("task", "step", "staleness"),
+      "The controller dropped a controller step. The policy has had more than"
+          + " `policy.max-staleness` updates since it sampled the step's cells; `staleness` says"
+          + " how many. A new step replaces the dropped one."),
   POLICY_UPDATED(
       Level.DEBUG,
-      "epoch",
-      "step",
-      "version",
-      "policy_loss",
-      "reconstruction_loss",
-      "entropy",
-      "baseline",
-      "gradient_norm"),
-  POLICY_STEP_DROPPED(Level.WARN, "epoch", "step", "gradient_norm"),
-  BUFFER_STORED(Level.DEBUG, "epoch", "stored", "size"),
-  BUFFER_REPLACED(Level.DEBUG, "epoch", "replaced", "size"),
-  WEIGHTS_PUSHED(Level.DEBUG, "task", "worker", "blocks", "version"),
-  WEIGHTS_SCALED(Level.DEBUG, "task", "worker", "blocks", "smallest_scale"),
-  WEIGHTS_PUSH_IGNORED(Level.INFO, "task", "worker", "reason"),
-  WEIGHTS_PULL_REFUSED(Level.WARN, "asker", "reason"),
-  WEIGHTS_TRANSFERRED(Level.DEBUG, "store", "request", "bytes", "seconds"),
-  TRANSFER_CLOSED(Level.WARN, "peer", "reason"),
-  TRANSFER_REPEATED(Level.WARN, "store", "reason"),
-  TRANSFER_GIVEN_UP(Level.WARN, "store", "seconds"),
-  WORKER_JOINED(Level.INFO, "worker", "device"),
-  WORKER_LEFT(Level.INFO, "worker", "leases_lost"),
-  WORKER_REFUSED(Level.ERROR, "worker", "reason"),
-  WORKER_FAILED(Level.WARN, "worker", "task", "reason"),
-  WORKER_RESTARTED(Level.INFO, "worker", "delay_seconds"),
-  STEP_DROPPED(Level.WARN, "worker", "task", "dropped", "minibatches"),
-  NATIVE_NOT_CLOSED(Level.WARN, "resource", "reason"),
-  MEMORY_EXHAUSTED(Level.ERROR, "resource", "reason", "exit_code"),
-  TRAINING_STARTED(Level.INFO, "architecture", "parameters", "epochs", "seed"),
-  TRAINING_RESUMED(Level.INFO, "epoch", "best_perplexity"),
+      List.of(
+          "epoch",
+          "step",
+          "version",
+          "policy_loss",
+          "reconstruction_loss",
+          "entropy",
+          "baseline",
+          "gradient_norm"),
+      "The policy took a step of Adam. `step` is the zero-based index of this update."
+          + " `version` counts the updates applied so far. The losses and the entropy (in nats per"
+          + " cell) are measured before the update. `baseline` is the value after the update."
+          + " `gradient_norm` is the global norm of the gradient."),
+  POLICY_STEP_DROPPED(
+      Level.WARN,
+      List.of("epoch", "step", "gradient_norm"),
+      "A loss or the gradient of an update was not finite. The policy did not change."),
+  BUFFER_STORED(
+      Level.DEBUG,
+      List.of("epoch", "stored", "size"),
+      "Cells were added to the memory buffer at the end of an epoch. `size` is the new"
+          + " number of cells."),
+  BUFFER_REPLACED(
+      Level.DEBUG,
+      List.of("epoch", "replaced", "size"),
+      "Random cells of the full memory buffer were replaced at the end of an epoch."),
+  WEIGHTS_PUSHED(
+      Level.DEBUG,
+      List.of("task", "worker", "blocks", "version"),
+      "The store applied the deltas of a task. `blocks` is the number of changed blocks,"
+          + " and `version` the number of pushes so far."),
+  WEIGHTS_SCALED(
+      Level.DEBUG,
+      List.of("task", "worker", "blocks", "smallest_scale"),
+      "Other workers changed some blocks after this worker pulled them; `blocks` says how"
+          + " many. So the store merged the deltas of these blocks, and applied only a part of"
+          + " each. `smallest_scale` is the smallest fraction applied. The fraction is measured by"
+          + " projecting the applied change onto the delta, so it can be negative."),
+  WEIGHTS_PUSH_IGNORED(
+      Level.INFO,
+      List.of("task", "worker", "reason"),
+      "The store did not apply a push: the task's deltas were already pushed, or the deltas"
+          + " do not match the blocks."),
+  WEIGHTS_PULL_REFUSED(
+      Level.WARN,
+      List.of("asker", "reason"),
+      "A worker asked for blocks that do not exist. The store rejected the request. `asker`"
+          + " is the worker's actor path."),
+  WEIGHTS_TRANSFERRED(
+      Level.DEBUG,
+      List.of("store", "request", "bytes", "seconds"),
+      "A worker on another node pulled or pushed weights (`request`: `pull`, `push`)."
+          + " `bytes` is the size of the weights, `seconds` the time from the request to the"
+          + " answer."),
+  TRANSFER_CLOSED(
+      Level.WARN,
+      List.of("peer", "reason"),
+      "A core node closed a weight transfer connection because of a wrong key, a timeout,"
+          + " damaged data or a disconnected peer. A wrong key is logged once for each host."),
+  TRANSFER_REPEATED(
+      Level.WARN,
+      List.of("store", "reason"),
+      "A worker's request did not reach the weights store, or the answer did not arrive."
+          + " The worker repeats the request on a new connection."),
+  TRANSFER_GIVEN_UP(
+      Level.WARN,
+      List.of("store", "seconds"),
+      "The worker could not reach the store and gives its lease back. `seconds` is how long"
+          + " it tried."),
+  WORKER_JOINED(
+      Level.INFO, List.of("worker", "device"), "A worker asked for work for the first time."),
+  WORKER_LEFT(
+      Level.INFO,
+      List.of("worker", "leases_lost"),
+      "A worker ended. `leases_lost` is the number of leases that it still held. Their"
+          + " tasks go to other workers. At the end of a search, this event is logged for every"
+          + " worker."),
+  WORKER_REFUSED(
+      Level.ERROR,
+      List.of("worker", "reason"),
+      "The controller rejected a worker whose corpus does not match the search's corpus."),
+  WORKER_FAILED(
+      Level.WARN,
+      List.of("worker", "task", "reason"),
+      "A worker's computation failed, or the store rejected its message or did not answer."
+          + " The worker gives the lease back, discards its weights and asks for work again later."
+          + " The line includes the stack trace."),
+  WORKER_RESTARTED(
+      Level.INFO,
+      List.of("worker", "delay_seconds"),
+      "A worker ended before the end of the search. A new worker replaces it after"
+          + " `delay_seconds`."),
+  STEP_DROPPED(
+      Level.WARN,
+      List.of("worker", "task", "dropped", "minibatches"),
+      "A shared training task dropped some minibatches (`dropped` out of `minibatches`),"
+          + " because the loss or the gradient was not finite."),
+  NATIVE_NOT_CLOSED(
+      Level.WARN,
+      List.of("resource", "reason"),
+      "At the end of a search, a worker's model or the policy could not be closed: a call"
+          + " is still running, or closing failed."),
+  MEMORY_EXHAUSTED(
+      Level.ERROR,
+      List.of("resource", "reason", "exit_code"),
+      "The process has no memory left for `resource`: a worker's model, the policy or the"
+          + " command. It ends at once with `exit_code`. The line includes the stack trace. The"
+          + " event is missing if the JVM or the kernel ends the process first. If a GPU runs out"
+          + " of memory, the event is `worker-failed`."),
+  TRAINING_STARTED(
+      Level.INFO,
+      List.of("architecture", "parameters", "epochs", "seed"),
+      "`nas train` starts to train a cell from scratch. `epochs` is the maximum number of"
+          + " epochs, and `parameters` is the number of weights."),
+  TRAINING_RESUMED(
+      Level.INFO,
+      List.of("epoch", "best_perplexity"),
+      "A training run continues at the beginning of `epoch`, from its newest intact"
+          + " checkpoint."),
   TRAINING_EPOCH(
       Level.INFO,
-      "epoch",
-      "train_perplexity",
-      "perplexity",
-      "best_perplexity",
-      "learning_rate",
-      "averaging",
-      "tokens_per_second",
-      "seconds"),
-  TRAINING_DIVERGED(Level.WARN, "epoch", "perplexity", "vocabulary", "remedy"),
-  TRAINING_STEP_DROPPED(Level.WARN, "epoch", "step", "loss", "gradient_norm"),
-  TRAINING_STOPPED(Level.WARN, "epoch"),
-  TRAINING_FINISHED(Level.INFO, "perplexity", "test_perplexity", "epochs", "reason", "seconds"),
-  CHECKPOINT_WRITTEN(Level.DEBUG, "file", "seconds"),
-  CHECKPOINT_DAMAGED(Level.WARN, "reason"),
-  CHECKPOINT_FAILED(Level.WARN, "reason", "age_seconds"),
-  LEASING_STOPPED(Level.ERROR, "age_seconds"),
-  LEASING_CONTINUED(Level.INFO),
-  NODE_STARTED(Level.INFO, "name", "roles", "address", "http", "devices"),
-  NODE_JOINED(Level.INFO, "name", "seconds"),
-  NODE_ALONE(Level.WARN, "name", "seconds", "seeds", "reason"),
-  CERTIFICATE_DOUBTFUL(Level.WARN, "reason"),
-  NODE_STUCK(Level.ERROR, "name", "seconds"),
-  NODE_DRAINING(Level.INFO, "name"),
-  NODE_REJOINS(Level.WARN, "name", "reason"),
-  NODE_ENDED(Level.INFO, "name", "reason"),
-  COMMAND_ANSWERED(Level.INFO, "command", "by", "accepted", "answer"),
-  SEARCH_ACCEPTED(Level.INFO, "search"),
-  SEARCH_LED(Level.INFO, "search", "nodes"),
-  SEARCH_QUEUED(Level.INFO, "search"),
-  SEARCH_BROKEN(Level.ERROR, "search", "reason", "retry_seconds"),
-  SEARCH_UNREADABLE(Level.WARN, "file", "reason"),
-  RUNS_UNUSABLE(Level.ERROR, "folder", "reason"),
-  HOST_OVERTAKEN(Level.WARN, "reason", "retry_seconds"),
-  SEARCH_OVER(Level.INFO, "search", "how", "result"),
-  SEARCH_ASSIGNED(Level.INFO, "search", "controller"),
-  SEARCH_NOT_PREPARED(Level.ERROR, "search", "reason");
+      List.of(
+          "epoch",
+          "train_perplexity",
+          "perplexity",
+          "best_perplexity",
+          "learning_rate",
+          "averaging",
+          "tokens_per_second",
+          "seconds"),
+      "An epoch of a training run has ended. `perplexity` is measured on the whole"
+          + " validation split, with averaged weights if `averaging` is true. `seconds` counts"
+          + " from the start of the training run."),
+  TRAINING_DIVERGED(
+      Level.WARN,
+      List.of("epoch", "perplexity", "vocabulary", "remedy"),
+      "After this epoch, the model is no better than guessing words at random. The warning"
+          + " is not repeated while this remains true. `vocabulary` is the vocabulary size."
+          + " `remedy` lists the settings to lower."),
+  TRAINING_STEP_DROPPED(
+      Level.WARN,
+      List.of("epoch", "step", "loss", "gradient_norm"),
+      "A training step was dropped because its loss or gradient was not finite."),
+  TRAINING_STOPPED(
+      Level.WARN, List.of("epoch"), "The user stopped the training run. It can be resumed."),
+  TRAINING_FINISHED(
+      Level.INFO,
+      List.of("perplexity", "test_perplexity", "epochs", "reason", "seconds"),
+      "The best weights were scored on the test split and exported. `reason` is"
+          + " `max-epochs`, `no-gain` or `time-budget`."),
+  CHECKPOINT_WRITTEN(
+      Level.DEBUG,
+      List.of("file", "seconds"),
+      "A checkpoint is on disk. `file` is its manifest, and `seconds` is how long it took"
+          + " to save the checkpoint."),
+  CHECKPOINT_DAMAGED(
+      Level.WARN,
+      List.of("reason"),
+      "A checkpoint is damaged, so the search continues from the one before. `reason` names"
+          + " the damaged file."),
+  CHECKPOINT_FAILED(
+      Level.WARN,
+      List.of("reason", "age_seconds"),
+      "A checkpoint could not be saved. The last saved checkpoint is `age_seconds` old. The"
+          + " search continues and tries again."),
+  LEASING_STOPPED(
+      Level.ERROR,
+      List.of("age_seconds"),
+      "The last checkpoint is older than `checkpoint.max-age`. The controller leases no"
+          + " tasks until a new checkpoint is saved."),
+  LEASING_CONTINUED(
+      Level.INFO, List.of(), "A checkpoint was saved, and the controller leases tasks again."),
+  NODE_STARTED(
+      Level.INFO,
+      List.of("name", "roles", "address", "http", "devices"),
+      "A node listens for other nodes at `address` and for HTTP at `http`. `devices` lists"
+          + " its workers' devices. The node has not joined the cluster yet."),
+  NODE_JOINED(
+      Level.INFO,
+      List.of("name", "seconds"),
+      "The node became a member of the cluster. `seconds` is the time since the node"
+          + " started."),
+  NODE_ALONE(
+      Level.WARN,
+      List.of("name", "seconds", "seeds", "reason"),
+      "The node has not found a cluster yet. `seconds` is how long it has been looking."
+          + " `seeds` are the addresses where it looks (empty on Kubernetes), and `reason` says"
+          + " what to check. The event appears after 10 seconds, then once a minute."),
+  CERTIFICATE_DOUBTFUL(
+      Level.WARN,
+      List.of("reason"),
+      "A certificate of this node expires soon, or every user of the machine can read its"
+          + " key."),
+  NODE_STUCK(
+      Level.ERROR,
+      List.of("name", "seconds"),
+      "A node is ending, but its actors did not stop in time. The process exits anyway."
+          + " `seconds` is how long it waited."),
+  NODE_DRAINING(
+      Level.INFO,
+      List.of("name"),
+      "A user has drained the node. It finishes its leases and leaves the cluster."),
+  NODE_REJOINS(
+      Level.WARN,
+      List.of("name", "reason"),
+      "The cluster removed this worker node, or the core node is gone. The node looks for"
+          + " the cluster again."),
+  NODE_ENDED(
+      Level.INFO, List.of("name", "reason"), "The last event of a node. `reason` is why it ends."),
+  COMMAND_ANSWERED(
+      Level.INFO,
+      List.of("command", "by", "accepted", "answer"),
+      "A user sent this node a command: `submit`, `pause`, `resume`, `stop`, `priority`,"
+          + " `weight` or `drain NODE`. `by` identifies the sender: the client program, the user"
+          + " name and the network address. The client and user names are not verified. `answer`"
+          + " is the reply sent to the user. For `submit`, the reply is the name of the search."),
+  SEARCH_ACCEPTED(
+      Level.INFO,
+      List.of("search"),
+      "A submitted search is saved to disk. The cluster will run it, even if nodes fail"
+          + " from now on."),
+  SEARCH_LED(
+      Level.INFO,
+      List.of("search", "nodes"),
+      "This node has become the leader of the search. It starts the search or resumes it"
+          + " from the last checkpoint. `nodes` is the number of nodes that offer devices."),
+  SEARCH_QUEUED(
+      Level.INFO,
+      List.of("search"),
+      "The search yields to another search. It saves its state and waits in the queue."),
+  SEARCH_BROKEN(
+      Level.ERROR,
+      List.of("search", "reason", "retry_seconds"),
+      "The cluster cannot continue the search at the moment. The node tries again after"
+          + " `retry_seconds`."),
+  SEARCH_UNREADABLE(
+      Level.WARN,
+      List.of("file", "reason"),
+      "The file of a submitted search cannot be read. The cluster ignores the search."),
+  RUNS_UNUSABLE(
+      Level.ERROR,
+      List.of("folder", "reason"),
+      "This node hosts the cluster's searches, but cannot read the folder of runs or write"
+          + " to it. It tries again."),
+  HOST_OVERTAKEN(
+      Level.WARN,
+      List.of("reason", "retry_seconds"),
+      "Another node has taken over as host, for example while this node was suspended. This"
+          + " node tries to host the searches again after `retry_seconds`."),
+  SEARCH_OVER(
+      Level.INFO,
+      List.of("search", "how", "result"),
+      "The search is over. `how` is `finished`, `stopped` or `failed`."),
+  SEARCH_ASSIGNED(
+      Level.INFO,
+      List.of("search", "controller"),
+      "This node works on a search. `controller` is the path of its controller."),
+  SEARCH_NOT_PREPARED(
+      Level.ERROR,
+      List.of("search", "reason"),
+      "This node cannot work on the search, for example because its text is missing. It"
+          + " tries again every 15 seconds.");
 
   private static final Map<String, LogEvent> BY_LABEL =
       Arrays.stream(values()).collect(toUnmodifiableMap(LogEvent::label, event -> event));
@@ -156,9 +473,12 @@ public enum LogEvent implements Labelled {
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> keys;
 
-  LogEvent(Level level, String... keys) {
+  private final String meaning;
+
+  LogEvent(Level level, List<String> keys, String meaning) {
     this.level = level;
-    this.keys = List.of(keys);
+    this.keys = keys;
+    this.meaning = meaning;
   }
 
   /** The event with this name; empty if the message is not the name of an event. */
@@ -173,6 +493,11 @@ public enum LogEvent implements Labelled {
   /** The keys in the order in which {@link #log} takes their values. */
   public List<String> keys() {
     return keys;
+  }
+
+  /** Explains the event and its keys to users, in one line of Markdown. */
+  public String meaning() {
+    return meaning;
   }
 
   /**
