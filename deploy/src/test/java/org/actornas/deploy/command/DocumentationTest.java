@@ -42,7 +42,7 @@ import picocli.CommandLine.ParseResult;
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
   private static final Path README = ROOT.resolve("README.md");
-  private static final int PATIENCE = 180;
+  private static final int PATIENCE = 300;
   private static final Pattern NAS = Pattern.compile("(?:^|[ /])nas (.*)");
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
