@@ -554,6 +554,7 @@
           <execution>
             <phase>validate</phase>
             <goals>
+              <goal>check</goal>
             </goals>
           </execution>
         </executions>
