@@ -46,12 +46,12 @@
     <akka-management.version>1.4.0</akka-management.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <prometheus-metrics.version>1.3.10</prometheus-metrics.version>
-    <logback.version>1.5.38</logback.version>
-    <typesafe-config.version>1.4.3</typesafe-config.version>
+    <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
+    <logback.version>1.6.10</logback.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
     <picocli.version>4.7.7</picocli.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
-    <jackson.version>2.19.2</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <wordnet.version>1.2</wordnet.version>
     <echarts.version>5.3.1</echarts.version>
     <htm.version>3.1.1</htm.version>
@@ -210,7 +210,7 @@
       <dependency>
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-library</artifactId>
-        <version>2.13.11</version>
+        <version>2.13.18</version>
       </dependency>
       <dependency>
         <groupId>org.tensorflow</groupId>
@@ -521,9 +521,10 @@
                 <dependencyConvergence/>
                 <requirePluginVersions/>
                 <bannedDependencies>
-                  <message>Akka 2.8.5 is the newest release under Apache-2.0 by its change date: see NOTICE.</message>
+                  <message>Akka 2.8.5, Akka HTTP 10.5.3 and Akka Management 1.4.0 are the newest releases under Apache-2.0: see NOTICE.</message>
                   <excludes>
                     <exclude>com.typesafe.akka:akka-*:(2.8.5,9)</exclude>
+                    <exclude>com.lightbend.akka.*:*:(1.4.0,)</exclude>
                     <exclude>commons-logging</exclude>
                     <exclude>org.tensorflow:tensorflow-core-platform</exclude>
                   </excludes>
