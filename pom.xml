@@ -75,8 +75,8 @@
     <test.groups/>
     <test.excluded-groups>slow</test.excluded-groups>
     <!-- as in bin/nas: the optimizing compiler takes one of two cores, so it gets only the hottest code -->
-    <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError -XX:Tier4InvocationThreshold=200000
-      -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000
+    <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError -XX:+UseSerialGC
+      -XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000
       -XX:Tier4BackEdgeThreshold=1600000</test.jvm-arguments>
     <!-- the smallest share of lines that the tests of a module must cover -->
     <coverage.floor>0.88</coverage.floor>

@@ -16,6 +16,8 @@
     <!-- stays empty if the build does not run in a git repository -->
     <git.commit.id.describe/>
     <coverage.floor>0.80</coverage.floor>
+    <!-- no other module builds beside this one, so its tests run in two JVMs -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

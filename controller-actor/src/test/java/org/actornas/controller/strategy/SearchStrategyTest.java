@@ -24,6 +24,7 @@ import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.SessionSettings;
 import org.hipparchus.stat.inference.MannWhitneyUTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +36,7 @@ class SearchStrategyTest {
       CELLS.draw(new CounterRandom(99).at(CounterRandom.Purpose.ARCHITECTURE, 0));
   private static final int EVALUATIONS = 90;
   private static final int SEEDS = 20;
+  private static final int FEW_SEEDS = 4;
 
   /**
    * Scores a point for each decision that matches {@code BEST}. Two adjacent matches score an extra
@@ -63,27 +65,47 @@ class SearchStrategyTest {
       names = {"RANDOM", "JAVA"},
       mode = EnumSource.Mode.EXCLUDE)
   void a_strategy_that_learns_finds_better_architectures_than_random_search(StrategyName name) {
-    double[] random = lastMeans(StrategyName.RANDOM, SearchStrategyTest::reward);
-    double[] learned = lastMeans(name, SearchStrategyTest::reward);
-
-    assertThat(mean(learned)).isGreaterThan(mean(random));
-    assertThat(new MannWhitneyUTest().mannWhitneyUTest(learned, random)).isLessThan(1e-4);
+    assertThatItBeatsRandomSearch(name, FEW_SEEDS, 0.02);
   }
 
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource(
+      names = {"RANDOM", "JAVA"},
+      mode = EnumSource.Mode.EXCLUDE)
+  void a_strategy_that_learns_beats_random_search_with_many_seeds(StrategyName name) {
+    assertThatItBeatsRandomSearch(name, SEEDS, 1e-4);
+  }
+
+  private static void assertThatItBeatsRandomSearch(StrategyName name, int seeds, double level) {
+    double[] random = lastMeans(StrategyName.RANDOM, SEEDS, SearchStrategyTest::reward);
+    double[] learned = lastMeans(name, seeds, SearchStrategyTest::reward);
+
+    assertThat(mean(learned)).isGreaterThan(mean(random));
+    assertThat(new MannWhitneyUTest().mannWhitneyUTest(learned, random)).isLessThan(level);
+  }
+
+  @Test
+  void evolution_does_not_beat_random_search_where_there_is_nothing_to_learn() {
+    no_strategy_beats_random_search_where_there_is_nothing_to_learn(StrategyName.EVOLUTION);
+  }
+
+  @Tag("slow")
   @ParameterizedTest
   @EnumSource(
       names = {"RANDOM", "JAVA"},
       mode = EnumSource.Mode.EXCLUDE)
   void no_strategy_beats_random_search_where_there_is_nothing_to_learn(StrategyName name) {
-    double[] random = lastMeans(StrategyName.RANDOM, SearchStrategyTest::noise);
-    double[] learned = lastMeans(name, SearchStrategyTest::noise);
+    double[] random = lastMeans(StrategyName.RANDOM, SEEDS, SearchStrategyTest::noise);
+    double[] learned = lastMeans(name, SEEDS, SearchStrategyTest::noise);
 
     assertThat(new MannWhitneyUTest().mannWhitneyUTest(learned, random)).isGreaterThan(0.001);
   }
 
   /** Returns the mean reward of the last third of the evaluations, for each seed. */
-  private static double[] lastMeans(StrategyName name, ToDoubleFunction<Architecture> reward) {
-    return IntStream.range(0, SEEDS)
+  private static double[] lastMeans(
+      StrategyName name, int seeds, ToDoubleFunction<Architecture> reward) {
+    return IntStream.range(0, seeds)
         .parallel()
         .mapToDouble(
             seed -> {

@@ -18,11 +18,13 @@ import java.util.stream.Stream;
 import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.command.SmallSearch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The logs of a cluster say who did what, when, how fast and in which search. */
+@Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClusterLogTest {
   /** The path is relative to the module's folder, where Surefire runs the tests. */

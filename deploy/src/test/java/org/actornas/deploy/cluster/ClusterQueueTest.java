@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.actornas.deploy.client.ClusterClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Several searches on one cluster. */
+@Tag("slow")
 class ClusterQueueTest {
   private static final ClusterSearch LONG_SEARCH = new ClusterSearch(100_000);
   private static final ClusterSearch SHORT_SEARCH = new ClusterSearch(2);

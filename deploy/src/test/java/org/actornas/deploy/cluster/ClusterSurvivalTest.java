@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.actornas.deploy.client.ClusterClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,6 +37,7 @@ class ClusterSurvivalTest {
     SEARCH.requireWhole(cluster.run());
   }
 
+  @Tag("slow")
   @Test
   void a_killed_core_resumes_the_search() throws Exception {
     NodeProcess core = cluster.start(2);
@@ -52,6 +54,7 @@ class ClusterSurvivalTest {
     SEARCH.requireWhole(cluster.run());
   }
 
+  @Tag("slow")
   @Test
   void workers_come_and_go_within_an_epoch() throws Exception {
     NodeProcess core = cluster.cores(1).core(1).start();

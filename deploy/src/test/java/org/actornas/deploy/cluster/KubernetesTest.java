@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Checks that nodes configured as in conf/kubernetes.yaml find each other through the Kubernetes
  * API.
  */
+@Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class KubernetesTest {
   private static final ClusterSearch SEARCH = new ClusterSearch(6);
@@ -54,7 +55,6 @@ class KubernetesTest {
   }
 
   @Test
-  @Tag("slow")
   void a_lost_core_pod_continues_at_another_address() throws Exception {
     try (KubernetesPods pods = pods()) {
       KubernetesPods.Pod lost = pods.core(0);
@@ -77,7 +77,6 @@ class KubernetesTest {
   }
 
   @Test
-  @Tag("slow")
   void a_node_without_permission_to_list_pods_says_so_and_retries() throws Exception {
     try (KubernetesPods pods = pods()) {
       pods.allow(false);
@@ -94,7 +93,6 @@ class KubernetesTest {
   }
 
   @Test
-  @Tag("slow")
   void a_node_that_gets_no_answer_says_so_and_retries() throws Exception {
     try (KubernetesPods pods = pods()) {
       pods.api().stopAnswering();
@@ -109,7 +107,6 @@ class KubernetesTest {
   }
 
   @Test
-  @Tag("slow")
   void the_log_distinguishes_a_wrong_token_from_a_wrong_authority() throws Exception {
     try (KubernetesPods pods = pods()) {
       KubernetesPods.Pod token = pods.core(0, pods.api().secretsWithToken("nobodys"));

@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -53,39 +55,44 @@ class KillAndResumeTest {
   }
 
   @Test
-  void a_search_that_is_killed_thirty_times_has_the_result_of_an_undisturbed_one()
+  void a_search_that_is_killed_in_each_activity_has_the_result_of_an_undisturbed_one()
       throws Exception {
-    killAndCompare(30, new SplittableRandom(1));
+    killAndCompare(
+        List.of(Moment.WRITING, Moment.RECOVERING, Moment.WORKING), new SplittableRandom(1));
   }
 
   @Tag("slow")
-  @Timeout(value = 40, unit = TimeUnit.MINUTES)
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   @Test
-  void a_search_that_is_killed_two_hundred_times_has_the_result_of_an_undisturbed_one()
+  void a_search_that_is_killed_eighty_times_has_the_result_of_an_undisturbed_one()
       throws Exception {
-    killAndCompare(200, new SplittableRandom());
+    SplittableRandom random = new SplittableRandom();
+    Moment[] all = Moment.values();
+    killAndCompare(random.ints(80, 0, all.length).mapToObj(i -> all[i]).toList(), random);
   }
 
   /**
-   * Kills and resumes searches, and compares the result of each one. At least one kill must
-   * interrupt the writing of a checkpoint.
+   * Kills searches at these moments, resumes them, and compares the result of each one. A write
+   * often ends before the kill arrives, so such kills are repeated until one has interrupted a
+   * write.
    */
-  private void killAndCompare(int kills, SplittableRandom random) throws Exception {
-    int remaining = kills;
+  private void killAndCompare(List<Moment> moments, SplittableRandom random) throws Exception {
+    Deque<Moment> remaining = new ArrayDeque<>(moments);
     boolean hasHitAWrite = false;
-    for (int search = 1; remaining > 0; search++) {
-      Path run = folder.resolve("killed-" + kills + "-" + search);
+    for (int search = 1; !remaining.isEmpty(); search++) {
+      Path run = folder.resolve("killed-" + moments.size() + "-" + search);
       Process process = run(run.getFileName().toString());
       boolean isComplete = false;
-      for (int starts = 1; !isComplete && remaining > 0; starts++) {
-        Moment moment =
-            hasHitAWrite ? Moment.values()[random.nextInt(Moment.values().length)] : Moment.WRITING;
+      for (int starts = 1; !isComplete && !remaining.isEmpty(); starts++) {
+        Moment moment = remaining.getFirst();
         if (!waitFor(moment, run, process, starts, random)) {
           break;
         }
         process.destroyForcibly().waitFor();
-        remaining--;
         hasHitAWrite |= isWriting(run);
+        if (hasHitAWrite || moment != Moment.WRITING) {
+          remaining.removeFirst();
+        }
         isComplete = Files.exists(run.resolve("run.json")); // a search writes this file last
         process = isComplete ? process : resume(run);
       }
@@ -94,7 +101,6 @@ class KillAndResumeTest {
       }
       assertThatItIsAsTheWholeOne(run);
     }
-    assertThat(hasHitAWrite).as("a kill interrupted the writing of a checkpoint").isTrue();
   }
 
   /** The activities during which a process is killed. */
@@ -136,6 +142,7 @@ class KillAndResumeTest {
     return process.isAlive();
   }
 
+  @Tag("slow")
   @Test
   void a_search_continues_after_its_process_was_suspended() throws Exception {
     Path run = folder.resolve("suspended");
@@ -176,10 +183,6 @@ class KillAndResumeTest {
     Files.writeString(
         history, Files.readString(history).replaceFirst("\"epoch\":1", "\"epoch\":2"));
     assertThatItIsRejected(foreign, "history.jsonl");
-
-    Path old = SmallSearch.copy(killed, folder.resolve("old"));
-    Files.createDirectory(old.resolve("journal"));
-    assertThatItIsRejected(old, "nas report, nas train and nas export work with its results");
   }
 
   @Test

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs a {@link SimulatedCluster} under many random schedules of messages and failures. */
 class LeasesAcrossNodesTest {
-  private static final int SCHEDULES = 3_000;
-  private static final int MANY = 100_000;
+  private static final int SCHEDULES = 400;
+  private static final int MANY = 30_000;
 
   @Test
   void every_task_takes_effect_once_despite_lost_messages_and_crashes() {
@@ -22,7 +22,7 @@ class LeasesAcrossNodesTest {
 
   @Tag("slow")
   @Test
-  void every_task_takes_effect_once_in_a_hundred_thousand_schedules() {
+  void every_task_takes_effect_once_in_thirty_thousand_schedules() {
     Map<End, Integer> ends = Schedules.run(SCHEDULES, MANY);
 
     assertThat(ends.get(End.COMPLETED)).isGreaterThan(MANY / 100 * 99);

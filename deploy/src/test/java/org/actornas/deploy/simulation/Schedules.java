@@ -1,8 +1,9 @@
 package org.actornas.deploy.simulation;
 
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.actornas.deploy.simulation.SimulatedCluster.End;
 
 /**
@@ -17,15 +18,13 @@ final class Schedules {
   /**
    * Runs schedules and counts how they end.
    *
-   * @throws AssertionError with the seed and the trace of the first schedule that violates an
-   *     invariant
+   * @throws AssertionError with the seed and the trace of a schedule that violates an invariant
    */
   static Map<End, Integer> run(long firstSeed, int count) {
-    Map<End, Integer> ends = new EnumMap<>(End.class);
-    for (long seed = firstSeed; seed < firstSeed + count; seed++) {
-      ends.merge(run(seed), 1, Integer::sum);
-    }
-    return ends;
+    return LongStream.range(firstSeed, firstSeed + count)
+        .parallel()
+        .mapToObj(Schedules::run)
+        .collect(Collectors.toMap(end -> end, end -> 1, Integer::sum));
   }
 
   private static End run(long seed) {
