@@ -1,5 +1,8 @@
 package org.actornas.checkpoint;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -13,12 +16,30 @@ import java.util.stream.Collectors;
  *
  * @param corpus the SHA-256 of the corpus
  * @param settings the settings that determine the result, by key
+ * @param implied the values that a saved identity counts as having for the keys that it lacks,
+ *     because they were added later. This component is not saved
  */
-public record Identity(String corpus, Map<String, String> settings) {
+public record Identity(
+    String corpus, Map<String, String> settings, @JsonIgnore Map<String, String> implied) {
 
   public Identity {
     // sorted, so that equal settings are saved as equal bytes
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    implied = Map.copyOf(implied);
+  }
+
+  @JsonCreator
+  public Identity(
+      @JsonProperty("corpus") String corpus,
+      @JsonProperty("settings") Map<String, String> settings) {
+    this(corpus, settings, Map.of());
+  }
+
+  /** Returns a copy with one more setting. */
+  public Identity with(String key, String value) {
+    Map<String, String> all = new TreeMap<>(settings);
+    all.put(key, value);
+    return new Identity(corpus, all, implied);
   }
 
   /**
@@ -29,7 +50,10 @@ public record Identity(String corpus, Map<String, String> settings) {
    *     values
    */
   public void requireSame(Identity now) throws UnfitFilesException {
-    String changes = changes(settings, now.settings);
+    Map<String, String> completed = new TreeMap<>(now.implied);
+    completed.keySet().retainAll(now.settings.keySet());
+    completed.putAll(settings);
+    String changes = changes(completed, now.settings);
     if (!changes.isEmpty()) {
       throw new UnfitFilesException(
           "since it was started, %s. These settings determine the result, so they must not change"
@@ -37,7 +61,8 @@ public record Identity(String corpus, Map<String, String> settings) {
     }
     if (!corpus.equals(now.corpus)) {
       throw new UnfitFilesException(
-          "the text of nas.corpus.path is not the one that it was started with. Put the old text back, or set the key to its folder");
+          "the text of nas.corpus.path is not the one that it was started with. Put the old text"
+              + " back, or set the key to its folder");
     }
   }
 

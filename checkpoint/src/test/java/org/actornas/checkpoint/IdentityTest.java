@@ -22,7 +22,17 @@ class IdentityTest {
             () -> SAVED.requireSame(new Identity("other", Map.of("a", "1", "b", "5", "d", "4"))))
         .isInstanceOf(UnfitFilesException.class)
         .hasMessageStartingWith(
-            "since it was started, b has changed from 2 to 5, c has changed from 3 to nothing, d has changed from nothing to 4.");
+            "since it was started, b has changed from 2 to 5, c has changed from 3 to nothing, d"
+                + " has changed from nothing to 4.");
+  }
+
+  @Test
+  void a_key_that_was_added_later_must_have_its_implied_value() {
+    Identity now = new Identity("text", SAVED.settings(), Map.of("a", "9", "d", "4", "e", "5"));
+
+    assertThatCode(() -> SAVED.requireSame(now.with("d", "4"))).doesNotThrowAnyException();
+    assertThatThrownBy(() -> SAVED.requireSame(now.with("d", "6")))
+        .hasMessageStartingWith("since it was started, d has changed from 4 to 6.");
   }
 
   @Test

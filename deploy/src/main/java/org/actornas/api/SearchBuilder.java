@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
@@ -75,8 +76,9 @@ public final class SearchBuilder {
 
   /**
    * Sets the folder of the run. If the folder contains a stopped or interrupted search with the
-   * same settings, {@link #start} continues that search. By default, each search gets a new folder
-   * in {@code runs}.
+   * same settings, {@link #start} continues that search. Keys that this builder does not set then
+   * keep the values that the search was started with. By default, each search gets a new folder in
+   * {@code runs}.
    */
   public SearchBuilder folder(Path folder) {
     Path path = folder.toAbsolutePath().normalize();
@@ -104,7 +106,8 @@ public final class SearchBuilder {
       long started = System.nanoTime();
       ConfigSources sources = new ConfigSources().preset(ConfigSources.DEFAULT_PRESET);
       settings.forEach((key, value) -> sources.option("set(\"" + key + "\")", key, value));
-      return start(sources.resolve().on(Runtime.getRuntime().availableProcessors()), started);
+      ResolvedConfig config = sources.continuingNamedRun().resolve();
+      return start(config.on(Runtime.getRuntime().availableProcessors()), started);
     } catch (InvalidConfigException | SearchFailedException | IOException e) {
       throw new SearchException(e);
     }
@@ -113,6 +116,12 @@ public final class SearchBuilder {
   private Search start(ResolvedConfig config, long started)
       throws SearchFailedException, IOException {
     SearchConfig.Run named = config.settings().run();
+    if (named.strategy() == StrategyName.JAVA && own.isEmpty()) {
+      throw new SearchFailedException(
+          SearchFailedException.Reason.CONFIGURATION,
+          "the search has a custom strategy (nas.run.strategy = java). Pass it to"
+              + " strategy(Strategy)");
+    }
     Path folder = named.directory().resolve(named.id());
     boolean isNew = named.id().isEmpty() || !Files.exists(folder.resolve(RunDirectory.CONFIG));
     RunDirectory run =

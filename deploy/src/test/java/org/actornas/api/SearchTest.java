@@ -150,6 +150,30 @@ class SearchTest {
   }
 
   @Test
+  void a_continued_search_keeps_the_defaults_that_it_was_started_with() throws Exception {
+    // the folder is the same as if 0.5 had been the default then
+    try (Search search =
+        builder("run", SearchTest::units).set("search.baseline-decay", 0.5).start()) {
+      assertThat(search.await().isComplete()).isTrue();
+    }
+
+    try (Search search = builder("run", SearchTest::units).epochs(3, 5).start()) {
+      assertThat(search.await().isComplete()).isTrue();
+    }
+
+    assertThat(runs.resolve("run/config.conf"))
+        .content()
+        .contains("baseline-decay = 0.5", "epochs = 3");
+  }
+
+  @Test
+  void a_search_with_a_custom_strategy_does_not_start_without_it() {
+    assertThatThrownBy(() -> builder("run", SearchTest::units).strategy("java").start())
+        .isInstanceOf(SearchException.class)
+        .hasMessageContaining("Pass it to strategy(Strategy)");
+  }
+
+  @Test
   void closing_a_search_interrupts_its_evaluations_and_ends_its_threads() throws Exception {
     Set<Thread> before = threads();
     CountDownLatch running = new CountDownLatch(2);

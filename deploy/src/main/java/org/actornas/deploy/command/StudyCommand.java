@@ -66,7 +66,7 @@ final class StudyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ResolvedConfig resolved = CorpusChecks.resolve(config.sources());
+    ResolvedConfig resolved = CorpusChecks.resolve(config.sources().continuingNamedRun());
     List<StudyRun> plan =
         searches.plan(
             List.of(StrategyName.RANDOM, StrategyName.ENAS, StrategyName.ENAS_MEMORY),

@@ -153,7 +153,9 @@ final class TrainCommand implements Callable<Integer> {
               + " --architecture");
     }
     ConfigSources sources =
-        run == null ? config.sources() : config.sourcesOver(RunDirectory.config(run));
+        run == null
+            ? config.sources().continuingNamedRun()
+            : config.sourcesOver(RunDirectory.config(run));
     ResolvedConfig resolved = CorpusChecks.resolve(sources);
     SearchConfig settings = resolved.settings();
     GivenArchitecture given =

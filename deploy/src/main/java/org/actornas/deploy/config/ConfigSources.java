@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,11 @@ import org.actornas.worker.corpus.Utf8;
 
 /**
  * Merges the sources of a configuration. Each source overrides those before it: reference.conf, a
- * preset, a file, {@code --set key=value}, and the other command-line options.
+ * preset, a file, {@code --set key=value}, and the other command-line options. The configuration of
+ * a run that is {@linkplain #continuing continued} comes directly after reference.conf.
+ *
+ * <p>A stored configuration never depends on today's defaults. It contains every key of its time,
+ * and {@link AddedKeys} supplies the later ones.
  */
 public final class ConfigSources {
   /** The preset used when {@code --preset} is omitted. */
@@ -36,6 +41,12 @@ public final class ConfigSources {
 
   /** The built-in presets. A user may add others to {@code preset/} on the class path. */
   public static final List<String> PRESETS = List.of(DEFAULT_PRESET, "ptb-small", "paper");
+
+  /** The name of the file in which a run stores its configuration. */
+  public static final String RUN_FILE = "config.conf";
+
+  /** The words with which a run's stored configuration begins. */
+  public static final String RUN_HEADING = "# The whole configuration of run ";
 
   /** The defaults of all keys of {@code nas}. Akka loads its own defaults. */
   static final Config REFERENCE =
@@ -46,10 +57,14 @@ public final class ConfigSources {
   /** The top-level groups allowed in a configuration file. */
   private static final Set<String> ROOTS = Set.of("nas", "akka");
 
+  private static final String RUN_DIRECTORY = "nas.run.directory";
+  private static final String RUN_ID = "nas.run.id";
+
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 
   private final List<ConfigProblem> problems = new ArrayList<>();
+  private Config stored = ConfigFactory.empty();
   private Config preset = ConfigFactory.empty();
   private Config file = ConfigFactory.empty();
   private Config assignments = ConfigFactory.empty();
@@ -86,7 +101,10 @@ public final class ConfigSources {
     return this;
   }
 
-  /** Adds a HOCON file, which may include others. */
+  /**
+   * Adds a HOCON file, which may include others. If the file is a run's config.conf, it repeats
+   * that run even if keys were added since.
+   */
   public ConfigSources file(Path path) {
     String option = "--config " + path;
     if (Files.isDirectory(path)) {
@@ -95,12 +113,16 @@ public final class ConfigSources {
       report(option, "there is no such file");
     } else {
       try {
-        Utf8.read(path); // rejects invalid UTF-8, which the parser would silently replace
+        // rejects invalid UTF-8, which the parser would silently replace
+        boolean isStored = Utf8.read(path).startsWith(RUN_HEADING);
         file =
             ConfigFactory.parseFile(
                 path.toFile(),
                 ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false));
         rejectOtherRoots();
+        if (isStored) {
+          file = file.withFallback(AddedKeys.VALUES);
+        }
       } catch (IOException e) {
         report(option, FailureText.of(e));
       } catch (ConfigException e) {
@@ -116,10 +138,46 @@ public final class ConfigSources {
    */
   public ConfigSources run(Path path) {
     try {
-      return text(Utf8.read(path), path.toString());
+      text(Utf8.read(path), path.toString());
+      file = file.withFallback(AddedKeys.VALUES);
     } catch (IOException e) {
       report(path.toString(), FailureText.of(e));
-      return this;
+    }
+    return this;
+  }
+
+  /**
+   * Takes the keys that no other source sets from the config.conf of an existing run, instead of
+   * from the defaults. The name and the place of the run are not taken.
+   */
+  public ConfigSources continuing(Path path) {
+    ConfigSources run = new ConfigSources().run(path);
+    problems.addAll(run.problems);
+    try {
+      stored =
+          run.file
+              .withFallback(REFERENCE)
+              .resolve(run.resolving)
+              .withoutPath(RUN_DIRECTORY)
+              .withoutPath(RUN_ID);
+    } catch (ConfigException e) {
+      report(path.toString(), e);
+    }
+    return this;
+  }
+
+  /**
+   * {@linkplain #continuing Continues} the run that {@code run.directory} and {@code run.id} name,
+   * if it exists. Call this method after adding all other sources.
+   */
+  public ConfigSources continuingNamedRun() {
+    try {
+      Config named = merged().resolve(resolving);
+      String id = named.getString(RUN_ID);
+      Path path = Path.of(named.getString(RUN_DIRECTORY), id, RUN_FILE);
+      return SearchConfig.Run.isId(id) && Files.isRegularFile(path) ? continuing(path) : this;
+    } catch (ConfigException | InvalidPathException e) {
+      return this; // resolve() reports the mistake
     }
   }
 
@@ -209,17 +267,16 @@ public final class ConfigSources {
    * @throws InvalidConfigException with the mistakes of all sources
    */
   public ResolvedConfig resolve() throws InvalidConfigException {
-    Config strongest = options.withFallback(assignments);
     if (forCluster) {
       reject(
-          strongest.entrySet(),
+          options.withFallback(assignments).entrySet(),
           NodeKeys::has,
           "each node of a cluster sets this key for itself, in the configuration that nas node was"
               + " started with; a submitted search can't set it");
     }
-    Config merged = strongest.withFallback(file).withFallback(preset).withFallback(REFERENCE);
+    Config merged;
     try {
-      merged = merged.resolve(resolving);
+      merged = merged().resolve(resolving);
     } catch (ConfigException e) {
       report("", e);
       throw new InvalidConfigException(problems);
@@ -229,6 +286,25 @@ public final class ConfigSources {
       throw new InvalidConfigException(problems);
     }
     return new ResolvedConfig(settings.orElseThrow(), typed(merged));
+  }
+
+  /**
+   * Merges and validates the sources, and returns every key of the search as HOCON. Unlike {@link
+   * ResolvedConfig#searchText}, the text keeps each value in the form in which it was written. The
+   * identity of a search depends on that form.
+   */
+  public String searchAsWritten() throws InvalidConfigException {
+    var unused = resolve();
+    return ConfigText.of(NodeKeys.without(merged().resolve(resolving)));
+  }
+
+  private Config merged() {
+    return options
+        .withFallback(assignments)
+        .withFallback(file)
+        .withFallback(preset)
+        .withFallback(stored)
+        .withFallback(REFERENCE);
   }
 
   /**

@@ -293,7 +293,7 @@ public record SearchConfig(
       retraining.keySet().removeAll(TRAINING_LIMITS);
       settings.putAll(retraining);
     }
-    return new Identity(corpusHash, settings);
+    return new Identity(corpusHash, settings, AddedKeys.texts());
   }
 
   /**
@@ -302,7 +302,7 @@ public record SearchConfig(
   public Identity trainingOf(String corpusHash) {
     Map<String, String> settings = trainingSettings();
     settings.keySet().removeAll(TRAINING_LIMITS);
-    return new Identity(corpusHash, settings);
+    return new Identity(corpusHash, settings, AddedKeys.texts());
   }
 
   /** The settings that determine a search's results and its length, keyed by name. */

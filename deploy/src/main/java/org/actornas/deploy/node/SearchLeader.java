@@ -189,7 +189,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                 ActorRefResolver.get(getContext().getSystem())
                     .toSerializationFormat(core.controller()),
                 search.run(),
-                search.config(),
+                opened.config(),
                 core.controller(),
                 weights.address()),
             RemainingTime.of(opened.parts())));

@@ -79,8 +79,9 @@ final class SubmittedRuns {
    * A search that is ready to begin.
    *
    * @param resources the search's open files
+   * @param config the search's configuration for the worker nodes, as HOCON with every key
    */
-  record Ready(SearchParts parts, SearchCore.Resources resources) {}
+  record Ready(SearchParts parts, SearchCore.Resources resources, String config) {}
 
   /**
    * @param node this node's own configuration
@@ -121,10 +122,26 @@ final class SubmittedRuns {
 
   private static ResolvedConfig resolved(String config) throws SearchFailedException {
     try {
-      return new ConfigSources().text(config, "the submitted configuration").resolve();
+      return sources(config).resolve();
     } catch (InvalidConfigException e) {
       throw new SearchFailedException(Reason.CONFIGURATION, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /**
+   * Adds the keys that a submission omits. They come from the run's config.conf, because the
+   * defaults may have changed since the submission.
+   */
+  private static String completed(String submitted, Path folder) throws SearchFailedException {
+    try {
+      return sources(submitted).continuing(folder.resolve(RunDirectory.CONFIG)).searchAsWritten();
+    } catch (InvalidConfigException e) {
+      throw new SearchFailedException(Reason.CONFIGURATION, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static ConfigSources sources(String config) {
+    return new ConfigSources().text(config, "the submitted configuration");
   }
 
   /**
@@ -217,7 +234,7 @@ final class SubmittedRuns {
    * @throws SearchFailedException if the configuration or the corpus is invalid, or if the folder
    *     cannot be written
    */
-  Ready open(String run, String config) throws SearchFailedException {
+  Ready open(String run, String submitted) throws SearchFailedException {
     Path folder = directory(run);
     // a run whose folder is missing must not silently start over
     if (Files.notExists(folder.resolve(RunDirectory.CONFIG))) {
@@ -225,11 +242,12 @@ final class SubmittedRuns {
           Reason.FILES,
           "on the core node %s: the run's folder %s is gone. Put it back".formatted(name, folder));
     }
+    String config = completed(submitted, folder);
     SearchParts parts = partsOfCore(run, config);
     parts.corpus().ifPresent(ConfiguredCorpus::log);
     try {
       return new Ready(
-          parts, SearchCore.Resources.open(parts, folder, node.cluster().address().host()));
+          parts, SearchCore.Resources.open(parts, folder, node.cluster().address().host()), config);
     } catch (UnfitFilesException e) {
       throw new SearchFailedException(
           Reason.FILES,

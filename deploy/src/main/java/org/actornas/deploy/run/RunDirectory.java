@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
+import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchFailedException.Reason;
@@ -28,7 +29,7 @@ import org.actornas.deploy.terminal.FailureText;
  */
 public record RunDirectory(String id, Path path) {
   /** The whole configuration of the run. */
-  public static final String CONFIG = "config.conf";
+  public static final String CONFIG = ConfigSources.RUN_FILE;
 
   /** The search's state file, present only in cluster runs. */
   public static final String CLUSTER_SEARCH = "search.json";
@@ -88,8 +89,8 @@ public record RunDirectory(String id, Path path) {
    */
   public void write(String code, long seed, String config) throws IOException {
     String text =
-        "# The whole configuration of run %s: nas run --config config.conf repeats it.%n"
-                .formatted(id)
+        ConfigSources.RUN_HEADING
+            + "%s: nas run --config config.conf repeats it.%n".formatted(id)
             + "# actor-nas %s, seed %d%n%n".formatted(code, seed)
             + config;
     FileChanges changes = FileChanges.unfenced();

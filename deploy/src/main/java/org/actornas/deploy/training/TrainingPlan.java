@@ -1,8 +1,6 @@
 package org.actornas.deploy.training;
 
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.architecture.NodeForm;
@@ -26,9 +24,8 @@ public record TrainingPlan(
    * matches.
    */
   Identity identity() {
-    Identity settings = config.trainingOf(corpus.hash());
-    Map<String, String> all = new TreeMap<>(settings.settings());
-    all.put("the cell", "%s (%s, %s)".formatted(cell, nodeForm.label(), cell.output().label()));
-    return new Identity(settings.corpus(), all);
+    return config
+        .trainingOf(corpus.hash())
+        .with("the cell", "%s (%s, %s)".formatted(cell, nodeForm.label(), cell.output().label()));
   }
 }

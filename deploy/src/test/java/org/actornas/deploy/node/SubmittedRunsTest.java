@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
@@ -60,6 +61,43 @@ class SubmittedRunsTest {
         .hasMessageContainingAll("core-1", searches.directory("run") + " is gone");
     assertThat(searches.directory("run")).doesNotExist();
     assertThat(aside.resolve("config.conf")).exists();
+  }
+
+  @Test
+  void a_waiting_search_and_its_workers_keep_the_defaults_of_its_submission() throws Exception {
+    String config = config(8);
+    searches.begin("run", config);
+    // as if a release with another default and without search.race-size had accepted the search
+    Path stored = searches.directory("run").resolve("config.conf");
+    Files.writeString(
+        stored,
+        Files.readString(stored)
+            .replaceFirst("controller-steps = \\d+", "controller-steps = 7")
+            .replace("race-size = 25", ""));
+
+    SubmittedRuns.Ready ready = searches.open("run", config);
+    ready.resources().storage().close();
+
+    assertThat(List.of(ready.parts().config(), searches.settings("run", ready.config())))
+        .allSatisfy(
+            settings ->
+                assertThat(settings.values())
+                    .containsEntry("nas.search.controller-steps", "7")
+                    .containsEntry("nas.search.race-size", "1"));
+  }
+
+  @Test
+  void an_opened_search_has_the_identity_and_the_command_of_its_submission() throws Exception {
+    String config = "nas.evaluation { kind = command, command = \"sh score.sh\" }";
+    searches.begin("run", config);
+
+    SubmittedRuns.Ready ready = searches.open("run", config);
+    ready.resources().storage().close();
+
+    assertThat(ready.parts().config().searchOf(""))
+        .isEqualTo(searches.settings("run", config).searchOf(""));
+    assertThat(ready.parts().config().evaluation().program().command())
+        .containsExactly("sh", "score.sh");
   }
 
   @Test
