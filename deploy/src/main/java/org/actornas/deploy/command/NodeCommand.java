@@ -61,6 +61,7 @@ final class NodeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ResolvedConfig resolved = sources().resolve();
+    resolved.notes().forEach(out::println);
     SearchConfig settings = resolved.settings();
     ClusterConfig cluster = settings.cluster();
     String name = name(cluster);

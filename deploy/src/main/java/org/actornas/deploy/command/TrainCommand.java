@@ -85,6 +85,13 @@ final class TrainCommand implements Callable<Integer> {
           "Print a JSON object after each epoch and at the end, as a program of a search.")
   private boolean json;
 
+  /** An option of {@code nas run}, accepted so that existing scripts keep working. */
+  @Option(names = "--workers", hidden = true)
+  private @Nullable String workers;
+
+  @Option(names = "--strategy", hidden = true)
+  private @Nullable String strategy;
+
   private final TerminalProbe probe = TerminalProbe.ofThisProcess();
 
   /** This field is volatile, because other threads write log lines to the screen. */
@@ -101,6 +108,12 @@ final class TrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (workers != null) {
+      err.println("note: --workers has no effect, because nas train uses one worker");
+    }
+    if (strategy != null) {
+      err.println("note: --strategy has no effect, because nas train does not search");
+    }
     Assignment assignment = assignment();
     try (FolderLock lock = lock(assignment.directory());
         Interruption interruption =

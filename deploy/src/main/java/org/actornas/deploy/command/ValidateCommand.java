@@ -31,6 +31,9 @@ final class ValidateCommand implements Callable<Integer> {
     ResolvedConfig resolved = config.sources().resolve();
     CorpusChecks.requireFiles(resolved);
     SearchProgram.require(resolved.settings());
+    if (!quiet) {
+      resolved.notes().forEach(spec.commandLine().getErr()::println);
+    }
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       out.println(resolved.merged().root().render(ConfigRenderOptions.concise()));

@@ -57,6 +57,9 @@ public final class ConfigSources {
   /** The top-level groups allowed in a configuration file. */
   private static final Set<String> ROOTS = Set.of("nas", "akka");
 
+  /** A group of keys that is accepted and ignored, so that existing files keep working. */
+  private static final String JOURNAL = "nas.cluster.journal";
+
   private static final String RUN_DIRECTORY = "nas.run.directory";
   private static final String RUN_ID = "nas.run.id";
 
@@ -281,11 +284,18 @@ public final class ConfigSources {
       report("", e);
       throw new InvalidConfigException(problems);
     }
+    List<String> notes = new ArrayList<>();
+    if (merged.hasPath(JOURNAL)) {
+      merged = merged.withoutPath(JOURNAL);
+      notes.add(
+          "note: %s has no effect, because each search is saved in the folder of its run"
+              .formatted(JOURNAL));
+    }
     Optional<SearchConfig> settings = SearchKeys.read(merged, problems);
     if (!problems.isEmpty()) {
       throw new InvalidConfigException(problems);
     }
-    return new ResolvedConfig(settings.orElseThrow(), typed(merged));
+    return new ResolvedConfig(settings.orElseThrow(), typed(merged), List.copyOf(notes));
   }
 
   /**

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A valid configuration.
@@ -13,8 +14,9 @@ import java.util.ArrayList;
  * @param settings the typed settings
  * @param merged the raw configuration behind the settings. It contains all {@code nas} keys and any
  *     Akka keys that the user has set
+ * @param notes a line for the user about each group of keys that is set but has no effect
  */
-public record ResolvedConfig(SearchConfig settings, Config merged) {
+public record ResolvedConfig(SearchConfig settings, Config merged, List<String> notes) {
 
   /**
    * Fills in the values that depend on this machine or the working directory. Chooses TensorFlow's
@@ -48,7 +50,8 @@ public record ResolvedConfig(SearchConfig settings, Config merged) {
       return this;
     }
     Config changed = merged.withValue(key, ConfigValueFactory.fromAnyRef(value, "this machine"));
-    return new ResolvedConfig(SearchKeys.read(changed, new ArrayList<>()).orElseThrow(), changed);
+    return new ResolvedConfig(
+        SearchKeys.read(changed, new ArrayList<>()).orElseThrow(), changed, notes);
   }
 
   /**

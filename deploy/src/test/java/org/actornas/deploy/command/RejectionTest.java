@@ -158,7 +158,7 @@ class RejectionTest {
           report --permutations=1.5 r     | '--permutations': expected a whole number of at most 2,147,483,647, but found '1.5'
           top --interval=99999999999      | '--interval': expected a whole number
           status --core=a^b               | '--core': expected http://HOST:PORT, but found 'a^b'
-          train --strategy=enas           | Unknown option: '--strategy=enas'
+          train --warm-start=x            | Unknown option: '--warm-start=x'
           """)
   void a_wrong_argument_is_reported_with_the_allowed_ones(String command, String message) {
     Ended ended = SmallSearch.plain(command.split(" +"));
