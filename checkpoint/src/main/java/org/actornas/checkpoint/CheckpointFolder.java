@@ -228,9 +228,7 @@ public final class CheckpointFolder {
     } catch (JsonProcessingException e) {
       // the SHA-256 is correct, so the file is intact and must come from another version
       throw new UnfitFilesException(
-          "%s was written by another version of the program: %s"
-              .formatted(file, e.getOriginalMessage()),
-          e);
+          "%s was written by another version of the program".formatted(file), e);
     }
     if (manifest.format() != format) {
       throw new UnfitFilesException(

@@ -14,6 +14,14 @@ import java.util.zip.CheckedOutputStream;
 public record Extent(long length, long crc32c) {
   private static final int CHUNK = 1 << 16;
 
+  /** Measures a whole file. */
+  public static Extent of(Path file) throws IOException {
+    CheckedOutputStream all =
+        new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32C());
+    long length = Files.copy(file, all);
+    return new Extent(length, all.getChecksum().getValue());
+  }
+
   /**
    * Checks that the first {@code length} bytes of a file match the checksum.
    *

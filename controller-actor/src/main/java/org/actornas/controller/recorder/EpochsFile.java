@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.Metric;
@@ -75,6 +76,13 @@ public final class EpochsFile {
             text(took.toMillis() / 1000.0),
             time.truncatedTo(ChronoUnit.MILLIS).toString());
     return (String.join(",", row) + "\n").getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Returns the header and the rows, with an empty field for each column that a row lacks. */
+  static Stream<String> withAllColumns(List<String> rows) {
+    return Stream.concat(
+        Stream.of(HEADER),
+        rows.stream().map(row -> row + ",".repeat(COLUMNS.size() - row.split(",", -1).length)));
   }
 
   private static String text(Number value) {

@@ -55,6 +55,10 @@ public final class PolicyFile {
     changes.write(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
+  boolean exists() {
+    return Files.exists(file);
+  }
+
   /** Deletes the file. Called when the search is resumed. */
   void delete(FileChanges changes) throws IOException {
     changes.delete(file);

@@ -34,7 +34,7 @@ import org.actornas.protocol.architecture.SearchSpace;
  */
 public final class RunFiles implements AutoCloseable {
   static final String HISTORY = "history.jsonl";
-  private static final String EPOCHS = "epochs.csv";
+  static final String EPOCHS = "epochs.csv";
   static final String CURVES = "tensorboard";
 
   private final SearchSpace space;
@@ -163,7 +163,7 @@ public final class RunFiles implements AutoCloseable {
         .toList();
   }
 
-  private static List<Path> eventFiles(Path folder) throws IOException {
+  static List<Path> eventFiles(Path folder) throws IOException {
     return Disk.list(folder).stream().filter(EventFile::isOne).toList();
   }
 

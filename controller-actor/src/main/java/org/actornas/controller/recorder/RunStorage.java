@@ -35,7 +35,7 @@ public final class RunStorage implements AutoCloseable {
    */
   public static final String EVALUATIONS = "evaluations";
 
-  private static final String CHECKPOINTS = "checkpoints";
+  static final String CHECKPOINTS = "checkpoints";
   private static final Pattern COPY = Pattern.compile("(\\d{1,18})\\D.*");
 
   private final Identity identity;
@@ -82,7 +82,7 @@ public final class RunStorage implements AutoCloseable {
       Function<Architecture, Optional<BufferedImage>> drawing)
       throws IOException {
     requireOnlyFiles(run);
-    requireFormat(run);
+    requireFormat(run, disk);
     CheckpointFolder checkpoints =
         new CheckpointFolder(run.resolve(CHECKPOINTS), SavedSearchFormat.VERSION);
     Optional<Restored<SavedSearch>> restored = restore(run, identity, checkpoints);
@@ -144,11 +144,10 @@ public final class RunStorage implements AutoCloseable {
         .orElse(BufferSnapshot.EMPTY);
   }
 
-  private static void requireFormat(Path run) throws UnfitFilesException {
-    if (Files.isDirectory(run.resolve("journal"))
-        || Files.isDirectory(run.resolve(CHECKPOINTS).resolve("weights"))) {
+  private static void requireFormat(Path run, Disk disk) throws IOException {
+    if (new JournalRun(run, disk).awaitsImport()) {
       throw new UnfitFilesException(
-          "it was started by an earlier version of the program, which wrote a journal. This version cannot resume it, but nas report, nas train and nas export work with its results");
+          "it has a journal and no checkpoint. nas run --resume imports such a search");
     }
     if (Files.exists(run.resolve(RunFiles.HISTORY)) && !Files.exists(run.resolve(CHECKPOINTS))) {
       throw new UnfitFilesException(

@@ -173,7 +173,7 @@ class RunStorageTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(UnfitFilesException.class)
-        .hasMessageContaining("nas report, nas train and nas export work");
+        .hasMessageContaining("nas run --resume imports");
   }
 
   @Test

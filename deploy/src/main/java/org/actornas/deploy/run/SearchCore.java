@@ -70,6 +70,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
      *     or if the search has begun more epochs than the configuration allows
      */
     public static Resources open(SearchParts parts, Path run, String host) throws IOException {
+      JournalImport.ifNeeded(parts, run, Disk.local());
       RunStorage storage =
           RunStorage.open(
               run,

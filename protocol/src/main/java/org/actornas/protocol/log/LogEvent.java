@@ -75,6 +75,11 @@ public enum LogEvent implements Labelled {
       List.of("corpus", "reason"),
       "In at least one split, 30 % of the words or more are not in the vocabulary, so"
           + " perplexities may be misleading."),
+  SEARCH_IMPORTED(
+      Level.WARN,
+      List.of("epoch", "rebuilt", "originals"),
+      "A search that has a journal gets a checkpoint, and continues after `epoch`. `rebuilt` names"
+          + " what its files did not contain. The folder `originals` keeps the replaced files."),
   SEARCH_RESUMED(
       Level.INFO,
       List.of("term", "epoch", "phase", "open_tasks"),

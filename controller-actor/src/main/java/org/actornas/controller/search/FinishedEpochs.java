@@ -1,0 +1,109 @@
+package org.actornas.controller.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.actornas.controller.policy.Baseline;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.buffer.BufferSnapshot;
+
+/**
+ * Rebuilds the state of a search with shared weights from the record of its finished epochs.
+ *
+ * @param epochs the number of finished epochs, at least 1
+ * @param history the lines of these epochs. It has final candidates only if the search is complete
+ * @param baseline the baseline at the end of the last epoch
+ * @param bufferSize the size of the memory buffer at the end of the last epoch
+ */
+public record FinishedEpochs(
+    SearchSettings settings,
+    int epochs,
+    List<EvaluatedArchitecture> history,
+    double baseline,
+    int bufferSize) {
+
+  /** The number of training tasks in these epochs. Each task has pushed its weights once. */
+  public long trainingTasks() {
+    SearchSettings.SharedPhase shared = settings.shared();
+    return (long) epochs * ((shared.minibatches() - 1) / shared.minibatchesPerLease() + 1);
+  }
+
+  /**
+   * Fills a memory buffer with cells from the history. They are spread evenly over the epochs that
+   * have stored cells, so the buffer again remembers the earlier policies.
+   */
+  public BufferSnapshot buffer() {
+    List<Architecture> cells =
+        lines(Phase.CONTROLLER).stream()
+            .filter(line -> line.epoch() >= settings.memory().firstEpoch())
+            .map(EvaluatedArchitecture::architecture)
+            .toList();
+    int size = Math.min(bufferSize, cells.size());
+    return new BufferSnapshot(
+        epochs,
+        IntStream.range(0, size)
+            .mapToObj(slot -> cells.get((int) ((long) slot * cells.size() / size)))
+            .toList());
+  }
+
+  /**
+   * Returns the state after the last epoch. {@link SearchState#restore} begins the next epoch if
+   * there is one.
+   *
+   * @param policyVersion the version of the saved policy
+   * @param pushes the version of the saved weights
+   */
+  public SearchSnapshot snapshot(long policyVersion, long pushes) {
+    List<EvaluatedArchitecture> evaluated = lines(Phase.CONTROLLER);
+    List<EvaluatedArchitecture> candidates = lines(Phase.DERIVATION);
+    long steps = evaluated.stream().mapToLong(EvaluatedArchitecture::step).max().orElse(-1) + 1;
+    long minibatches = (long) epochs * settings.shared().minibatches();
+    return new SearchSnapshot(
+        new SearchSnapshot.Point(
+            epochs,
+            candidates.isEmpty() ? Phase.DERIVATION : Phase.DONE,
+            pushes + steps + candidates.size(),
+            minibatches
+                + steps * settings.controller().architecturesPerStep()
+                + sampledForMemory()
+                + candidates.size()),
+        buffer().entries().size(),
+        EpochStatistics.NONE,
+        new SearchSnapshot.Phases(
+            new SharedTraining.Snapshot(
+                epochs,
+                new SharedTraining.Planned(epochs, minibatches),
+                pushes,
+                TrainingTally.NONE,
+                TrainingTally.NONE,
+                List.of(),
+                new CursorPool.Snapshot(List.of(), Map.of())),
+            new PolicyProgress.Snapshot(
+                new Baseline(settings.controller().baselineDecay(), baseline, evaluated.size()),
+                policyVersion,
+                0,
+                steps,
+                (long) epochs * settings.controller().steps(),
+                new ControllerSteps.Snapshot(List.of(), List.of(), List.of())),
+            new Derivation.Snapshot(Optional.empty(), 0, candidates),
+            new Retraining.Snapshot(List.of(), 0)),
+        evaluated.stream()
+            .filter(line -> line.epoch() == epochs)
+            .min(EvaluatedArchitecture.BEST_FIRST),
+        List.of(),
+        Effort.NONE);
+  }
+
+  private long sampledForMemory() {
+    long sampled = 0;
+    for (int epoch = 1; bufferSize > 0 && epoch <= epochs; epoch++) {
+      sampled += settings.memory().wanted(epoch, (int) Math.min(sampled, bufferSize));
+    }
+    return sampled;
+  }
+
+  private List<EvaluatedArchitecture> lines(Phase stage) {
+    return history.stream().filter(line -> line.stage() == stage).toList();
+  }
+}
