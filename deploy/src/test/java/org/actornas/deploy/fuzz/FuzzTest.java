@@ -42,13 +42,14 @@ class FuzzTest {
   private static List<Target> targets;
 
   @BeforeAll
-  static void open() throws IOException {
+  static void open() throws Exception {
     kit = ActorTestKit.create("Fuzz");
     targets =
         List.of(
             Targets.wire(kit.system()),
             Targets.history(room("history")),
             Targets.epochs(room("epochs")),
+            Targets.weightsLog(room("weights-log")),
             Targets.checkpoint(room("checkpoint")));
   }
 

@@ -39,16 +39,23 @@ import org.actornas.controller.search.SearchEvent;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchState;
 import org.actornas.controller.search.TrainingTally;
+import org.actornas.deploy.config.ConfigSources;
+import org.actornas.deploy.run.JournalWeights;
+import org.actornas.deploy.run.StoredRuns;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.serialization.WireSerializer;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.InitialWeights;
+import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.weights.block.StalenessScaling;
 
 /** The fuzz targets: code that reads bytes from a socket or a disk. */
 final class Targets {
@@ -115,6 +122,25 @@ final class Targets {
               Duration.ofSeconds(3));
     }
     return file("epochs.csv", folder, EpochsFile::read);
+  }
+
+  /** Returns the target that reads the log of the shared weights of a search with a journal. */
+  static Target weightsLog(Path folder) throws Exception {
+    Path run = StoredRuns.named("journal").folder().resolve("stored/killed");
+    String name = "weights-00000000000000000000.log";
+    WeightsShape shape =
+        new ConfigSources().run(run.resolve("config.conf")).resolve().settings().shape(24);
+    InitialWeights initial = new InitialWeights(new CounterRandom(1), 0.1f);
+    return new Target(
+        "the log of the shared weights",
+        List.of(
+            new Target.Sample(
+                "", Files.readAllBytes(run.resolve("checkpoints/weights").resolve(name)))),
+        Set.of(DamagedFileException.class),
+        (kind, bytes) -> {
+          Files.write(folder.resolve(name), bytes);
+          var unused = JournalWeights.read(folder, shape, initial, new StalenessScaling(0.5), 8);
+        });
   }
 
   private interface FileReader {
