@@ -1,0 +1,61 @@
+package org.actornas.deploy.interfaces;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the list of interfaces that users rely on with the program. {@code .ci/lint} checks that
+ * the list only gets longer.
+ */
+class InterfaceListTest {
+  private static final Path LIST = Path.of("src", "test", "released", "interfaces.txt");
+
+  private static Inventory inventory;
+
+  @BeforeAll
+  @Timeout(300)
+  static void find_the_interfaces_of_the_program(@TempDir Path folder) throws Exception {
+    inventory = new Inventory(Files.readAllLines(LIST));
+    DeclaredInterfaces.addTo(inventory);
+    ConfigurationInterfaces.addTo(inventory);
+    EnvironmentInterfaces.addTo(inventory, folder.resolve("scripts"));
+    MetricInterfaces.addTo(inventory, folder.resolve("metrics"));
+    RunInterfaces.addTo(inventory, folder.resolve("runs"));
+    HttpInterfaces.addTo(inventory, folder.resolve("runs"), folder.resolve("node"));
+  }
+
+  @Test
+  void the_program_has_every_listed_interface() {
+    requireNone(inventory.lost(), "Users rely on these interfaces. Restore them in the program");
+  }
+
+  @Test
+  void every_interface_of_the_program_is_listed() {
+    requireNone(inventory.unlisted(), "Add these lines to deploy/" + LIST);
+  }
+
+  @Test
+  void the_keys_of_every_command_with_json_are_listed() {
+    List<String> commands =
+        inventory.listed("option").stream()
+            .filter(option -> option.endsWith(" --json"))
+            .map(option -> option.replace(" --json", ""))
+            .toList();
+
+    assertThat(commands).isNotEmpty();
+    requireNone(
+        commands.stream().filter(command -> inventory.listed("json " + command).isEmpty()).toList(),
+        "Run these commands with --json in RunInterfaces or HttpInterfaces");
+  }
+
+  private static void requireNone(List<String> lines, String remedy) {
+    assertThat(lines).withFailMessage("%s:%n%s%n", remedy, String.join("\n", lines)).isEmpty();
+  }
+}

@@ -1,0 +1,151 @@
+package org.actornas.deploy.interfaces;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.actornas.deploy.command.SmallSearch;
+
+/**
+ * Runs two small searches and a training, and finds what they print, write and pass to programs.
+ */
+final class RunInterfaces {
+  /** The name of the run that searches recurrent cells. Its best cell is trained. */
+  static final String CELLS = "cells";
+
+  /** The name of the run whose architectures a program evaluates. */
+  static final String PROGRAM = "program";
+
+  static final List<String> RUNS = List.of(CELLS, PROGRAM);
+
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** The folders of a run whose files have names that vary, or that only nas reads. */
+  private static final Set<String> OPAQUE =
+      Set.of("checkpoints", "leader", "tensorboard", "evaluations", "logs", "saved_model");
+
+  private static final Set<String> SET_BY_SHELL = Set.of("PWD", "OLDPWD", "SHLVL", "_");
+
+  private RunInterfaces() {}
+
+  static void addTo(Inventory inventory, Path folder) throws IOException {
+    Files.createDirectories(folder);
+    String cells = folder.resolve(CELLS).toString();
+    addLines(
+        inventory,
+        "json nas run " + CELLS,
+        SmallSearch.nas(folder, "run", "--json", "--strategy", "enas-memory", "--run-id", CELLS));
+    addLines(inventory, "json nas train", SmallSearch.plain("train", "--json", "--run", cells));
+    addLines(
+        inventory,
+        "json nas run " + PROGRAM,
+        SmallSearch.nas(folder, "run", "--json", "--config", program(folder), "--run-id", PROGRAM));
+    addLines(inventory, "json nas validate", SmallSearch.plain("validate", "--json"));
+    // the exit code depends on the machine
+    inventory.addKeys(
+        "json nas doctor", JSON.readTree(SmallSearch.nas(folder, "doctor", "--json").out()));
+
+    for (String run : RUNS) {
+      addFiles(inventory, "file " + run + " ", folder.resolve(run));
+    }
+    addKeysOfEveryEvent(inventory, folder.resolve(PROGRAM).resolve("logs"));
+    addVariables(inventory, folder.resolve("environment"));
+  }
+
+  /** Writes a program that saves its environment and fails once. Returns its configuration file. */
+  private static String program(Path folder) throws IOException {
+    Path script =
+        Files.writeString(
+            folder.resolve("program.sh"),
+            """
+            saved=$(dirname "$0")/environment
+            [ -f "$saved" ] || { env -0 >"$saved"; exit 1; }
+            [ -f architecture.json ] && echo '{"reward": 1, "my_cost": 0.5}'
+            """);
+    String config =
+        """
+        nas {
+          search-space.decisions = [
+            { name = my_layers, choices = [1, 2] }
+            { name = my_rate, choices = [0.1, 1], when = { my_layers = [2] } }
+          ]
+          evaluation { kind = command, attempts = 1, command = [sh, "%s"] }
+        }
+        """;
+    return Files.writeString(folder.resolve("program.conf"), config.formatted(script)).toString();
+  }
+
+  /**
+   * Adds the keys of the JSON lines that a command has printed, separately for each type of line.
+   */
+  static void addLines(Inventory inventory, String owner, SmallSearch.Ended command)
+      throws IOException {
+    assertThat(command.code()).as("%s: %s", owner, command.err()).isZero();
+    for (String text : command.out().lines().toList()) {
+      JsonNode line = JSON.readTree(text);
+      String type = line.has("step") ? "step" : line.path("type").asText();
+      inventory.addKeys((owner + " " + type).strip(), line);
+    }
+  }
+
+  private static void addFiles(Inventory inventory, String prefix, Path folder) throws IOException {
+    for (Path file : list(folder)) {
+      String name = file.getFileName().toString();
+      if (name.startsWith(".")) {
+        continue;
+      }
+      String owner = prefix + name;
+      inventory.add(owner);
+      if (Files.isDirectory(file) && !OPAQUE.contains(name)) {
+        addFiles(inventory, owner + "/", file);
+      } else if (name.endsWith(".json")) {
+        inventory.addKeys(owner, JSON.readTree(file.toFile()));
+      } else if (name.endsWith(".jsonl")) {
+        for (String line : Files.readAllLines(file)) {
+          inventory.addKeys(owner, JSON.readTree(line));
+        }
+      } else if (name.endsWith(".csv")) {
+        for (String column : Files.readAllLines(file).get(0).split(",")) {
+          inventory.add(owner, column);
+        }
+      }
+    }
+  }
+
+  private static void addKeysOfEveryEvent(Inventory inventory, Path logs) throws IOException {
+    List<JsonNode> events = new ArrayList<>();
+    for (String text : Files.readAllLines(list(logs).get(0))) {
+      JsonNode line = JSON.readTree(text);
+      if (line.has("event")) {
+        events.add(line);
+      }
+    }
+    events.get(0).properties().stream()
+        .filter(entry -> events.stream().allMatch(event -> event.has(entry.getKey())))
+        .forEach(entry -> inventory.add("event *", entry.getKey()));
+  }
+
+  private static void addVariables(Inventory inventory, Path saved) throws IOException {
+    for (String variable : Files.readString(saved).split("\0")) {
+      String[] parts = variable.split("=", 2);
+      if (SET_BY_SHELL.contains(parts[0]) || parts[1].equals(System.getenv(parts[0]))) {
+        inventory.addIfListed("variable program", parts[0]);
+      } else {
+        inventory.add("variable program", parts[0]);
+      }
+    }
+  }
+
+  private static List<Path> list(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.sorted().toList();
+    }
+  }
+}
