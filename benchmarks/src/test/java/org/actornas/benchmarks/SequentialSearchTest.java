@@ -18,6 +18,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Vocabulary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ class SequentialSearchTest {
     assertEqual(withOneWorker(parts), new SequentialSearch(parts).run());
   }
 
+  @Tag("slow")
   @Test
   void killed_workers_do_not_change_the_result() throws Exception {
     SearchParts parts = parts("search.epochs=12", "search.shared-minibatches=120");

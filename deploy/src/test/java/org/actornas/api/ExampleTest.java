@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class ExampleTest {
   }
 
   /** The process's locale uses a decimal comma, but files must still use a decimal point. */
+  @Tag("slow")
   @Test
   void the_example_finds_a_good_polynomial_and_its_process_ends() throws Exception {
     String classes = System.getProperty("java.class.path");

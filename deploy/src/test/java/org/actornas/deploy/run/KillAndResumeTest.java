@@ -227,6 +227,7 @@ class KillAndResumeTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void a_stopped_run_can_be_resumed() throws Exception {
     Path stopped = folder.resolve("stopped");
