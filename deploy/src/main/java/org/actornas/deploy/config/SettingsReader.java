@@ -2,7 +2,6 @@ package org.actornas.deploy.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -233,7 +232,7 @@ final class SettingsReader {
   /** Returns a value as the user wrote it. A number keeps all its digits. */
   private String asWritten(String name, ConfigValue value) {
     return switch (value.valueType()) {
-      case OBJECT, LIST, NULL -> value.render(ConfigRenderOptions.concise().setJson(false));
+      case OBJECT, LIST, NULL -> ValueText.of(value);
       default -> config.getString(name);
     };
   }
