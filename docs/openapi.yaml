@@ -106,6 +106,10 @@ paths:
     get:
       summary: Answers while the process works
       responses: {"200": {description: OK}}
+  /cluster/members:
+    get:
+      summary: The members of the cluster, in the format of Akka Management
+      responses: {"200": {description: OK}}
   /ready:
     get:
       summary: Whether the node is a member of the cluster

@@ -48,6 +48,7 @@ import org.slf4j.LoggerFactory;
  *  POST /search/priority {"run", "priority"}
  *  POST /search/weight {"run", "weight"}
  *  POST /nodes/NAME/drain
+ *  GET  /cluster/members                        the members, in the format of Akka Management
  *  GET  /metrics                                for Prometheus
  *  GET  /ready                                  200 for a member of a cluster, otherwise 503
  *  GET  /alive                                  200
@@ -97,6 +98,12 @@ final class HttpApi extends AllDirectives {
   Route route() {
     return concat(
         path("status", () -> get(this::status)),
+        pathPrefix(
+            "cluster",
+            () ->
+                path(
+                    "members",
+                    () -> get(() -> complete(json(StatusCodes.OK, MemberList.of(system)))))),
         path("metrics", () -> get(this::metrics)),
         path("ready", () -> get(() -> asMember(() -> complete("ready")))),
         pathPrefix(
@@ -236,7 +243,8 @@ final class HttpApi extends AllDirectives {
     String config = body.config();
     if (config == null) {
       return badRequest(
-          "config is missing; expected {\"run\": \"name or empty\", \"config\": \"HOCON\", \"priority\": 0, \"weight\": 1}");
+          "config is missing; expected {\"run\": \"name or empty\", \"config\": \"HOCON\","
+              + " \"priority\": 0, \"weight\": 1}");
     }
     int priority = Objects.requireNonNullElse(body.priority(), 0);
     int weight = Objects.requireNonNullElse(body.weight(), 1);

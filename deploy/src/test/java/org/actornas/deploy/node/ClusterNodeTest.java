@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
 import akka.http.javadsl.server.Directives;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.metrics.NodeMetrics;
 import org.actornas.deploy.run.SearchFailedException;
 import org.awaitility.Awaitility;
@@ -87,6 +92,25 @@ class ClusterNodeTest {
       assertThat(failure.reason()).isEqualTo(SearchFailedException.Reason.CONFIGURATION);
       assertThat(ClusterView.of(core).members()).hasSize(1);
     }
+  }
+
+  @Test
+  void the_members_are_listed_in_the_format_of_akka_management() throws Exception {
+    Member self = Cluster.get(core).selfMember();
+    Awaitility.await()
+        .atMost(1, TimeUnit.MINUTES)
+        .until(() -> MemberList.of(core).oldest() != null && MemberList.of(core).leader() != null);
+
+    JsonNode list = new JsonMapper().readTree(JsonText.write(MemberList.of(core)));
+
+    assertThat(
+            Stream.of("/selfNode", "/leader", "/oldest", "/oldestPerRole/core", "/members/0/node"))
+        .allMatch(key -> list.at(key).asText().equals(self.address().toString()));
+    assertThat(list.at("/members/0/nodeUid").textValue())
+        .isEqualTo(Long.toString(self.uniqueAddress().longUid()));
+    assertThat(list.at("/members/0/status").asText()).isEqualTo("Up");
+    assertThat(list.at("/members/0/roles")).extracting(JsonNode::asText).contains("core");
+    assertThat(list.path("unreachable")).hasToString("[]");
   }
 
   @Test
