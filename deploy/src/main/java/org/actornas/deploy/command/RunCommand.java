@@ -128,6 +128,7 @@ final class RunCommand implements Callable<Integer> {
     try (FolderLock lock = FolderLock.take(run.path())) {
       Path file = RunDirectory.config(run.path());
       ResolvedConfig resolved = CorpusChecks.resolve(config.over(new ConfigSources().run(file)));
+      resolved.notes().forEach(err::println);
       run.requireUnfinished(resolved.settings().search().epochs());
       return run(run, prepare(resolved, config.hasEpochs(), libraries));
     }

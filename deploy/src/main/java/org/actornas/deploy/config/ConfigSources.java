@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +68,7 @@ public final class ConfigSources {
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 
   private final List<ConfigProblem> problems = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
   private Config stored = ConfigFactory.empty();
   private Config preset = ConfigFactory.empty();
   private Config file = ConfigFactory.empty();
@@ -137,12 +139,17 @@ public final class ConfigSources {
 
   /**
    * Adds the config.conf of a run or a study. The folder may be untrusted, so the rules of {@link
-   * #text} apply.
+   * #text} apply. The keys of Akka, which some stored runs have, are ignored.
    */
   public ConfigSources run(Path path) {
     try {
-      text(Utf8.read(path), path.toString());
-      file = file.withFallback(AddedKeys.VALUES);
+      untrusted(Utf8.read(path), path.toString(), List.of("nas.cluster"));
+      if (file.root().containsKey("akka")) {
+        notes.add(
+            "note: the akka keys in %s have no effect, because they can name code to execute"
+                .formatted(path));
+      }
+      file = file.withoutPath("akka").withFallback(AddedKeys.VALUES);
     } catch (IOException e) {
       report(path.toString(), FailureText.of(e));
     }
@@ -191,6 +198,11 @@ public final class ConfigSources {
    * @param origin the name of the text in error messages
    */
   public ConfigSources text(String hocon, String origin) {
+    untrusted(hocon, origin, List.of("akka", "nas.cluster"));
+    return this;
+  }
+
+  private void untrusted(String hocon, String origin, List<String> forbidden) {
     resolving = ConfigResolveOptions.noSystem();
     try {
       file =
@@ -200,7 +212,7 @@ public final class ConfigSources {
                   .setOriginDescription(origin)
                   .setIncluder(new NoIncludes(origin)));
       rejectOtherRoots();
-      for (String path : List.of("akka", "nas.cluster")) {
+      for (String path : forbidden) {
         if (file.hasPathOrNull(path)) {
           problems.add(
               new ConfigProblem(
@@ -215,7 +227,6 @@ public final class ConfigSources {
     } catch (StackOverflowError e) {
       report(origin, "the text is nested too deeply");
     }
-    return this;
   }
 
   /**
@@ -284,7 +295,6 @@ public final class ConfigSources {
       report("", e);
       throw new InvalidConfigException(problems);
     }
-    List<String> notes = new ArrayList<>();
     if (merged.hasPath(JOURNAL)) {
       merged = merged.withoutPath(JOURNAL);
       notes.add(

@@ -155,7 +155,7 @@ class ResumeOptionTest {
               "include url(\"" + url + "\")",
               "include file(\"/etc/hostname\")",
               "nas.corpus.path = ${HOME}",
-              "akka.loggers = [\"some.Class\"]")) {
+              "nas.cluster.port = 1")) {
         Files.writeString(run.resolve("config.conf"), line);
         assertThat(resume()).as(line).isEqualTo(ExitCode.CONFIGURATION.code());
       }
@@ -164,6 +164,17 @@ class ResumeOptionTest {
     }
     assertThat(requests).isEmpty();
     assertThat(started).isEmpty();
+  }
+
+  @Test
+  void the_akka_keys_of_a_stored_run_are_ignored_with_a_note() throws IOException {
+    Path config = run.resolve("config.conf");
+    Files.writeString(config, Files.readString(config) + "akka.loggers = [\"some.Class\"]\n");
+
+    resume();
+
+    assertThat(console.err()).contains("the akka keys in " + config + " have no effect");
+    assertThat(started).singleElement().matches(request -> request.akka().isEmpty());
   }
 
   @ParameterizedTest
