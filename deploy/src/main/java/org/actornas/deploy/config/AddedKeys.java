@@ -16,6 +16,14 @@ final class AddedKeys {
 
   private AddedKeys() {}
 
+  /** Whether a file sets every other key of a run, as the config.conf of any release does. */
+  static boolean areAllThatIsMissing(Config file) {
+    return file.isResolved()
+        && ConfigSources.REFERENCE.withoutPath("nas.cluster").entrySet().stream()
+            .map(Map.Entry::getKey)
+            .allMatch(key -> file.hasPath(key) || VALUES.hasPath(key));
+  }
+
   /** Returns the values as text, in the form of {@link SearchConfig#values}. */
   static Map<String, String> texts() {
     List<ConfigProblem> problems = new ArrayList<>();

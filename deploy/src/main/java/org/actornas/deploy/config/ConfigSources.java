@@ -46,9 +46,6 @@ public final class ConfigSources {
   /** The name of the file in which a run stores its configuration. */
   public static final String RUN_FILE = "config.conf";
 
-  /** The words with which a run's stored configuration begins. */
-  public static final String RUN_HEADING = "# The whole configuration of run ";
-
   /** The defaults of all keys of {@code nas}. Akka loads its own defaults. */
   static final Config REFERENCE =
       ConfigFactory.parseURL(
@@ -107,8 +104,8 @@ public final class ConfigSources {
   }
 
   /**
-   * Adds a HOCON file, which may include others. If the file is a run's config.conf, it repeats
-   * that run even if keys were added since.
+   * Adds a HOCON file, which may include others. If the file is a run's whole config.conf, it
+   * repeats that run even if keys were added since.
    */
   public ConfigSources file(Path path) {
     String option = "--config " + path;
@@ -118,14 +115,13 @@ public final class ConfigSources {
       report(option, "there is no such file");
     } else {
       try {
-        // rejects invalid UTF-8, which the parser would silently replace
-        boolean isStored = Utf8.read(path).startsWith(RUN_HEADING);
+        Utf8.read(path); // rejects invalid UTF-8, which the parser would silently replace
         file =
             ConfigFactory.parseFile(
                 path.toFile(),
                 ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false));
         rejectOtherRoots();
-        if (isStored) {
+        if (AddedKeys.areAllThatIsMissing(file)) {
           file = file.withFallback(AddedKeys.VALUES);
         }
       } catch (IOException e) {

@@ -89,8 +89,8 @@ public record RunDirectory(String id, Path path) {
    */
   public void write(String code, long seed, String config) throws IOException {
     String text =
-        ConfigSources.RUN_HEADING
-            + "%s: nas run --config config.conf repeats it.%n".formatted(id)
+        "# The whole configuration of run %s: nas run --config config.conf repeats it.%n"
+                .formatted(id)
             + "# actor-nas %s, seed %d%n%n".formatted(code, seed)
             + config;
     FileChanges changes = FileChanges.unfenced();

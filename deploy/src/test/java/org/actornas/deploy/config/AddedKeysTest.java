@@ -57,12 +57,17 @@ class AddedKeysTest {
       throws Exception {
     Path stored = StoredRuns.named("journal").folder().resolve("stored/finished/config.conf");
     Path own = Files.writeString(folder.resolve("own.conf"), "nas.search.epochs = 3");
+    Path trimmed =
+        Files.writeString(
+            folder.resolve("trimmed.conf"),
+            Files.readString(stored).replaceFirst("final-samples = \\d+", ""));
 
     assertThat(raceSize(new ConfigSources().run(stored))).isEqualTo(1);
     assertThat(raceSize(new ConfigSources().file(stored))).isEqualTo(1);
     assertThat(raceSize(new ConfigSources().file(own).continuing(stored))).isEqualTo(1);
     assertThat(raceSize(new ConfigSources().run(stored).assignment(KEY + "=3"))).isEqualTo(3);
     assertThat(raceSize(new ConfigSources().file(own))).isEqualTo(25);
+    assertThat(raceSize(new ConfigSources().file(trimmed))).isEqualTo(25);
     assertThat(raceSize(new ConfigSources().text("nas.search.epochs = 3", "new"))).isEqualTo(25);
   }
 
