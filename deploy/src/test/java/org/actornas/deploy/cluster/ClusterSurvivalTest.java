@@ -19,7 +19,8 @@ class ClusterSurvivalTest {
 
   @Test
   void a_search_survives_a_killed_worker() throws Exception {
-    NodeProcess core = cluster.cores(1).core(1).start();
+    // other tests run at the same time, and may delay heartbeats
+    NodeProcess core = cluster.asShipped().cores(1).core(1).start();
     NodeProcess killed = cluster.startWorkers(1, 2).get(1);
     cluster.awaitWorkerNodes(2);
     cluster.submit(core, SEARCH);

@@ -79,6 +79,7 @@ class KillAndResumeTest {
   private void killAndCompare(List<Moment> moments, SplittableRandom random) throws Exception {
     Deque<Moment> remaining = new ArrayDeque<>(moments);
     boolean hasHitAWrite = false;
+    int misses = 0;
     for (int search = 1; !remaining.isEmpty(); search++) {
       Path run = folder.resolve("killed-" + moments.size() + "-" + search);
       Process process = run(run.getFileName().toString());
@@ -92,6 +93,8 @@ class KillAndResumeTest {
         hasHitAWrite |= isWriting(run);
         if (hasHitAWrite || moment != Moment.WRITING) {
           remaining.removeFirst();
+        } else {
+          assertThat(++misses).as("kills that missed the writing of a checkpoint").isLessThan(30);
         }
         isComplete = Files.exists(run.resolve("run.json")); // a search writes this file last
         process = isComplete ? process : resume(run);
