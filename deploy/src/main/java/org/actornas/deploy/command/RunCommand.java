@@ -128,7 +128,6 @@ final class RunCommand implements Callable<Integer> {
     try (FolderLock lock = FolderLock.take(run.path())) {
       Path file = RunDirectory.config(run.path());
       ResolvedConfig resolved = CorpusChecks.resolve(config.over(new ConfigSources().run(file)));
-      resolved.notes().forEach(err::println);
       run.requireUnfinished(resolved.settings().search().epochs());
       return run(run, prepare(resolved, config.hasEpochs(), libraries));
     }
@@ -160,6 +159,7 @@ final class RunCommand implements Callable<Integer> {
 
   private int run(RunDirectory run, Prepared prepared)
       throws SearchFailedException, InterruptedException, CommandException {
+    prepared.config().notes().forEach(err::println);
     ResolvedConfig resolved = prepared.config();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     Style style = probe.style();

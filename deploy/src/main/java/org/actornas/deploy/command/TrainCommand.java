@@ -170,6 +170,7 @@ final class TrainCommand implements Callable<Integer> {
             ? config.sources().continuingNamedRun()
             : config.sourcesOver(RunDirectory.config(run));
     ResolvedConfig resolved = CorpusChecks.resolve(sources);
+    resolved.notes().forEach(err::println);
     SearchConfig settings = resolved.settings();
     GivenArchitecture given =
         best && run != null
