@@ -1,6 +1,7 @@
 package org.actornas.deploy.run;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -275,12 +276,18 @@ public final class SearchParts {
   }
 
   private EvaluationMethod program(Device device, AtomicLong progress) {
+    Map<String, String> environment =
+        new HashMap<>(
+            SearchProgram.environment(
+                device, System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")));
+    environment.putAll(
+        SearchProgram.threads(
+            Runtime.getRuntime().availableProcessors(), config.workers().count(), System.getenv()));
     Program program =
         new Program(
             SearchProgram.settings(config, device),
             folder.resolve(RunStorage.EVALUATIONS),
-            SearchProgram.environment(
-                device, System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")),
+            environment,
             progress::incrementAndGet);
     return copier.isEmpty()
         ? program

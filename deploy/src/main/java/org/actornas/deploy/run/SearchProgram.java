@@ -19,6 +19,8 @@ import org.actornas.worker.program.ProgramSettings;
  * train}, which trains each cell from scratch.
  */
 public final class SearchProgram {
+  private static final String THREADS = "OMP_NUM_THREADS";
+
   private SearchProgram() {}
 
   /** Returns the settings for running the program on a device. */
@@ -69,6 +71,18 @@ public final class SearchProgram {
         gpu.isEmpty() || visible.isEmpty() || Integer.parseInt(gpu) >= ids.length
             ? gpu
             : ids[Integer.parseInt(gpu)].strip());
+  }
+
+  /**
+   * Returns the variable that gives each of several programs its share of the cores. Numerical
+   * libraries would otherwise start a thread for every core in each program.
+   *
+   * @param inherited the environment of this process. A value that the user has set stays
+   */
+  static Map<String, String> threads(int cores, int workers, Map<String, String> inherited) {
+    return workers == 1 || inherited.containsKey(THREADS)
+        ? Map.of()
+        : Map.of(THREADS, Integer.toString(Math.max(1, cores / workers)));
   }
 
   /**

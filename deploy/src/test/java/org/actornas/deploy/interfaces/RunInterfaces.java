@@ -46,7 +46,15 @@ final class RunInterfaces {
     addLines(
         inventory,
         "json nas run " + PROGRAM,
-        SmallSearch.nas(folder, "run", "--json", "--config", program(folder), "--run-id", PROGRAM));
+        SmallSearch.nas(
+            folder,
+            "run",
+            "--json",
+            "--config",
+            program(folder),
+            "--run-id",
+            PROGRAM,
+            "--workers=2"));
     addLines(inventory, "json nas validate", SmallSearch.plain("validate", "--json"));
     // the exit code depends on the machine
     inventory.addKeys(
@@ -66,7 +74,7 @@ final class RunInterfaces {
             folder.resolve("program.sh"),
             """
             saved=$(dirname "$0")/environment
-            [ -f "$saved" ] || { env -0 >"$saved"; exit 1; }
+            [ -f "$saved" ] || { env -0 >environment; mv environment "$saved"; exit 1; }
             [ -f architecture.json ] && echo '{"reward": 1, "my_cost": 0.5}'
             """);
     String config =

@@ -2,11 +2,21 @@ package org.actornas.deploy.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.actornas.tensorflow.Device;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchProgramTest {
+  @Test
+  void several_programs_share_the_cores_unless_the_user_has_decided() {
+    assertThat(SearchProgram.threads(8, 3, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "2"));
+    assertThat(SearchProgram.threads(2, 4, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "1"));
+    assertThat(SearchProgram.threads(8, 1, Map.of())).isEmpty();
+    assertThat(SearchProgram.threads(8, 3, Map.of("OMP_NUM_THREADS", "8"))).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "cpu, '', ''",

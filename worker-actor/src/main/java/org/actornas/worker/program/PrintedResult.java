@@ -1,74 +1,99 @@
 package org.actornas.worker.program;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.worker.program.EvaluationMethod.StepListener;
+import org.actornas.worker.program.PrintedObjects.Printed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the result in the output of a program: the last line that is a JSON object with a {@code
- * reward} or a {@code loss}.
+ * Finds the result in the output of a program: the last object with a {@code reward} or a {@code
+ * loss}. If that object cannot be used, the evaluation fails. An earlier result never replaces it.
  */
 final class PrintedResult {
   private static final String REWARD = "reward";
   private static final String LOSS = "loss";
   private static final String STEP = "step";
+  private static final int LONGEST_QUOTE = 200;
 
-  /** Accepts {@code NaN} and {@code Infinity}. JSON has no such numbers, but Python prints them. */
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
+  /** Matches a number in quotation marks, which is a result of the wrong type. */
+  private static final Pattern NUMBER = Pattern.compile("(?i)[-+]?(\\.?\\d.*|nan|inf|infinity)");
 
   private final StepListener steps;
-  private volatile @Nullable JsonNode last;
+  private final PrintedObjects objects = new PrintedObjects(this::read);
+  private @Nullable Printed last;
 
-  /** The last malformed result line, for the error message. */
-  private volatile @Nullable String wrong;
+  /** The last object that is no result, for the error message. */
+  private @Nullable Printed other;
 
   PrintedResult(StepListener steps) {
     this.steps = steps;
   }
 
-  void readLine(String line) {
-    if (!line.stripLeading().startsWith("{")) {
+  synchronized void readLine(String line) {
+    objects.readLine(line);
+  }
+
+  private void read(Printed object) {
+    if (!object.namesResult()
+        || (!object.isPlain() && object.fields().filter(PrintedResult::isSetting).isPresent())) {
+      other = object;
       return;
     }
-    try {
-      JsonNode object = JSON.readTree(line);
-      if (object.has(REWARD) || object.has(LOSS)) {
-        last = object;
-        if (object.path(STEP).isNumber()) {
-          steps.reached(object.path(STEP).longValue(), result());
-        }
-      } else {
-        wrong = line;
-      }
-    } catch (JsonProcessingException e) {
-      wrong = line;
-    }
+    last = object;
+    object
+        .fields()
+        .map(fields -> fields.path(STEP))
+        .filter(JsonNode::isNumber)
+        .ifPresent(step -> steps.reached(step.longValue(), result(object)));
+  }
+
+  /**
+   * Whether an object only names a loss function or lists losses, as in {@code {'loss': 'mse'}}.
+   */
+  private static boolean isSetting(JsonNode object) {
+    JsonNode value = object.path(key(object));
+    return !object.has(STEP)
+        && (value.isContainerNode()
+            || (value.isTextual() && !NUMBER.matcher(value.asText()).matches()));
+  }
+
+  /** Whether the output has something that looks like a result. Call this at its end. */
+  synchronized boolean hasResult() {
+    objects.flush();
+    return last != null;
   }
 
   /** Returns the printed reward and metrics, or a failure if there is no valid result. */
-  Report result() {
-    JsonNode object = last;
-    if (object == null) {
-      String found = wrong;
-      return Report.failed(
-          found == null
-              ? "The program printed no result. Its last line must be like {\"reward\": 0.9}"
-              : "The program printed no result. The line %.200s is not JSON with a \"reward\" or \"loss\", like {\"reward\": 0.9}"
-                  .formatted(found.strip()));
+  synchronized Report result() {
+    objects.flush();
+    if (last != null) {
+      return result(last);
     }
+    return Report.failed(
+        other == null
+            ? "The program printed no result. Its last line must be like {\"reward\": 0.9}"
+            : "The program printed no result. The line %s has no number \"reward\" or \"loss\", like {\"reward\": 0.9}"
+                .formatted(quote(other)));
+  }
+
+  private static String quote(Printed object) {
+    String text = object.text().strip().replaceAll("[\\s\\p{Cc}]+", " ");
+    return text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "..." : text;
+  }
+
+  private static Report result(Printed printed) {
+    if (printed.fields().isEmpty()) {
+      return Report.failed(
+          "The program's last result cannot be read: %s. Expected JSON like {\"reward\": 0.9}, of at most %d MiB"
+              .formatted(quote(printed), ProgramOutput.LONGEST_LINE >> 20));
+    }
+    JsonNode object = printed.fields().get();
     String name = key(object);
     JsonNode value = object.path(name);
     if (!isFinite(value)) {

@@ -1,15 +1,22 @@
 package org.actornas.worker.program;
 
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,8 +27,11 @@ import java.util.stream.Stream;
  * searching {@code /proc} for the program's session id or for a marker in their environment.
  */
 final class ProcessFamily {
-  private static final Duration PAUSE = Duration.ofMillis(10);
-  private static final int MAX_ROUNDS = 200;
+  /** How long a program may clean up between SIGTERM and SIGKILL. */
+  static final Duration GRACE = Duration.ofSeconds(5);
+
+  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final int MAX_ROUNDS = 100;
 
   /**
    * The environment variable that marks the processes of a program. Its value has two numbers: the
@@ -50,12 +60,24 @@ final class ProcessFamily {
     return new ProcessFamily(MARK + "=" + value);
   }
 
-  /** Kills programs left behind by crashed workers. */
+  /** The variable that marks these processes, with its value. */
+  String mark() {
+    return mark;
+  }
+
+  /** Kills programs that were left behind by a crashed worker and its {@link Watchdog}. */
   static void killOrphans() {
     killAll(
-        process ->
-            environment(process).stream().anyMatch(ProcessFamily::isMarkOfCrashed)
-                && seesOurProcesses(process));
+        () ->
+            ProcessHandle.allProcesses()
+                .filter(process -> !process.equals(ProcessHandle.current()))
+                .filter(
+                    process ->
+                        environment(process.pid()).stream()
+                            .anyMatch(ProcessFamily::isMarkOfCrashed))
+                .filter(ProcessFamily::seesOurProcesses)
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .toList());
   }
 
   private static boolean isMarkOfCrashed(String variable) {
@@ -79,57 +101,121 @@ final class ProcessFamily {
     return Files.readSymbolicLink(Path.of("/proc", process, "ns", "pid"));
   }
 
-  /** Kills the program and all processes that it has started. Waits until they have ended. */
-  void kill(Process program) {
-    List<ProcessHandle> descendants = program.descendants().toList();
-    // Kill through the handle: Process.destroyForcibly closes the streams and loses unread output.
-    program.toHandle().destroyForcibly();
-    descendants.forEach(ProcessHandle::destroyForcibly);
-    killAll(process -> belongs(process, program.pid()));
+  /**
+   * Ends the program and all processes that it has started: first with SIGTERM, and after {@link
+   * #GRACE} with SIGKILL. Waits until they have ended.
+   *
+   * @param progress is called while this method waits
+   */
+  synchronized void end(Process program, Runnable progress) {
+    // Signal through handles: Process.destroy closes the streams and loses unread output.
+    List<ProcessHandle> running = members(program);
+    if (running.isEmpty()) {
+      return;
+    }
+    running.forEach(ProcessHandle::destroy);
+    for (long round = 0; round < GRACE.dividedBy(PAUSE); round++) {
+      pause();
+      progress.run();
+      // a handler of the signal may have started more processes
+      if (running.stream().noneMatch(ProcessFamily::runs)) {
+        running = members(program);
+        if (running.isEmpty()) {
+          return;
+        }
+      }
+    }
+    running.forEach(ProcessHandle::destroyForcibly);
+    killAll(() -> members(program));
   }
 
-  /**
-   * Kills all processes that match. Then looks for more, because a process can start another one
-   * just before it is killed.
-   */
-  private static void killAll(Predicate<ProcessHandle> belongs) {
+  /** Looks for more after each kill, because a process can start another one just before it. */
+  private static void killAll(Supplier<List<ProcessHandle>> running) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
-      List<ProcessHandle> found =
-          ProcessHandle.allProcesses()
-              .filter(process -> !process.equals(ProcessHandle.current()))
-              .filter(belongs)
-              .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-              .toList();
+      List<ProcessHandle> found = running.get();
       if (found.isEmpty()) {
         return;
       }
       found.forEach(ProcessHandle::destroyForcibly);
-      LockSupport.parkNanos(PAUSE.toNanos());
+      pause();
     }
   }
 
-  private boolean belongs(ProcessHandle process, long session) {
-    Path folder = Path.of("/proc", Long.toString(process.pid()));
-    try {
-      // "pid (name) state parent group session ...", where the name may contain anything
-      String stat = Files.readString(folder.resolve("stat"), StandardCharsets.ISO_8859_1);
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 5);
-      if (fields[0].equals("Z")) {
-        return false;
+  /** Waits even if the thread is interrupted, because an interrupt is what ends a program early. */
+  private static void pause() {
+    boolean isInterrupted = Thread.interrupted();
+    LockSupport.parkNanos(PAUSE.toNanos());
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Finds the running processes in one pass through {@code /proc}. */
+  private List<ProcessHandle> members(Process program) {
+    String[] names = new File("/proc").list();
+    Optional<Stat> own = Stat.of(ProcessHandle.current().pid());
+    if (names == null || own.isEmpty()) {
+      return Stream.concat(Stream.of(program.toHandle()), program.descendants())
+          .filter(ProcessHandle::isAlive)
+          .toList();
+    }
+    List<Stat> younger =
+        Stream.of(names)
+            .filter(name -> Character.isDigit(name.charAt(0)))
+            .flatMap(name -> Stat.of(Long.parseLong(name)).stream())
+            .filter(stat -> !stat.isZombie() && stat.started() >= own.get().started())
+            .sorted(Comparator.comparingLong(Stat::started).thenComparingLong(Stat::pid))
+            .toList();
+    Set<Long> family = new LinkedHashSet<>();
+    for (Stat stat : younger) { // parents come before their children
+      if (stat.session() == program.pid()
+          || family.contains(stat.parent())
+          || (stat.pid() == program.pid() && program.isAlive())
+          || environment(stat.pid()).contains(mark)) {
+        family.add(stat.pid());
       }
-      return fields[3].equals(Long.toString(session)) || environment(process).contains(mark);
-    } catch (IOException e) {
-      return false; // The process has ended, or it belongs to another user.
+    }
+    return family.stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
+  }
+
+  private static boolean runs(ProcessHandle process) {
+    return process.isAlive() && Stat.of(process.pid()).filter(Stat::isZombie).isEmpty();
+  }
+
+  /**
+   * What {@code /proc/PID/stat} says about a process.
+   *
+   * @param started the clock tick of its start
+   */
+  private record Stat(long pid, boolean isZombie, long parent, long session, long started) {
+    /** Returns empty if the process has ended. */
+    static Optional<Stat> of(long pid) {
+      // "pid (name) state parent group session ...", where the name may contain anything
+      String stat = read(pid, "stat");
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 21);
+      return fields.length < 21
+          ? Optional.empty()
+          : Optional.of(
+              new Stat(
+                  pid,
+                  fields[0].equals("Z"),
+                  Long.parseLong(fields[1]),
+                  Long.parseLong(fields[3]),
+                  Long.parseLong(fields[19])));
     }
   }
 
-  /** The environment of a process; empty if it has ended, or belongs to another user. */
-  private static List<String> environment(ProcessHandle process) {
-    try {
-      byte[] bytes = Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), "environ"));
-      return List.of(new String(bytes, StandardCharsets.UTF_8).split("\0"));
+  private static List<String> environment(long pid) {
+    return List.of(read(pid, "environ").split("\0"));
+  }
+
+  /** Reads a file about a process; empty if the process has ended or belongs to another user. */
+  private static String read(long pid, String name) {
+    // unlike a channel, this stream also works on an interrupted thread
+    try (InputStream file = new FileInputStream("/proc/" + pid + "/" + name)) {
+      return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      return List.of();
+      return "";
     }
   }
 }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * is the path of the file. The program prints a line such as {@code {"reward": 0.9}} or {@code
  * {"loss": 0.3, "accuracy": 0.9}} and ends with exit code 0. All attempts to evaluate an
  * architecture use the same folder, so that a program can resume from files that it saved earlier.
- * When a program ends, the processes that it has started are killed.
+ * When a program ends, so do the processes that it has started.
  */
 public final class Program implements EvaluationMethod {
   /** The file with the architecture that a program evaluates. */
@@ -49,6 +49,8 @@ public final class Program implements EvaluationMethod {
   private final Path folder;
   private final Map<String, String> environment;
   private final Runnable progress;
+  private final Watchdog watchdog;
+  private boolean hasRun;
   private boolean closed;
   private @Nullable Runnable killRunning;
 
@@ -69,9 +71,10 @@ public final class Program implements EvaluationMethod {
     this.environment = Map.copyOf(environment);
     this.progress = progress;
     String inherited = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
-    this.command =
-        new CommandLine(Path.of("").toAbsolutePath(), environment.getOrDefault("PATH", inherited))
-            .resolve(settings.command());
+    CommandLine commands =
+        new CommandLine(Path.of("").toAbsolutePath(), environment.getOrDefault("PATH", inherited));
+    this.command = commands.resolve(settings.command());
+    this.watchdog = new Watchdog(commands.resolve(Watchdog.COMMAND));
   }
 
   /** The folder in which the program evaluates an architecture. */
@@ -98,7 +101,10 @@ public final class Program implements EvaluationMethod {
     builder.environment().putAll(environment);
     builder.environment().put("NAS_ARCHITECTURE", architectureJson);
     builder.environment().put("NAS_ARCHITECTURE_FILE", file.toString());
-    ProcessFamily.killOrphans();
+    if (!hasRun) {
+      hasRun = true;
+      ProcessFamily.killOrphans();
+    }
     try {
       if (Files.exists(file) && !Files.readString(file).equals(architectureJson)) {
         Disk.deleteAll(own); // stale files from another architecture, left over from a crash
@@ -124,6 +130,8 @@ public final class Program implements EvaluationMethod {
     ProcessFamily family = ProcessFamily.create(builder.environment());
     Path errorFile = own.resolve("stderr.txt");
     PrintedResult printed = new PrintedResult(steps);
+    // The order between the two streams is unknown, so only stdout reports steps.
+    PrintedResult logged = new PrintedResult((step, result) -> {});
     AtomicReference<String> lastError = new AtomicReference<>();
     List<Thread> readers = new ArrayList<>();
     boolean ended;
@@ -132,10 +140,17 @@ public final class Program implements EvaluationMethod {
       process.getOutputStream().close();
       Path outputFile = own.resolve("stdout.txt");
       readers.add(read(process.getInputStream(), outputFile, printed::readLine));
-      readers.add(read(process.getErrorStream(), errorFile, lastError::set));
+      readers.add(
+          read(
+              process.getErrorStream(),
+              errorFile,
+              line -> {
+                lastError.set(line);
+                logged.readLine(line);
+              }));
       ended = waitFor(process);
     } finally {
-      family.kill(process);
+      family.end(process, progress);
       forget();
     }
     for (Thread reader : readers) {
@@ -143,7 +158,8 @@ public final class Program implements EvaluationMethod {
       reader.join(LAST_OUTPUT.toMillis());
     }
     requireOpen();
-    Report result = result(process, ended, printed);
+    Report result =
+        result(process, ended, !printed.hasResult() && logged.hasResult() ? logged : printed);
     return result.hasFailed()
         ? Report.failed(
             result.failure() + quote(errorFile, Objects.requireNonNullElse(lastError.get(), "")))
@@ -153,13 +169,16 @@ public final class Program implements EvaluationMethod {
   private synchronized Process start(ProcessBuilder builder, ProcessFamily family)
       throws IOException {
     requireOpen();
+    watchdog.start();
     Process process = builder.start();
-    killRunning = () -> family.kill(process);
+    watchdog.watch(process, family);
+    killRunning = () -> family.end(process, () -> {});
     return process;
   }
 
   private synchronized void forget() {
     killRunning = null;
+    watchdog.release();
   }
 
   private synchronized void requireOpen() {
@@ -175,7 +194,7 @@ public final class Program implements EvaluationMethod {
   private Thread read(InputStream stream, Path file, Consumer<String> lines) throws IOException {
     Thread reader =
         new Thread(
-            new ProgramOutput(stream, file, settings.maxOutput(), lines),
+            new ProgramOutput(stream, new OutputFile(file, settings.maxOutput()), lines),
             "program-" + file.getFileName());
     reader.setDaemon(true);
     reader.start();
@@ -215,12 +234,13 @@ public final class Program implements EvaluationMethod {
     return " (%s ends with: %s).".formatted(errorFile, end);
   }
 
-  /** Kills the running program and its descendants, and prevents further evaluations. */
+  /** Ends the running program and its descendants, and prevents further evaluations. */
   @Override
   public synchronized void close() {
     closed = true;
     if (killRunning != null) {
       killRunning.run();
     }
+    watchdog.close();
   }
 }

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +18,8 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.junit.jupiter.api.Test;
@@ -131,17 +135,26 @@ class ProgramTest {
   }
 
   @Test
-  void a_line_that_is_not_json_is_quoted() {
-    assertThat(run("echo \"{'loss': 0.3}\"").failure())
-        .startsWith(
-            "The program printed no result. The line {'loss': 0.3} is not JSON with a \"reward\" or \"loss\"");
+  void an_object_without_a_result_is_quoted() {
+    assertThat(run("echo \"{'accuracy': 0.3}\"").failure())
+        .startsWith("The program printed no result. The line {'accuracy': 0.3} has no number");
+  }
+
+  @Test
+  void a_result_on_stderr_counts_only_if_stdout_has_none() {
+    String logged = "echo 'INFO:root:{\"reward\": 1}' >&2";
+
+    assertThat(run(logged).reward()).isEqualTo(1);
+    assertThat(run("echo '{\"reward\": 2}'; " + logged).reward()).isEqualTo(2);
+    assertThat(run("echo '{\"reward\": ?}'; " + logged).hasFailed()).isTrue();
   }
 
   @Test
   void garbage_is_no_result() {
     assertThat(run("echo 0.9; echo '[1]'").failure())
         .isEqualTo(
-            "The program printed no result. Its last line must be like {\"reward\": 0.9}. Its stderr is empty: "
+            "The program printed no result. Its last line must be like {\"reward\": 0.9}. Its"
+                + " stderr is empty: "
                 + file("stderr.txt")
                 + ".");
   }
@@ -246,8 +259,61 @@ class ProgramTest {
     assertThat(run(settings(script, SHORT, 1)).failure()).isNotEmpty();
 
     assertThat(Files.readString(file("stdout.txt")))
-        .endsWith("\n[The rest is missing. Only 1000 bytes are kept.]\n")
+        .contains("\n[The middle is missing. Only 1000 bytes are kept.]\n")
         .hasSizeLessThan(1100);
+  }
+
+  @Test
+  void a_long_output_keeps_its_beginning_and_its_end() throws IOException {
+    String all =
+        IntStream.rangeClosed(1, 30_000).mapToObj(i -> i + "\n").collect(Collectors.joining());
+    String kept =
+        all.substring(0, 500)
+            + "\n[The middle is missing. Only 1000 bytes are kept.]\n"
+            + all.substring(all.length() - 500);
+
+    run(settings("seq 30000", LONG, 2));
+
+    assertThat(Files.readString(file("stdout.txt")))
+        .isEqualTo(kept + "\n[The program starts again.]\n" + kept);
+  }
+
+  @Test
+  void a_program_and_its_children_can_clean_up_before_they_end() throws IOException {
+    String script =
+        """
+        sh -c 'trap "sleep 0.2; : > child-saved; exit" TERM; : > ready; sleep 1000 & wait' &
+        trap ': > saved; echo "{\\"reward\\": 1}"; exit' TERM
+        until [ -e ready ]; do :; done
+        echo '{"step": 1, "reward": 0}'
+        wait
+        """;
+    Thread worker = Thread.currentThread();
+    try (Program program = new Program(settings(script, LONG, 1), dir, Map.of(), () -> {})) {
+      assertThatThrownBy(
+              () -> program.run("task-1", ARCHITECTURE, (step, result) -> worker.interrupt()))
+          .isInstanceOf(CancellationException.class);
+    }
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(file("saved")).exists();
+    assertThat(file("child-saved")).exists();
+  }
+
+  @Test
+  void the_watchdog_ends_a_program_when_its_pipe_closes() throws Exception {
+    ProcessBuilder builder = new ProcessBuilder("setsid", "sleep", "1000");
+    ProcessFamily family = ProcessFamily.create(builder.environment());
+    Process program = builder.start();
+    Process daemon = builder.start();
+    Process watchdog = new ProcessBuilder(Watchdog.COMMAND).start();
+
+    try (OutputStream pipe = watchdog.getOutputStream()) {
+      pipe.write((program.pid() + " " + family.mark() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    assertThat(program.waitFor()).as("ended by SIGTERM").isEqualTo(143);
+    assertThat(daemon.waitFor()).as("ended by SIGKILL").isEqualTo(137);
   }
 
   @Test
