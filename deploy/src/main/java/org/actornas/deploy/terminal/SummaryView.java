@@ -72,7 +72,9 @@ final class SummaryView {
     if (summary.choices().isEmpty()) {
       lines.add("  none: no architecture was evaluated yet");
     }
-    summary.choices().forEach((name, choice) -> lines.add(named(name) + choice));
+    summary
+        .choices()
+        .forEach((name, choice) -> lines.add(named(name) + Printable.of(String.valueOf(choice))));
   }
 
   private void rewards() {
@@ -84,7 +86,8 @@ final class SummaryView {
     String numbers =
         summary.best().flatMap(EvaluatedArchitecture::report).stream()
             .flatMap(report -> report.numbers().stream())
-            .map(number -> number.name() + " " + NumberText.fourDigits(number.value()))
+            .map(
+                number -> Printable.of(number.name()) + " " + NumberText.fourDigits(number.value()))
             .collect(Collectors.joining(", "));
     lines.add(
         (value("best", NumberText.fourDigits(summary.best().get().reward())) + "  " + numbers)

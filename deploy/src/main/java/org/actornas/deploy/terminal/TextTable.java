@@ -12,9 +12,11 @@ public final class TextTable {
   /**
    * Writes a table.
    *
-   * @param rows equal-length rows, starting with the headings
+   * @param cells equal-length rows, starting with the headings. Control characters are escaped
    */
-  public static List<String> lines(List<List<String>> rows) {
+  public static List<String> lines(List<List<String>> cells) {
+    List<List<String>> rows =
+        cells.stream().map(row -> row.stream().map(Printable::of).toList()).toList();
     int[] widths =
         IntStream.range(0, rows.get(0).size())
             .map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))

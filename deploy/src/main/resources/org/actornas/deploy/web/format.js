@@ -55,7 +55,9 @@ export function age(time) {
 /* Saves rows of values as a CSV file. */
 export function saveCsv(name, rows) {
   const field = value => {
-    const text = String(value ?? '');
+    const plain = String(value ?? '');
+    // a spreadsheet would compute a text that begins like a formula
+    const text = /^(?![-+]\d[\d.,]*(e[-+]?\d+)?$|-$)(\s*[-=+@]|[\t\r])/i.test(plain) ? `'${plain}` : plain;
     return /[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };
   const lines = rows.map(row => row.map(field).join(',') + '\n');
