@@ -22,7 +22,6 @@ import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.Version;
 import org.actornas.deploy.terminal.TerminalProbe;
-import org.actornas.deploy.web.KnownHosts;
 import org.actornas.deploy.web.RunPages;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.tensorflow.Device;
@@ -149,7 +148,7 @@ final class NodeCommand implements Callable<Integer> {
             settings.cluster().storage().directory().resolve("logs"),
             new RunPages.Place(runs.toString(), Version.current(), true),
             InstantSource.system());
-    return new KnownHosts(settings.cluster().access().http().host()).only(pages.route());
+    return pages.route();
   }
 
   private static String name(ClusterConfig cluster) {

@@ -3,6 +3,8 @@ package org.actornas.deploy.command;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -42,8 +44,15 @@ final class WebCommand implements Callable<Integer> {
       paramLabel = "HOST",
       defaultValue = "127.0.0.1",
       description =
-          "Address to listen at (${DEFAULT-VALUE}: this machine only). Anybody who reaches another one can read the runs.")
+          "Address to listen at (${DEFAULT-VALUE}: this machine only). Anybody who reaches another"
+              + " one can read the runs.")
   private String host = "";
+
+  @Option(
+      names = "--allowed-host",
+      paramLabel = "NAME",
+      description = "Host name under which a proxy forwards requests. May be repeated.")
+  private List<String> allowedHosts = new ArrayList<>();
 
   @Override
   public Integer call() throws CommandException, InterruptedException {
@@ -58,7 +67,7 @@ final class WebCommand implements Callable<Integer> {
     PrintWriter console = spec.commandLine().getOut();
     CountDownLatch end = new CountDownLatch(1);
     try (Interruption interruption = Interruption.listen(() -> {});
-        WebServer server = WebServer.start(folder, host, port, Version.current())) {
+        WebServer server = WebServer.start(folder, host, port, allowedHosts, Version.current())) {
       interruption.onInterrupt(cause -> end.countDown());
       console.println("runs in %s: %s".formatted(folder, server.address()));
       console.flush();

@@ -48,7 +48,7 @@ public record ClusterConfig(
   }
 
   /** The settings of the node's web server. If the token is empty, a core node creates one. */
-  public record Http(String host, int port, String token) {}
+  public record Http(String host, int port, String token, List<String> allowedHosts) {}
 
   /** TLS between nodes. */
   public record Tls(boolean enabled, NodeCertificates files) {}

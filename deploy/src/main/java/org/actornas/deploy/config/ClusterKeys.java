@@ -60,7 +60,11 @@ final class ClusterKeys {
                   text(
                       "cluster.http.token",
                       "at least 16 letters and digits, or nothing",
-                      token -> token.isEmpty() || token.matches("[\\x21-\\x7e]{16,}"))),
+                      token -> token.isEmpty() || token.matches("[\\x21-\\x7e]{16,}")),
+                  Key.texts(
+                      "cluster.http.allowed-hosts",
+                      "a list of host names without ports, such as [nas.example.org]",
+                      name -> name.matches("[A-Za-z0-9._-]+"))),
               record(
                   ClusterConfig.Tls.class,
                   flag("cluster.tls.enabled"),

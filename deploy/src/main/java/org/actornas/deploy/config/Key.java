@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.log.Labelled;
 
@@ -132,14 +133,25 @@ record Key<T>(
     return new Key<>(
         path,
         expected,
-        (config, key) -> {
-          List<String> texts =
-              config.getValue(key).valueType() == ConfigValueType.LIST
-                  ? config.getStringList(key)
-                  : List.of(config.getString(key).split(",", -1));
-          return texts.stream().map(String::strip).map(parse).toList();
-        },
+        (config, key) -> items(config, key).map(parse).toList(),
         values -> !values.isEmpty());
+  }
+
+  /** A key whose value is a list or comma-separated string; may be empty. */
+  static Key<List<String>> texts(String path, String expected, Predicate<String> allowed) {
+    return new Key<>(
+        path,
+        expected,
+        (config, key) -> items(config, key).filter(text -> !text.isEmpty()).toList(),
+        texts -> texts.stream().allMatch(allowed));
+  }
+
+  private static Stream<String> items(Config config, String key) {
+    List<String> texts =
+        config.getValue(key).valueType() == ConfigValueType.LIST
+            ? config.getStringList(key)
+            : List.of(config.getString(key).split(",", -1));
+    return texts.stream().map(String::strip);
   }
 
   /** A key whose value is a list of decisions; may be empty. */

@@ -41,6 +41,7 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.metrics.NodeMetrics;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.deploy.security.KnownHosts;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.log.LogEvent;
@@ -267,11 +268,14 @@ public final class ClusterNode {
     ClusterConfig.Http http = settings.cluster().access().http();
     try {
       Route api = new HttpApi(system, host, token(), this::missing, metrics).route();
+      Route all =
+          (settings.cluster().isCore() ? api.orElse(pages.apply(system)) : api)
+              .orElse(AkkaManagement.get(system).getRoutes());
       return Http.get(system)
           .newServerAt(http.host(), http.port())
           .bind(
-              (settings.cluster().isCore() ? api.orElse(pages.apply(system)) : api)
-                  .orElse(AkkaManagement.get(system).getRoutes()))
+              new KnownHosts(http.host(), http.allowedHosts(), "nas.cluster.http.allowed-hosts")
+                  .only(all))
           .toCompletableFuture()
           .get()
           .addToCoordinatedShutdown(Duration.ofSeconds(2), Adapter.toClassic(system));

@@ -7,7 +7,9 @@ import akka.http.javadsl.ServerBinding;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
+import org.actornas.deploy.security.KnownHosts;
 
 /** Serves the page for the runs in a folder, without a cluster. */
 public final class WebServer implements AutoCloseable {
@@ -24,10 +26,12 @@ public final class WebServer implements AutoCloseable {
    *
    * @param runs the folder of the runs
    * @param port the port; 0 for any free port
+   * @param allowedHosts the host names of proxies
    * @param version the program's version and commit
    * @throws ExecutionException if the server can't listen at this address
    */
-  public static WebServer start(Path runs, String host, int port, String version)
+  public static WebServer start(
+      Path runs, String host, int port, List<String> allowedHosts, String version)
       throws ExecutionException, InterruptedException {
     ActorSystem<Void> system =
         ActorSystem.create(
@@ -48,7 +52,7 @@ public final class WebServer implements AutoCloseable {
       ServerBinding binding =
           Http.get(system)
               .newServerAt(host, port)
-              .bind(new KnownHosts(host).only(pages.route()))
+              .bind(new KnownHosts(host, allowedHosts, "--allowed-host").only(pages.route()))
               .toCompletableFuture()
               .get();
       return new WebServer(

@@ -12,11 +12,16 @@ import akka.http.javadsl.server.Directives;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.json.JsonText;
@@ -111,6 +116,45 @@ class ClusterNodeTest {
     assertThat(list.at("/members/0/status").asText()).isEqualTo("Up");
     assertThat(list.at("/members/0/roles")).extracting(JsonNode::asText).contains("core");
     assertThat(list.path("unreachable")).hasToString("[]");
+  }
+
+  @Test
+  void a_node_on_loopback_answers_only_for_known_host_names() throws Exception {
+    int port = TestMachine.freePort();
+    SearchConfig settings =
+        node(
+            "cluster.roles=[worker]",
+            "cluster.seeds=[\"%s\"]".formatted(ClusterView.of(core).self()),
+            "cluster.http.port=" + port,
+            "cluster.http.allowed-hosts=Proxy.example");
+    ClusterNode worker =
+        ClusterNode.start(
+            settings,
+            "worker",
+            ConfigFactory.empty(),
+            "code",
+            new NodeMetrics(),
+            system -> Directives.reject());
+    try {
+      for (String path : List.of("/status", "/metrics", "/cluster/members", "/alive")) {
+        assertThat(answer(port, "foreign.example", path)).contains(" 403 ", "allowed-hosts");
+      }
+      assertThat(answer(port, "proxy.example:443", "/metrics")).startsWith("HTTP/1.1 200");
+      assertThat(answer(port, "localhost", "/metrics")).startsWith("HTTP/1.1 200");
+    } finally {
+      worker.end();
+      worker.await();
+    }
+  }
+
+  /** Uses a socket, because Java's HTTP client does not let its caller set the host name. */
+  private static String answer(int port, String host, String path) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      String request =
+          "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   @Test

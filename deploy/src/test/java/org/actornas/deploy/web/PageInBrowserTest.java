@@ -37,7 +37,7 @@ class PageInBrowserTest {
     SmallSearch.copy(run, folder.resolve("live"));
     SmallSearch.copy(run, folder.resolve(MARKUP));
     SmallSearch.runByProgram(folder);
-    server = WebServer.start(folder, "127.0.0.1", 0, "test");
+    server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
     browser = Browser.open();
   }
 

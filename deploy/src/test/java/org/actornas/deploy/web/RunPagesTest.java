@@ -34,7 +34,7 @@ class RunPagesTest {
   static void search() throws Exception {
     SmallSearch.runByProgram(folder);
     SmallSearch.run(folder, "enas");
-    server = WebServer.start(folder, "127.0.0.1", 0, "1.0");
+    server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "1.0");
   }
 
   @AfterAll

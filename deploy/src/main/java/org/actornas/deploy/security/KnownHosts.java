@@ -1,8 +1,9 @@
-package org.actornas.deploy.web;
+package org.actornas.deploy.security;
 
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
+import java.util.List;
 
 /**
  * Rejects unknown host names when the server listens only on loopback. This prevents DNS rebinding,
@@ -12,12 +13,18 @@ public final class KnownHosts extends AllDirectives {
   private static final String IP_ADDRESS = "[0-9.]+|.*:.*";
 
   private final String own;
+  private final List<String> allowed;
+  private final String setting;
 
   /**
    * @param own the host that the server listens on
+   * @param allowed further names, such as those of a proxy
+   * @param setting the key or option that allows a name, for the message
    */
-  public KnownHosts(String own) {
+  public KnownHosts(String own, List<String> allowed, String setting) {
     this.own = own;
+    this.allowed = List.copyOf(allowed);
+    this.setting = setting;
   }
 
   /** Wraps a route with the host name check. */
@@ -27,11 +34,13 @@ public final class KnownHosts extends AllDirectives {
     }
     return extractHost(
         host ->
-            host.equals("localhost") || host.matches(IP_ADDRESS)
+            host.equals("localhost")
+                    || host.matches(IP_ADDRESS)
+                    || allowed.stream().anyMatch(host::equalsIgnoreCase)
                 ? inner
                 : complete(
                     StatusCodes.FORBIDDEN,
-                    "This server does not answer for the host name %s. Use localhost or an IP address."
-                        .formatted(host)));
+                    "This server does not answer for the host name %s. Use localhost or an IP address, or allow the name with %s."
+                        .formatted(host, setting)));
   }
 }
