@@ -16,26 +16,38 @@ import java.util.regex.Pattern;
  * lines, as JSON, or as Python or JavaScript print them.
  */
 final class PrintedObjects {
-  private static final String STRING = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'";
+  /** An escaped quotation mark begins no string. Otherwise an unclosed string would be slow. */
+  private static final String STRING =
+      "(?<!\\\\)(?:\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+')";
 
   /** Matches the key of a result, a string, or a brace. */
   private static final Pattern TOKEN =
       Pattern.compile(
           "(?<key>(?<quote>[\"']|\\b)(?:reward|loss)\\k<quote>\\s*:)|" + STRING + "|[{}]");
 
-  /** Matches the beginning of an object, or the quoted key of a result that has lost its braces. */
+  /** Matches a brace with a key, or a result that has lost its opening brace. */
   private static final Pattern BEGINNING =
-      Pattern.compile("\\{|([\"'])(?:reward|loss)\\1\\s*:\\s*(?i:[-+.\\d]|nan|inf)");
+      Pattern.compile(
+          "\\{\\s*+(?:"
+              + STRING
+              + "|[\\w.]++)\\s*+:|(?im:([\"'])(?:reward|loss)\\1\\s*+:\\s*+[-+]?(?:[.\\d][-+.\\de]*+|nan|inf\\w*+)"
+              + " *+(?:[,}]|$))");
 
-  /** Matches a string, or a word that JSON spells differently, or NumPy's wrapper of a number. */
+  /** Matches a string, NumPy's wrapper of a number, or what JSON spells differently. */
   private static final Pattern FOREIGN =
       Pattern.compile(
           STRING
-              + "|\\bnp\\.\\w+\\(([^()]*+)\\)|[-+]?\\b(?i:nan|inf|infinity)\\b(?!\\s*:)|\\b(?:True|False|None)\\b");
+              + "|\\bnp\\.\\w++\\(([^()]*+)\\)|[-+]?\\b(?i:nan|inf|infinity)\\b(?!\\s*:)"
+              + "|\\b(?:True|False|None|np\\.True_|np\\.False_)\\b|[()]");
+
+  /** Matches the text of one value, far enough to tell what kind it is. */
+  private static final Pattern VALUE = Pattern.compile("<[^>\\n]*+|[^,}\\n]*+");
 
   private static final Pattern PLAIN = Pattern.compile("\\{ *\"[^\\n]*");
   private static final Pattern CONTINUATION = Pattern.compile("[\\s\"'}\\]]");
-  private static final Pattern COLOUR = Pattern.compile("\u001B\\[[\\d;?]*[A-Za-z]");
+
+  /** Matches colours, and the lines that pretty-printers draw to show the indentation. */
+  private static final Pattern DECORATION = Pattern.compile("\u001B\\[[\\d;?]*[A-Za-z]|\u2502");
 
   /** Limits the work for a line with very many braces that are never closed. */
   private static final int MAX_UNCLOSED = 100;
@@ -57,11 +69,12 @@ final class PrintedObjects {
    * An object that a program has printed.
    *
    * @param fields empty if the text is incomplete or cannot be parsed
-   * @param namesResult whether the text has the key {@code reward} or {@code loss} outside of inner
-   *     objects
+   * @param result the text of the value of {@code reward} or {@code loss}. The keys of inner
+   *     objects do not count
    * @param isPlain whether the object is a line of JSON by itself
    */
-  record Printed(String text, Optional<JsonNode> fields, boolean namesResult, boolean isPlain) {}
+  record Printed(
+      String text, Optional<JsonNode> fields, Optional<String> result, boolean isPlain) {}
 
   private final Consumer<Printed> objects;
   private final StringBuilder open = new StringBuilder();
@@ -72,9 +85,9 @@ final class PrintedObjects {
   }
 
   /** Reads a line. Keeps it for later if it leaves an object open. */
-  void readLine(String coloured) {
-    String line = COLOUR.matcher(coloured).replaceAll("");
-    if (!CONTINUATION.matcher(line).lookingAt() || open.length() >= ProgramOutput.LONGEST_LINE) {
+  void readLine(String decorated) {
+    String line = DECORATION.matcher(decorated).replaceAll("");
+    if (depth > 0 && !continues(line)) {
       flush();
     }
     int start = depth > 0 ? 0 : line.indexOf('{');
@@ -88,9 +101,20 @@ final class PrintedObjects {
     }
   }
 
+  private boolean continues(String line) {
+    int last = open.length() - 1;
+    while (Character.isWhitespace(open.charAt(last))) {
+      last--;
+    }
+    boolean expectsValue = "[,:".indexOf(open.charAt(last)) >= 0;
+    return open.length() < ProgramOutput.LONGEST_LINE
+        && CONTINUATION.matcher(line).lookingAt()
+        && (expectsValue || !line.stripLeading().startsWith("{"));
+  }
+
   /** Passes on the objects of the lines that were kept. Call this at the end of the output. */
   void flush() {
-    String text = open.toString();
+    String text = open.toString().strip();
     open.setLength(0);
     depth = 0;
     Matcher beginning = BEGINNING.matcher(text);
@@ -98,38 +122,55 @@ final class PrintedObjects {
     for (int from = 0; unclosed < MAX_UNCLOSED && beginning.find(from); ) {
       int start = beginning.start();
       if (text.charAt(start) != '{') {
-        objects.accept(new Printed(text.substring(start), Optional.empty(), true, false));
+        objects.accept(
+            new Printed(
+                text.substring(start), Optional.empty(), Optional.of(beginning.group()), false));
         return;
       }
       Extent extent = extent(text, start);
       String object = text.substring(start, extent.end());
-      boolean isPlain = object.equals(text.strip()) && PLAIN.matcher(object).matches();
       objects.accept(
           new Printed(
               object,
               extent.isClosed() ? parse(object) : Optional.empty(),
-              extent.namesResult(),
-              isPlain));
-      // a stray brace must not hide a result that follows it
-      boolean isStray = !extent.isClosed() && !extent.namesResult();
+              extent.result(),
+              object.length() == text.length() && PLAIN.matcher(object).matches()));
+      // an incomplete object must not hide a result that follows it
+      boolean isStray = !extent.isClosed() && extent.result().isEmpty();
       from = isStray ? start + 1 : extent.end();
       unclosed += isStray ? 1 : 0;
     }
   }
 
-  private record Extent(int end, boolean isClosed, boolean namesResult) {}
+  private record Extent(int end, boolean isClosed, Optional<String> result) {}
 
   private static Extent extent(String text, int start) {
     int level = 0;
-    boolean namesResult = false;
+    int value = -1;
     for (Matcher token = TOKEN.matcher(text).region(start, text.length()); token.find(); ) {
       level += nesting(token);
-      namesResult |= level == 1 && token.start("key") >= 0;
+      if (level == 1
+          && token.start("key") >= 0
+          && (value < 0 || token.group().contains("reward"))) {
+        value = token.end();
+      }
       if (level == 0) {
-        return new Extent(token.end(), true, namesResult);
+        return new Extent(token.end(), true, valueAt(text, value));
       }
     }
-    return new Extent(text.length(), false, namesResult);
+    return new Extent(text.length(), false, valueAt(text, value));
+  }
+
+  private static Optional<String> valueAt(String text, int start) {
+    if (start < 0) {
+      return Optional.empty();
+    }
+    int first = start;
+    while (first < text.length() && Character.isWhitespace(text.charAt(first))) {
+      first++;
+    }
+    Matcher value = VALUE.matcher(text).region(first, text.length());
+    return Optional.of(value.lookingAt() ? value.group() : "");
   }
 
   private static int nesting(MatchResult token) {
@@ -160,9 +201,11 @@ final class PrintedObjects {
       case "nan", "-nan", "+nan" -> "NaN";
       case "inf", "+inf", "infinity", "+infinity" -> "Infinity";
       case "-inf", "-infinity" -> "-Infinity";
-      case "true" -> "true";
-      case "false" -> "false";
+      case "true", "np.true_" -> "true";
+      case "false", "np.false_" -> "false";
       case "none" -> "null";
+      case "(" -> "[";
+      case ")" -> "]";
       default -> word.group();
     };
   }

@@ -21,12 +21,15 @@ final class PrintedResult {
   private static final String STEP = "step";
   private static final int LONGEST_QUOTE = 200;
 
-  /** Matches a number in quotation marks, which is a result of the wrong type. */
-  private static final Pattern NUMBER = Pattern.compile("(?i)[-+]?(\\.?\\d.*|nan|inf|infinity)");
+  /** Matches a number, or what a program prints when it has none. */
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "(?i)(?<![\\w.])(?:\\d*+\\.?\\d*+(?<=\\d|\\d\\.)(?:e[-+]?\\d++)?|nan|inf|infinity|none|null)(?!\\w)|^\\W*+$");
 
   private final StepListener steps;
   private final PrintedObjects objects = new PrintedObjects(this::read);
   private @Nullable Printed last;
+  private boolean hasPlainReward;
 
   /** The last object that is no result, for the error message. */
   private @Nullable Printed other;
@@ -40,12 +43,13 @@ final class PrintedResult {
   }
 
   private void read(Printed object) {
-    if (!object.namesResult()
-        || (!object.isPlain() && object.fields().filter(PrintedResult::isSetting).isPresent())) {
+    if (object.result().isEmpty() || (!object.isPlain() && isOnlyLogged(object))) {
       other = object;
       return;
     }
     last = object;
+    hasPlainReward |=
+        object.isPlain() && object.fields().filter(fields -> fields.has(REWARD)).isPresent();
     object
         .fields()
         .map(fields -> fields.path(STEP))
@@ -54,13 +58,21 @@ final class PrintedResult {
   }
 
   /**
-   * Whether an object only names a loss function or lists losses, as in {@code {'loss': 'mse'}}.
+   * Whether an object is a log message: a loss beside a printed reward, a list of losses, or a
+   * setting such as {@code {'loss': 'mse', 'rate': 0.1}}.
    */
-  private static boolean isSetting(JsonNode object) {
-    JsonNode value = object.path(key(object));
-    return !object.has(STEP)
-        && (value.isContainerNode()
-            || (value.isTextual() && !NUMBER.matcher(value.asText()).matches()));
+  private boolean isOnlyLogged(Printed object) {
+    if (hasPlainReward && !object.text().contains(REWARD)) {
+      return true;
+    }
+    String value = object.result().orElseThrow();
+    if (object.fields().filter(fields -> fields.has(STEP)).isPresent()) {
+      return false;
+    }
+    boolean isAlone = object.fields().filter(fields -> fields.size() == 1).isPresent();
+    return value.startsWith("[")
+        || value.startsWith("{")
+        || (!isAlone && !NUMBER.matcher(value).find());
   }
 
   /** Whether the output has something that looks like a result. Call this at its end. */

@@ -23,7 +23,7 @@ final class Watchdog implements AutoCloseable {
           [ -n "$program" ] || exit 0
           kill -s TERM -- "-$program" || kill -s TERM "$program"
           sleep %d
-          kill -s KILL -- "-$program"
+          kill -s KILL -- "-$program" || kill -s KILL "$program"
           for file in $(grep -lzxF "$mark" /proc/[0-9]*/environ); do
             file=${file#/proc/}
             kill -s KILL "${file%%/environ}"

@@ -44,6 +44,11 @@ class PrintedResultTest {
         "{'best': True,\n 'loss': 0.5,\n 'name': \"it's } nan\",\n 'seed': None}",
         "{'loss': np.float64(0.5), 'spread': np.float32(nan), 'limit': -inf}",
         "{ loss: 0.5, nan: 1 }",
+        "{'loss': 0.5, 'shape': (3, 4), 'one': (1,), 'ok': np.True_}",
+        "{\n\u2502   'loss': 0.5\n}",
+        "begin {\n  {\"loss\": 0.5}\n}",
+        "sample {\"a {\"loss\": 0.5}",
+        "{\"loss\": 0.9, \"acc\n {\"loss\": 0.5}",
         "{\"loss\": .5,}",
         "unbalanced {\n  {\"loss\": 0.5}",
         "unbalanced {\n{\"loss\": 0.5}"
@@ -58,6 +63,8 @@ class PrintedResultTest {
         "{\"loss\": 0,5}",
         "{'loss': tensor(0.5, grad_fn=<NllLossBackward0>)}",
         "{\"loss\": }",
+        "{'loss': <tf.Tensor: shape=(), dtype=float32, numpy=0.5>, 'epoch': 1}",
+        "{'loss': Decimal('5e-1'), 'epoch': 1}",
         "{\"loss\": 0.5, \"accuracy\": 0.",
         "{\"loss\": 0.5, \"inner\": {\"loss\": 0.25}",
         "\"loss\": 0.5}"
@@ -67,7 +74,19 @@ class PrintedResultTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"nan", "-nan", "NAN", "inf", "-inf", "+Inf", "None", "\"0.5\"", "'nan'"})
+  @ValueSource(
+      strings = {
+        "nan",
+        "-nan",
+        "NAN",
+        "inf",
+        "-inf",
+        "+Inf",
+        "None",
+        "\"0.5\"",
+        "'nan'",
+        "'diverged'"
+      })
   void a_result_that_is_no_finite_number_replaces_an_earlier_one(String value) throws IOException {
     assertThat(result(EARLIER + "INFO {\"loss\": " + value + "}").failure())
         .contains("which is not a finite number");
@@ -77,6 +96,10 @@ class PrintedResultTest {
   @ValueSource(
       strings = {
         "final loss: 0.5",
+        "Best 'loss': 0.25 at epoch 3",
+        "settings: {'loss': L1Loss(), 'rate': 0.1}",
+        "settings: {'loss': <function mse at 0x7f10>, 'rate': 0.1}",
+        "    return {\"loss\": loss}",
         "settings: {'loss': 'mse', 'rate': 0.1}",
         "history: {'loss': [0.9, 0.5]}",
         "{\"val_loss\": 0.5, \"note\": \"loss: 3\", \"inner\": {\"loss\": 0.5}}"
@@ -88,6 +111,11 @@ class PrintedResultTest {
   @Test
   void a_line_of_json_is_a_result_even_if_its_value_is_a_word() throws IOException {
     assertThat(result(EARLIER + "{\"loss\": \"diverged\"}").failure()).contains("diverged");
+  }
+
+  @Test
+  void a_logged_loss_does_not_replace_a_printed_reward() throws IOException {
+    assertThat(result("{\"reward\": 0.9}\n{'loss': 0.3, 'epoch': 3.0}").reward()).isEqualTo(0.9);
   }
 
   @Test
@@ -111,6 +139,9 @@ class PrintedResultTest {
     String junk =
         "{".repeat(100_000) + "\n" + "{'" + "x\\n".repeat(300_000) + "\n" + ".".repeat(3_000_000);
 
-    assertThat(result(junk + "{\"loss\": 0.5}").reward()).isEqualTo(-0.5);
+    String escaped = "{\"m\": \"" + "\\\"a\\\": 1, ".repeat(100_000) + "\n";
+    String objects = "{'a':1}".repeat(140_000) + "\n";
+
+    assertThat(result(escaped + objects + junk + "{\"loss\": 0.5}").reward()).isEqualTo(-0.5);
   }
 }

@@ -9,7 +9,8 @@ public final class Csv {
   /** Matches the beginning of a text that a spreadsheet would compute. A number is no formula. */
   private static final Pattern FORMULA =
       Pattern.compile(
-          "(?![-+]\\d[\\d.,]*(E-?\\d+)?\\z|-\\z)(\\s*[-=+@]|[\\t\\r])", Pattern.CASE_INSENSITIVE);
+          "(?![-+]\\d[\\d.,]*(E[-+]?\\d+)?\\z|-\\z)(\\s*[-=+@]|[\\t\\r])",
+          Pattern.CASE_INSENSITIVE);
 
   private Csv() {}
 

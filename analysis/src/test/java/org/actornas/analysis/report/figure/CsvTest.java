@@ -16,8 +16,9 @@ class CsvTest {
 
   @Test
   void a_signed_number_stays_a_number() {
-    List<String> row = List.of(Csv.number(-3), Csv.number(-0.5), Csv.number(-1e-7), "+0.570", "-");
+    List<String> row =
+        List.of(Csv.number(-3), Csv.number(-0.5), Csv.number(-1e-7), "+0.570", "-1.235e+04", "-");
 
-    assertThat(Csv.text(List.of(row))).isEqualTo("-3,-0.5,-1.0E-7,+0.570,-\n");
+    assertThat(Csv.text(List.of(row))).isEqualTo("-3,-0.5,-1.0E-7,+0.570,-1.235e+04,-\n");
   }
 }
