@@ -24,9 +24,11 @@ class ThreeCoresTest {
   private static final ClusterSearch LONG_SEARCH = new ClusterSearch(12);
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** Events that a leader logs when it reads or writes the run. */
-  private static final List<String> WRITES =
-      List.of("epoch-finished", "search-resumed", "search-over");
+  /**
+   * Events that a leader logs when it reads or writes the run. An epoch finishes in memory, also if
+   * the leader was suspended just after its last reward. So the test checks the files for epochs.
+   */
+  private static final List<String> WRITES = List.of("search-resumed", "search-over");
 
   private static final List<String> FAILURES =
       List.of("checkpoint-failed", "search-broken", "host-overtaken");

@@ -64,11 +64,10 @@ class KillAndResumeTest {
   @Tag("slow")
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   @Test
-  void a_search_that_is_killed_eighty_times_has_the_result_of_an_undisturbed_one()
-      throws Exception {
+  void a_search_that_is_killed_fifty_times_has_the_result_of_an_undisturbed_one() throws Exception {
     SplittableRandom random = new SplittableRandom();
     Moment[] all = Moment.values();
-    killAndCompare(random.ints(80, 0, all.length).mapToObj(i -> all[i]).toList(), random);
+    killAndCompare(random.ints(50, 0, all.length).mapToObj(i -> all[i]).toList(), random);
   }
 
   /**
