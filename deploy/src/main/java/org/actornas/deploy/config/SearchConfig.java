@@ -21,6 +21,7 @@ import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.Regularization;
+import org.actornas.worker.corpus.Reading;
 import org.actornas.worker.program.ProgramSettings;
 import org.actornas.worker.scratch.ScratchSettings;
 import org.slf4j.event.Level;
@@ -129,15 +130,19 @@ public record SearchConfig(
   /**
    * The corpus of a search.
    *
-   * @param path {@link #GLOSSES} or a folder
-   * @param maxVocabulary the largest size of the vocabulary; 0 for all words
+   * @param path {@link #GLOSSES}, a folder or a file
    */
-  public record Corpus(String path, int maxVocabulary) {
+  public record Corpus(String path, Reading reading) {
     /** The special path that selects the bundled corpus. */
     public static final String GLOSSES = "glosses";
 
     public boolean isGlosses() {
       return path.equals(GLOSSES);
+    }
+
+    /** The largest size of the vocabulary; 0 for all words. */
+    public int maxVocabulary() {
+      return reading.maxVocabulary();
     }
   }
 
@@ -258,7 +263,7 @@ public record SearchConfig(
     String text = node.cluster().storage().corpusPath();
     return new SearchConfig(
         new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
-        text.isEmpty() ? corpus : new Corpus(text, corpus.maxVocabulary()),
+        text.isEmpty() ? corpus : new Corpus(text, corpus.reading()),
         space,
         model,
         regularization,
@@ -317,6 +322,14 @@ public record SearchConfig(
   /** The settings that determine a training run's results and its length, keyed by name. */
   public Map<String, String> trainingSettings() {
     return settings(TRAINING);
+  }
+
+  /**
+   * The settings that say how the text becomes tokens, keyed by name. They are no part of an
+   * identity, because the hash of the corpus covers their effect.
+   */
+  public Map<String, String> readingSettings() {
+    return settings(List.of("nas.corpus.tokens", "nas.corpus.text-field"));
   }
 
   private Map<String, String> settings(List<String> groups) {

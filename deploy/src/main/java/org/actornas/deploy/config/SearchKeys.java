@@ -44,6 +44,7 @@ import org.actornas.tensorflow.Device;
 import org.actornas.worker.cell.Dropouts;
 import org.actornas.worker.cell.Penalties;
 import org.actornas.worker.cell.Regularization;
+import org.actornas.worker.corpus.Reading;
 import org.actornas.worker.corpus.Vocabulary;
 import org.actornas.worker.program.ProgramSettings;
 import org.actornas.worker.scratch.ScratchSettings;
@@ -77,11 +78,15 @@ final class SearchKeys {
   private static final Setting<SearchConfig.Corpus> CORPUS =
       record(
           SearchConfig.Corpus.class,
-          folder("corpus.path", "\"glosses\" or a folder").as(Path::toString),
-          whole(
-              "corpus.vocabulary.max-size",
-              "0 for all words, or at least 3: <eos>, <unk> and a word",
-              words -> words == 0 || words >= Vocabulary.LEAST));
+          folder("corpus.path", "\"glosses\" or a folder or a file").as(Path::toString),
+          record(
+              Reading.class,
+              whole(
+                  "corpus.vocabulary.max-size",
+                  "0 for all words, or at least 3: <eos>, <unk> and a word",
+                  words -> words == 0 || words >= Vocabulary.LEAST),
+              choice("corpus.tokens", Reading.Tokens.class),
+              Key.text("corpus.text-field", "the name of a JSON field", any -> true)));
 
   private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
   private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");

@@ -75,6 +75,11 @@ public enum LogEvent implements Labelled {
       List.of("corpus", "reason"),
       "In at least one split, 30 % of the words or more are not in the vocabulary, so"
           + " perplexities may be misleading."),
+  TEXT_DOUBTFUL(
+      Level.WARN,
+      List.of("corpus", "reason"),
+      "The text is probably not read as intended. For example, it has no spaces between its words,"
+          + " or it is a table."),
   SEARCH_IMPORTED(
       Level.WARN,
       List.of("epoch", "rebuilt", "originals"),
