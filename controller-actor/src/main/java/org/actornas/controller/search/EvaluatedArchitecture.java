@@ -50,12 +50,15 @@ public record EvaluatedArchitecture(
   public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {}
 
   /**
-   * Orders architectures from best to worst. Cells are compared by perplexity, and program results
-   * by reward. NaN comes last.
+   * Orders single evaluations from best to worst. Cells are compared by perplexity, and the reports
+   * of a program by {@link Report#WORST_FIRST}. NaN comes last. To find the best architecture of a
+   * program, use {@link #best}, which also combines repeats.
    */
   public static final Comparator<EvaluatedArchitecture> BEST_FIRST =
       Comparator.comparingDouble(EvaluatedArchitecture::perplexity)
-          .thenComparingDouble(line -> -line.reward())
+          .thenComparing(
+              line -> line.report().orElseGet(() -> Report.of(line.reward(), List.of())),
+              Report.WORST_FIRST.reversed())
           .thenComparingLong(EvaluatedArchitecture::step);
 
   /** An architecture that was evaluated with shared weights. */
@@ -70,11 +73,15 @@ public record EvaluatedArchitecture(
 
   /**
    * Returns the top architectures, best first. Failed evaluations are left out. An architecture
-   * that was evaluated several times is returned once, with its best result.
+   * that was evaluated several times is returned once: a cell with its best perplexity, and the
+   * architecture of a program with the mean of its reports.
    *
    * @param most the maximum number to return
    */
   public static List<EvaluatedArchitecture> best(List<EvaluatedArchitecture> all, int most) {
+    if (!all.isEmpty() && all.get(0).report().isPresent()) {
+      return ProgramResults.of(all).best(most);
+    }
     Set<Architecture> seen = new HashSet<>();
     return all.stream()
         .filter(EvaluatedArchitecture::succeeded)

@@ -1,5 +1,11 @@
 package org.actornas.protocol.work;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +22,14 @@ import java.util.Map;
  */
 public record Report(
     double reward, List<NamedNumber> numbers, String failure, boolean stopped, int promotions) {
+  /**
+   * Orders reports from worst to best: the failed ones, then those that were stopped early, then
+   * the complete ones. An early reward can be compared only with rewards at the same rung.
+   */
+  public static final Comparator<Report> WORST_FIRST =
+      Comparator.comparingInt(Report::progress)
+          .thenComparingDouble(report -> report.hasFailed() ? 0 : report.reward());
+
   public Report {
     numbers = List.copyOf(numbers);
   }
@@ -47,6 +61,59 @@ public record Report(
 
   public boolean hasFailed() {
     return Double.isNaN(reward);
+  }
+
+  /** Whether the program ran to its end and gave a reward. */
+  public boolean isComplete() {
+    return !hasFailed() && !stopped;
+  }
+
+  /** Whether the program was stopped early with a finite reward. */
+  public boolean isPartial() {
+    return !hasFailed() && stopped;
+  }
+
+  /**
+   * How far the program got: -1 if it failed, the number of passed rungs if it was stopped early,
+   * and {@link Integer#MAX_VALUE} if it is complete.
+   */
+  public int progress() {
+    return hasFailed() ? -1 : stopped ? promotions : Integer.MAX_VALUE;
+  }
+
+  /**
+   * Combines the reports on one architecture. Only those that got furthest count, by the means of
+   * their rewards and numbers.
+   *
+   * @param repeats at least one report
+   */
+  public static Report mean(List<Report> repeats) {
+    Report best = Collections.max(repeats, WORST_FIRST);
+    List<Report> counted =
+        repeats.stream().filter(one -> one.progress() == best.progress()).toList();
+    Map<String, List<Double>> numbers =
+        counted.stream()
+            .flatMap(one -> one.numbers.stream())
+            .collect(
+                groupingBy(
+                    NamedNumber::name, LinkedHashMap::new, mapping(NamedNumber::value, toList())));
+    return new Report(
+        average(counted.stream().map(Report::reward).toList()),
+        numbers.entrySet().stream()
+            .map(number -> new NamedNumber(number.getKey(), average(number.getValue())))
+            .toList(),
+        best.failure,
+        best.stopped,
+        best.promotions);
+  }
+
+  /**
+   * The mean of equal values is exactly this value, and the mean of huge ones does not overflow.
+   */
+  private static double average(List<Double> values) {
+    return values.stream().allMatch(values.get(0)::equals)
+        ? values.get(0)
+        : values.stream().mapToDouble(value -> value / values.size()).sum();
   }
 
   public record NamedNumber(String name, double value) {}
