@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -18,14 +19,24 @@ import java.util.stream.Collectors;
  * @param settings the settings that determine the result, by key
  * @param implied the values that a saved identity counts as having for the keys that it lacks,
  *     because they were added later. This component is not saved
+ * @param ignored the keys that a saved identity may have, although they may change. This component
+ *     is not saved
  */
 public record Identity(
-    String corpus, Map<String, String> settings, @JsonIgnore Map<String, String> implied) {
+    String corpus,
+    Map<String, String> settings,
+    @JsonIgnore Map<String, String> implied,
+    @JsonIgnore Set<String> ignored) {
 
   public Identity {
     // sorted, so that equal settings are saved as equal bytes
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     implied = Map.copyOf(implied);
+    ignored = Set.copyOf(ignored);
+  }
+
+  public Identity(String corpus, Map<String, String> settings, Map<String, String> implied) {
+    this(corpus, settings, implied, Set.of());
   }
 
   @JsonCreator
@@ -39,7 +50,14 @@ public record Identity(
   public Identity with(String key, String value) {
     Map<String, String> all = new TreeMap<>(settings);
     all.put(key, value);
-    return new Identity(corpus, all, implied);
+    return new Identity(corpus, all, implied, ignored);
+  }
+
+  /** Returns a copy without the given keys, which also ignores them in a saved identity. */
+  public Identity ignoring(Set<String> keys) {
+    Map<String, String> rest = new TreeMap<>(settings);
+    rest.keySet().removeAll(keys);
+    return new Identity(corpus, rest, implied, keys);
   }
 
   /**
@@ -53,6 +71,7 @@ public record Identity(
     Map<String, String> completed = new TreeMap<>(now.implied);
     completed.keySet().retainAll(now.settings.keySet());
     completed.putAll(settings);
+    completed.keySet().removeAll(now.ignored);
     String changes = changes(completed, now.settings);
     if (!changes.isEmpty()) {
       throw new UnfitFilesException(

@@ -40,6 +40,7 @@ import org.actornas.protocol.ControllerProtocol.WorkDone;
 import org.actornas.protocol.ControllerProtocol.WorkFailed;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Standing;
 import org.actornas.tensorflow.NativeCalls;
 
@@ -54,13 +55,26 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    * The actors that the controller works with.
    *
    * @param strategy the search strategy, which the controller closes when it stops
+   * @param space the search space that names the choices in the log
    */
   public record Partners(
       NativeCalls<SearchStrategy> strategy,
       ActorRef<WeightsProtocol> store,
       ActorRef<BufferProtocol> buffer,
       ActorRef<RunRecorder.Command> recorder,
-      ActorRef<News> listener) {}
+      ActorRef<News> listener,
+      Optional<SearchSpace> space) {
+
+    /** Partners of a controller whose log omits the choices of architectures. */
+    public Partners(
+        NativeCalls<SearchStrategy> strategy,
+        ActorRef<WeightsProtocol> store,
+        ActorRef<BufferProtocol> buffer,
+        ActorRef<RunRecorder.Command> recorder,
+        ActorRef<News> listener) {
+      this(strategy, store, buffer, recorder, listener, Optional.empty());
+    }
+  }
 
   /** An event that the controller reports to its listener. */
   public sealed interface News {}
@@ -127,7 +141,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     // Every tick reads the clock. If two readings are half a lease timeout apart,
     // the process must have been suspended.
     this.clock = new RunningClock(nanoTime, settings.leases().leaseTimeout().dividedBy(2));
-    this.core = new ControllerCore<>(settings, term, saved, new SearchLog(context::getLog), now());
+    this.core =
+        new ControllerCore<>(
+            settings, term, saved, new SearchLog(context::getLog, partners.space()), now());
     timers.startTimerWithFixedDelay(new Tick(), settings.tick());
     act();
   }

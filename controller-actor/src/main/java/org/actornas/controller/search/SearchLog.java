@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.search.EpochStatistics.Sum;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.work.Lease.LeaseId;
@@ -17,13 +18,21 @@ import org.slf4j.Logger;
 /** Logs the events of a search. */
 public final class SearchLog {
   private final Supplier<Logger> logger;
+  private final Optional<SearchSpace> space;
 
   /**
    * @param logger a supplier of the logger. It is called for each line, because the logger of an
    *     actor adds the context of the current message
+   * @param space the search space that names the choices of a program; empty to omit them
    */
-  public SearchLog(Supplier<Logger> logger) {
+  public SearchLog(Supplier<Logger> logger, Optional<SearchSpace> space) {
     this.logger = logger;
+    this.space = space;
+  }
+
+  /** Creates a log that omits the choices of architectures. */
+  public SearchLog(Supplier<Logger> logger) {
+    this(logger, Optional.empty());
   }
 
   private void log(LogEvent event, Object... values) {
@@ -110,7 +119,8 @@ public final class SearchLog {
         line.step(),
         line.origin().worker(),
         known(line.perplexity()),
-        line.reward());
+        line.reward(),
+        space.filter(any -> line.report().isPresent()).map(all -> all.json(line.architecture())));
   }
 
   void candidateScored(long task, EvaluatedArchitecture line) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySettings;
@@ -84,6 +85,15 @@ public record SearchConfig(
 
   /** The key that says when a search ends. A resumed search may change its value. */
   private static final String SEARCH_LIMIT = "nas.search.epochs";
+
+  /** The keys that say how a program runs. They change no result that exists. */
+  public static final Set<String> PROGRAM_CONDITIONS =
+      Set.of(
+          "nas.evaluation.timeout",
+          "nas.evaluation.attempts",
+          "nas.evaluation.max-output",
+          "nas.evaluation.working-directory",
+          "nas.evaluation.link-paths");
 
   /** The keys that say when a training run ends. A resumed training run may change their values. */
   private static final List<String> TRAINING_LIMITS =
@@ -298,7 +308,7 @@ public record SearchConfig(
       retraining.keySet().removeAll(TRAINING_LIMITS);
       settings.putAll(retraining);
     }
-    return new Identity(corpusHash, settings, AddedKeys.texts());
+    return new Identity(corpusHash, settings, AddedKeys.texts()).ignoring(PROGRAM_CONDITIONS);
   }
 
   /**

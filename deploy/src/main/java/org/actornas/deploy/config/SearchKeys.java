@@ -277,7 +277,13 @@ final class SearchKeys {
                   command("evaluation.command"),
                   duration("evaluation.timeout", Duration.ofSeconds(1)),
                   whole("evaluation.attempts", 1, 1000),
-                  size("evaluation.max-output", 1024)),
+                  size("evaluation.max-output", 1024),
+                  record(
+                      ProgramSettings.Folders.class,
+                      file("run.start-directory"),
+                      choice(
+                          "evaluation.working-directory", ProgramSettings.WorkingDirectory.class),
+                      flag("evaluation.link-paths"))),
               whole("evaluation.compare-from-step", 0)),
           SCRATCH,
           record(

@@ -103,7 +103,9 @@ public final class FinishedRun {
           best.filter(cell -> cell.report().isEmpty()).map(EvaluatedArchitecture::perplexity),
           best.get().architecture().text(),
           summary.elapsed().toMillis() / 1000.0,
-          best.flatMap(EvaluatedArchitecture::report).map(Report::reward));
+          best.flatMap(EvaluatedArchitecture::report).map(Report::reward),
+          best.filter(line -> line.report().isPresent())
+              .map(line -> parts.config().space().json(line.architecture())));
     }
     summary
         .quality()

@@ -154,7 +154,8 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
             store,
             spawn(parent, MemoryBuffer.create(buffer.with(resources.buffer())), "buffer", run),
             recorder,
-            listener);
+            listener,
+            Optional.of(parts.config().space()));
     ActorRef<ControllerProtocol> controller =
         spawn(
             parent,

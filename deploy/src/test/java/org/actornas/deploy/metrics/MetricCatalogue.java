@@ -80,7 +80,7 @@ public final class MetricCatalogue {
     }
     registry.scrape().forEach(metrics::add);
     // a result has either a reward or a perplexity
-    LogEvent.SEARCH_FINISHED.log(log, 1, 1, 1, Optional.empty());
+    LogEvent.SEARCH_FINISHED.log(log, 1, 1, 1, Optional.empty(), Optional.empty());
     registry.scrape().forEach(metrics::add);
     logging.stop();
     return metrics;

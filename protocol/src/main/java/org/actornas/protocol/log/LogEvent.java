@@ -24,11 +24,12 @@ public enum LogEvent implements Labelled {
           + " evaluates the architectures, there is no `corpus` and no `vocabulary`."),
   SEARCH_FINISHED(
       Level.INFO,
-      List.of("perplexity", "architecture", "seconds", "reward"),
+      List.of("perplexity", "architecture", "seconds", "reward", "choices"),
       "All epochs are done, the candidates are scored and the best cell is written."
           + " `perplexity` is the perplexity of the best candidate on the whole validation split,"
           + " and `architecture` lists that candidate's decisions. If a program evaluates the"
-          + " architectures, there is no `perplexity`, and `reward` is the highest reward."),
+          + " architectures, there is no `perplexity`, `reward` is the highest reward, and"
+          + " `choices` has the names and values of its choices as JSON text."),
   RESULT_POOR(
       Level.WARN,
       List.of("perplexity", "unigram_perplexity", "vocabulary", "remedy"),
@@ -90,6 +91,19 @@ public enum LogEvent implements Labelled {
       List.of("term", "epoch", "phase", "open_tasks"),
       "A search continues from its last checkpoint. `term` is the leadership term,"
           + " `open_tasks` the number of unfinished tasks."),
+  SEARCH_RESTARTED(
+      Level.WARN,
+      List.of("reason"),
+      "A search was interrupted before its first checkpoint, so it starts from the beginning."),
+  WARM_STARTED(
+      Level.INFO,
+      List.of("history", "used", "results"),
+      "A new search has learned from the file `history`. It could use `used` of its `results`."),
+  SETTING_DOUBTFUL(
+      Level.WARN,
+      List.of("setting", "reason"),
+      "A setting has no effect, or an effect that is easy to overlook. `reason` says which, and"
+          + " what to change. Each process logs it once."),
   PHASE_STARTED(
       Level.DEBUG,
       List.of("epoch", "phase"),
@@ -167,9 +181,10 @@ public enum LogEvent implements Labelled {
           + " name of the program's folder in `evaluations/`. The worker's node logs it."),
   EVALUATION_FAILED(
       Level.WARN,
-      List.of("evaluation", "reason"),
+      List.of("evaluation", "reason", "choices"),
       "The program failed on every attempt for one architecture. `evaluation` is the name"
-          + " of the program's folder in `evaluations/`. The worker's node logs it."),
+          + " of the program's folder in `evaluations/`, and `choices` is the text of its"
+          + " architecture.json. The worker's node logs it."),
   EVALUATION_CONTINUED(
       Level.INFO,
       List.of("evaluation"),
@@ -193,9 +208,10 @@ public enum LogEvent implements Labelled {
       "The controller rejected a result, for example a second one for the same task."),
   REWARD_ACCEPTED(
       Level.DEBUG,
-      List.of("task", "step", "worker", "perplexity", "reward"),
+      List.of("task", "step", "worker", "perplexity", "reward", "choices"),
       "One cell of a controller step was evaluated on a validation minibatch. `step` counts"
-          + " the controller steps of the whole search, from 0."),
+          + " the controller steps of the whole search, from 0. If a program evaluates the"
+          + " architectures, `choices` has the names and values of the choices as JSON text."),
   CANDIDATE_SCORED(
       Level.DEBUG,
       List.of("task", "candidate", "worker", "perplexity", "architecture"),

@@ -44,9 +44,10 @@ public final class ProgramEngine implements Engine {
       boolean isOnly = work.architectures().size() == 1;
       String evaluation = work.minibatch() + (isOnly ? "" : "/" + reports.size());
       RungListener rungs = new RungListener(isOnly ? firstRung : 0, listener);
-      Report result = program.run(evaluation, json.apply(architecture), rungs);
+      String choices = json.apply(architecture);
+      Report result = program.run(evaluation, choices, rungs);
       if (result.hasFailed()) {
-        LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure());
+        LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure(), choices);
       }
       reports.add(result.promoted(rungs.passed));
     }

@@ -1,6 +1,7 @@
 package org.actornas.worker.program;
 
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,9 +14,36 @@ import java.util.List;
  * @param maxOutput the maximum number of bytes in each of stdout.txt and stderr.txt
  */
 public record ProgramSettings(
-    List<String> command, Duration timeout, int attempts, long maxOutput) {
+    List<String> command, Duration timeout, int attempts, long maxOutput, Folders folders) {
+
+  /** The folder in which a program runs. */
+  public enum WorkingDirectory {
+    /** The evaluation's own folder. */
+    TRIAL,
+    /** The start folder, which all evaluations share. */
+    START
+  }
+
+  /**
+   * How a program reaches the user's files.
+   *
+   * @param start the folder to which relative paths in the command refer
+   * @param linksPaths whether an evaluation's folder gets links to the paths that the command names
+   */
+  public record Folders(Path start, WorkingDirectory working, boolean linksPaths) {}
+
   public ProgramSettings {
     command = List.copyOf(command);
+  }
+
+  /** Settings for a program that needs no links to the user's files. */
+  public ProgramSettings(List<String> command, Duration timeout, int attempts, long maxOutput) {
+    this(
+        command,
+        timeout,
+        attempts,
+        maxOutput,
+        new Folders(Path.of(""), WorkingDirectory.TRIAL, false));
   }
 
   /** The timeout in seconds, such as {@code 0.5}. */
