@@ -1,5 +1,6 @@
 package org.actornas.deploy.command;
 
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,7 +26,11 @@ final class CorpusChecks {
   /** Resolves a configuration for this machine and checks that its corpus can be read. */
   static ResolvedConfig resolve(ConfigSources sources)
       throws InvalidConfigException, CommandException {
-    ResolvedConfig resolved = sources.resolve();
+    return here(sources.resolve());
+  }
+
+  /** Adapts a configuration to this machine and checks that its corpus can be read. */
+  static ResolvedConfig here(ResolvedConfig resolved) throws CommandException {
     requireFiles(resolved);
     return resolved.on(Runtime.getRuntime().availableProcessors());
   }
@@ -50,10 +55,20 @@ final class CorpusChecks {
       throw new CommandException(
           ExitCode.CORPUS,
           ("the preset %s needs --data FOLDER: its corpus, Penn Treebank, is licensed and does not"
-                  + " ship. Any folder with train.txt, valid.txt and test.txt will do.")
+               + " ship. Any text file, or any folder with train.txt, valid.txt and test.txt, will"
+               + " do.")
               .formatted(preset.group(1)),
           e);
     }
+  }
+
+  /** Prints the warnings that a search would log about its corpus. */
+  static void warn(Corpus corpus, PrintWriter err) {
+    corpus
+        .doubt()
+        .or(() -> corpus.unknownWords().warning())
+        .ifPresent(warning -> err.println("warning: " + warning));
+    err.flush();
   }
 
   /**

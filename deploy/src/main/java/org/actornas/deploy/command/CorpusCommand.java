@@ -50,6 +50,7 @@ final class CorpusCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.CONFIGURATION, "the text can't be written: " + FailureText.of(e), e);
     }
+    CorpusChecks.warn(corpus, spec.commandLine().getErr());
     PrintWriter console = spec.commandLine().getOut();
     for (Split split : Split.values()) {
       console.printf(

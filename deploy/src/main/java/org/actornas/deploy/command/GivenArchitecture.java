@@ -13,7 +13,7 @@ import org.actornas.protocol.architecture.ArchitectureText;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
-import org.actornas.worker.corpus.Utf8;
+import org.actornas.worker.corpus.TextFile;
 
 /**
  * An architecture that the user names on the command line.
@@ -83,7 +83,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
 
   private static GivenArchitecture file(Path file, ExitCode wrong) throws CommandException {
     try {
-      return text(Utf8.read(file), file.toString(), wrong);
+      return text(TextFile.read(file), file.toString(), wrong);
     } catch (IOException e) {
       throw new CommandException(wrong, "the architecture can't be read: " + FailureText.of(e), e);
     }

@@ -60,8 +60,13 @@ final class Machine {
       for (Split split : Split.values()) {
         tokens += corpus.tokens(split).length;
       }
+      ConfiguredCorpus.requireFit(settings, corpus);
+      String detail = "%s, %,d tokens, %,d words".formatted(corpus.name(), tokens, words);
       checks.add(
-          Check.ok("corpus", "%s, %,d tokens, %,d words".formatted(corpus.name(), tokens, words)));
+          corpus
+              .doubt()
+              .map(doubt -> Check.warning("corpus", detail + "; " + doubt))
+              .orElse(Check.ok("corpus", detail)));
       checks.add(unknownWords(corpus.unknownWords()));
     } catch (CommandException | SearchFailedException e) {
       checks.add(Check.bad("corpus", String.valueOf(e.getMessage())));

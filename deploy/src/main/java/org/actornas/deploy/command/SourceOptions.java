@@ -39,7 +39,7 @@ class SourceOptions {
   @Option(
       names = "--data",
       paramLabel = "PATH",
-      description = "Folder with train.txt, valid.txt and test.txt; or glosses.")
+      description = "Text file, or folder with train.txt, valid.txt and test.txt; or glosses.")
   private @Nullable String data;
 
   /** Whether any option other than {@code --epochs} was given. */

@@ -30,8 +30,8 @@ public final class ConfiguredCorpus {
   public static Corpus load(SearchConfig.Corpus corpus) throws SearchFailedException {
     try {
       return corpus.isGlosses()
-          ? GlossCorpus.load(corpus.maxVocabulary())
-          : CorpusFolder.load(Path.of(corpus.path()), corpus.maxVocabulary());
+          ? GlossCorpus.load(corpus.reading())
+          : CorpusFolder.load(Path.of(corpus.path()), corpus.reading());
     } catch (CorpusException e) {
       throw unusable(e);
     }
@@ -49,18 +49,24 @@ public final class ConfiguredCorpus {
     if (kind == EvaluationKind.JAVA) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
-          "nas.evaluation.kind is java: a Java program evaluates the architectures of this search. Only that program can start or resume it");
+          "nas.evaluation.kind is java: a Java program evaluates the architectures of this search."
+              + " Only that program can start or resume it");
     }
     if (!kind.hasCorpus()) {
       return Optional.empty();
     }
     Corpus corpus = load(config.corpus());
-    if (kind == EvaluationKind.SHARED) {
+    requireFit(config, corpus);
+    return Optional.of(corpus);
+  }
+
+  /** Checks that a corpus is usable for the way in which a search evaluates its cells. */
+  public static void requireFit(SearchConfig config, Corpus corpus) throws SearchFailedException {
+    if (config.evaluation().kind() == EvaluationKind.SHARED) {
       requireForSearch(config, corpus);
     } else {
       requireForTraining(config, corpus);
     }
-    return Optional.of(corpus);
   }
 
   /**
@@ -80,7 +86,7 @@ public final class ConfiguredCorpus {
       corpus.requireStreams(Split.VALID, "evaluation.batch-size", evaluation.batch(), steps);
       corpus.requireStreams(Split.VALID, "evaluation.split-streams", evaluation.splitStreams(), 1);
     } catch (CorpusException e) {
-      throw unusable(e);
+      throw unusable(e.with(corpus.doubt()));
     }
     if (config.search().candidates().retrained() > 0) {
       requireForTraining(config, corpus);
@@ -105,7 +111,7 @@ public final class ConfiguredCorpus {
     try {
       training.requireText(corpus);
     } catch (CorpusException e) {
-      throw unusable(e);
+      throw unusable(e.with(corpus.doubt()));
     }
   }
 
@@ -126,7 +132,7 @@ public final class ConfiguredCorpus {
     return new SearchFailedException(Reason.CORPUS, String.valueOf(e.getMessage()), e);
   }
 
-  /** Logs the sizes of a corpus, and a warning if its vocabulary lacks many words. */
+  /** Logs the sizes of a corpus, and warnings if it seems misread or has many unknown words. */
   public static void log(Corpus corpus) {
     // The logger is not static, so that the corpus can be read while TensorFlow is being loaded.
     // Starting Logback would block until TensorFlow is loaded.
@@ -144,6 +150,7 @@ public final class ConfiguredCorpus {
         unknown.train(),
         unknown.valid(),
         unknown.test());
+    corpus.doubt().ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
     unknown.warning().ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(log, corpus.name(), warning));
   }
 }

@@ -19,7 +19,7 @@ import org.actornas.worker.corpus.Split;
  * Describes the corpus of a run. The search writes these facts to {@code corpus.json} when it
  * starts, and to {@code run.json} when it ends.
  *
- * @param name {@code glosses}, or the name of the folder
+ * @param name {@code glosses}, or the name of the folder or file
  * @param hash the SHA-256 of the tokens and the words
  * @param trainTokens the number of tokens in the training split, including {@code <eos>}
  * @param vocabulary the number of words

@@ -42,6 +42,7 @@ public final class SearchProgram {
     String text = config.corpus().path();
     command.add("--data=" + (config.corpus().isGlosses() ? text : Path.of(text).toAbsolutePath()));
     Map<String, String> keys = new TreeMap<>(config.trainingSettings());
+    keys.putAll(config.readingSettings());
     // CUDA hides all other GPUs, so this one has the number 0
     keys.put("nas.workers.devices", device.isGpu() ? "gpu:0" : device.text());
     keys.put("nas.tensorflow.intra-op-threads", Integer.toString(config.threads().intraOp()));

@@ -176,10 +176,10 @@ class RejectionTest {
     assertThat(config.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(config.err()).contains(file + " is not UTF-8: line 1 has the byte 0xE9");
 
-    Files.write(file, "0 0 1".getBytes(StandardCharsets.UTF_16));
+    Files.write(file, "# caf\u00E9\n0 0 1".getBytes(StandardCharsets.ISO_8859_1));
     Ended cell = SmallSearch.plain("export", "--format=ints", file.toString());
     assertThat(cell.code()).isEqualTo(ExitCode.USAGE.code());
-    assertThat(cell.err()).contains(file + " is UTF-16. To use it, convert it: iconv -f UTF-16");
+    assertThat(cell.err()).contains(file + " is not UTF-8: line 1 has the byte 0xE9");
   }
 
   @Test

@@ -12,7 +12,12 @@ import java.util.regex.Pattern;
  */
 public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> nodeForm) {
   private static final Pattern COMMENT = Pattern.compile("\\s*(#|//)");
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  /** A byte order mark, and the mark with which DOS programs end a file. */
+  private static final String INVISIBLE = "[\\uFEFF\\x1A]";
+
+  /** Every space of Unicode. Editors and web pages put them in place of the plain one. */
+  private static final String SPACE = "[\\p{Zs}\\u200B]";
 
   /**
    * Reads a text in any {@link ArchitectureForm}. The name of the form and a colon may precede the
@@ -23,7 +28,9 @@ public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> no
    */
   public static ArchitectureText parse(String text) {
     String cell =
-        text.replaceFirst("^" + BYTE_ORDER_MARK, "")
+        text.replaceAll(INVISIBLE, "")
+            .replaceAll("\\R", "\n")
+            .replaceAll(SPACE, " ")
             .lines()
             .dropWhile(line -> line.isBlank() || COMMENT.matcher(line).lookingAt())
             .collect(joining("\n"))

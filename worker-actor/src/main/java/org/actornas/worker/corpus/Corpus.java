@@ -9,10 +9,17 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.actornas.protocol.status.UnknownWords;
 
 /** A text as token ids: a vocabulary and three splits. Immutable. */
 public final class Corpus {
+  /**
+   * The heap that a token needs while a text is read: its id, and its {@linkplain PackedNumbers
+   * packed number}.
+   */
+  public static final int BYTES_TO_READ_A_TOKEN = Integer.BYTES + 2;
+
   /** The number of integers that are hashed at once. */
   private static final int INTEGERS = 1 << 14;
 
@@ -22,6 +29,7 @@ public final class Corpus {
   private final Part valid;
   private final Part test;
   private final String hash;
+  private final Optional<String> doubt;
 
   /** The token frequencies of each split, indexed by token id. */
   private final Map<Split, int[]> counts = new EnumMap<>(Split.class);
@@ -40,6 +48,20 @@ public final class Corpus {
    * @throws IllegalArgumentException if a part has a token id that the vocabulary lacks
    */
   public Corpus(String name, Vocabulary vocabulary, Part train, Part valid, Part test) {
+    this(name, vocabulary, train, valid, test, Optional.empty());
+  }
+
+  /**
+   * @param doubt see {@link #doubt}
+   */
+  Corpus(
+      String name,
+      Vocabulary vocabulary,
+      Part train,
+      Part valid,
+      Part test,
+      Optional<String> doubt) {
+    this.doubt = doubt;
     this.name = name;
     this.vocabulary = vocabulary;
     this.train = train;
@@ -66,6 +88,11 @@ public final class Corpus {
 
   public String name() {
     return name;
+  }
+
+  /** A warning with advice, if the text is probably not read as the user intends. */
+  public Optional<String> doubt() {
+    return doubt;
   }
 
   public Vocabulary vocabulary() {

@@ -5,44 +5,57 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Reads and writes a corpus in a folder with one file per split: training, validation and test. The
- * files are named like {@code train.txt}, like {@code ptb.train.txt} (Penn Treebank) or like {@code
- * wiki.train.tokens} (WikiText).
- *
- * <p>The text is UTF-8 with one sentence per line. ASCII white space separates the words. The words
- * are not changed. The token {@code <eos>} is appended to every line, including empty lines.
+ * Reads a corpus from a folder with {@linkplain SplitFiles one file per split}, or from one file,
+ * which is {@linkplain Splitter split}. Writes a corpus to a folder.
  */
 public final class CorpusFolder {
   private CorpusFolder() {}
+
+  /** Reads a corpus by the {@linkplain Reading#words default rules}. */
+  public static Corpus load(Path path, int maxVocabulary) {
+    return load(path, Reading.words(maxVocabulary));
+  }
 
   /**
    * Reads a corpus. The vocabulary is made from the training split. Words outside the vocabulary
    * become {@code <unk>}.
    *
-   * @param maxVocabulary how many of the most frequent words to keep, including {@code <unk>} and
-   *     {@code <eos>}; 0 for no limit
-   * @throws CorpusException if the folder or a split is missing, or two files match one split; if a
-   *     file is unreadable, empty or not UTF-8; or if a word is unknown and the vocabulary has no
-   *     {@code <unk>}
+   * @throws CorpusException if a split is missing, or two files match one split; or if a file is
+   *     unreadable, empty or not a text
    */
-  public static Corpus load(Path folder, int maxVocabulary) {
-    requireFiles(folder);
+  public static Corpus load(Path path, Reading reading) {
+    List<String> doubts = new ArrayList<>();
+    List<NumberedText> splits = splits(path, reading, doubts);
     return new CorpusText(
-            Objects.toString(folder.toAbsolutePath().normalize().getFileName(), "/"),
-            NumberedText.of(Text.of(file(folder, Split.TRAIN))),
-            NumberedText.of(Text.of(file(folder, Split.VALID))),
-            NumberedText.of(Text.of(file(folder, Split.TEST))))
-        .tokenize(maxVocabulary);
+            Objects.toString(path.toAbsolutePath().normalize().getFileName(), "/"),
+            splits.get(0),
+            splits.get(1),
+            splits.get(2))
+        .tokenize(reading.maxVocabulary(), doubts.stream().findFirst());
+  }
+
+  private static List<NumberedText> splits(Path path, Reading reading, List<String> doubts) {
+    List<NumberedText> texts = new ArrayList<>();
+    for (Path file : SplitFiles.of(path)) {
+      NumberedText text = Text.read(file, reading, doubts::add);
+      Misreadings.ofWords(text, reading.tokens()).ifPresent(doubts::add);
+      texts.add(text);
+    }
+    try {
+      return texts.size() == 1 ? Splitter.split(texts.get(0)) : texts;
+    } catch (CorpusException e) {
+      throw e.with(doubts.stream().findFirst());
+    }
   }
 
   /**
-   * Writes a corpus to {@code train.txt}, {@code valid.txt} and {@code test.txt}. {@link #load}
-   * restores the same corpus if {@code maxVocabulary} is 0.
+   * Writes a corpus to {@code train.txt}, {@code valid.txt} and {@code test.txt}. Spaces separate
+   * the tokens, so reading them as words restores the same corpus if {@code maxVocabulary} is 0.
    *
    * @param folder the destination, created if necessary
    * @throws FileAlreadyExistsException if one of the files exists. Then nothing is written
@@ -69,51 +82,11 @@ public final class CorpusFolder {
   }
 
   /**
-   * Checks that a folder has one readable file for each split. Does not read the files.
+   * Checks that the files of a corpus exist and are readable. Does not read the files.
    *
    * @throws CorpusException if the check fails. The message names the folder or the file
    */
-  public static void requireFiles(Path folder) {
-    if (!Files.isDirectory(folder)) {
-      throw new CorpusException(
-          "%s %s. A corpus is a folder with train.txt, valid.txt and test.txt."
-              .formatted(folder, Files.exists(folder) ? "is not a folder" : "does not exist"));
-    }
-    List<String> missing =
-        Arrays.stream(Split.values())
-            .filter(split -> candidates(folder, split).isEmpty())
-            .map(
-                split ->
-                    "no %s split (%s)".formatted(split.label(), String.join(", ", names(split))))
-            .toList();
-    if (!missing.isEmpty()) {
-      throw new CorpusException(
-          "folder %s has %s".formatted(folder, String.join(" and ", missing)));
-    }
-    for (Split split : Split.values()) {
-      Path file = file(folder, split);
-      if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-        throw new CorpusException("cannot read " + file + ". It must be a file that you may read.");
-      }
-    }
-  }
-
-  private static Path file(Path folder, Split split) {
-    List<String> names = candidates(folder, split);
-    if (names.size() > 1) {
-      throw new CorpusException(
-          "folder %s has %s for the %s split. Keep only one of them."
-              .formatted(folder, String.join(" and ", names), split.label()));
-    }
-    return folder.resolve(names.get(0));
-  }
-
-  private static List<String> candidates(Path folder, Split split) {
-    return names(split).stream().filter(name -> Files.exists(folder.resolve(name))).toList();
-  }
-
-  private static List<String> names(Split split) {
-    String label = split.label();
-    return List.of(label + ".txt", "ptb." + label + ".txt", "wiki." + label + ".tokens");
+  public static void requireFiles(Path path) {
+    var unused = SplitFiles.of(path);
   }
 }

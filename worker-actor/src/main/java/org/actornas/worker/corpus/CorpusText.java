@@ -1,11 +1,13 @@
 package org.actornas.worker.corpus;
 
+import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,27 +22,30 @@ record CorpusText(String name, NumberedText train, NumberedText valid, NumberedT
    * Builds the vocabulary from the training split and tokenizes all splits.
    *
    * @param maxVocabulary the number of words to keep; 0 for all
-   * @throws CorpusException if a text has a word that is not in the vocabulary, and the vocabulary
-   *     has no {@code <unk>}
+   * @param doubt see {@link Corpus#doubt}
    */
-  Corpus tokenize(int maxVocabulary) {
+  Corpus tokenize(int maxVocabulary, Optional<String> doubt) {
     Vocabulary vocabulary = vocabulary(maxVocabulary);
     return new Corpus(
         name,
         vocabulary,
         tokens(train, vocabulary),
         tokens(valid, vocabulary),
-        tokens(test, vocabulary));
+        tokens(test, vocabulary),
+        doubt);
   }
 
   /**
    * Sorts the words by frequency, the most frequent first. Words with equal frequencies are in the
    * order in which they first appear. The frequency of {@code <unk>} is the sum over all words that
-   * it replaces.
+   * it replaces. The vocabulary has {@code <unk>} only if a split needs it.
    */
   private Vocabulary vocabulary(int maxSize) {
     int[] counts = train.counts();
     List<String> words = byFrequency(train.words(), counts);
+    if (lacksUnknown()) {
+      words.add(Vocabulary.UNKNOWN);
+    }
     if (maxSize == 0 || words.size() <= maxSize) {
       return new Vocabulary(words);
     }
@@ -57,6 +62,14 @@ record CorpusText(String name, NumberedText train, NumberedText valid, NumberedT
             merged.values().stream().mapToInt(Integer::intValue).toArray()));
   }
 
+  /** Whether the training split has no {@code <unk>}, although it lacks a word of another split. */
+  private boolean lacksUnknown() {
+    Set<String> others = new HashSet<>(valid.words());
+    others.addAll(test.words());
+    train.words().forEach(others::remove);
+    return !others.isEmpty() && !train.words().contains(Vocabulary.UNKNOWN);
+  }
+
   private static List<String> byFrequency(List<String> words, int[] counts) {
     Map<Integer, List<String>> byCount = new HashMap<>();
     for (int number = 0; number < counts.length; number++) {
@@ -69,32 +82,10 @@ record CorpusText(String name, NumberedText train, NumberedText valid, NumberedT
 
   private static Corpus.Part tokens(NumberedText text, Vocabulary vocabulary) {
     int unknown = vocabulary.id(Vocabulary.UNKNOWN).orElse(-1);
-    int[] ids = new int[text.words().size()];
-    for (int number = 0; number < ids.length; number++) {
-      String word = text.words().get(number);
-      ids[number] = vocabulary.id(word).orElse(unknown);
-      if (ids[number] < 0) {
-        throw new CorpusException(
-            unknown(text, text.firstLines()[number], word, vocabulary.size()));
-      }
-    }
-    int[] tokens = text.numbers().clone();
-    for (int i = 0; i < tokens.length; i++) {
-      tokens[i] = ids[tokens[i]];
-    }
-    return new Corpus.Part(text.name(), tokens);
-  }
-
-  private static String unknown(NumberedText text, long line, String word, int words) {
-    return ("%s line %d: '%s' does not occur in the training split, and its vocabulary of %d"
-            + " words has no <unk>. Write <unk> for rare words in the training split%s.")
-        .formatted(
-            text.name(),
-            line,
-            word,
-            words,
-            words > Vocabulary.LEAST
-                ? ", or use --set corpus.vocabulary.max-size=" + (words - 1)
-                : "");
+    int[] ids =
+        text.words().stream().mapToInt(word -> vocabulary.id(word).orElse(unknown)).toArray();
+    IntBuffer tokens = IntBuffer.allocate(text.numbers().size());
+    text.numbers().forEach(number -> tokens.put(ids[number]));
+    return new Corpus.Part(text.name(), tokens.array());
   }
 }

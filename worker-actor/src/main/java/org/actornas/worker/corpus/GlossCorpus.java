@@ -3,6 +3,7 @@ package org.actornas.worker.corpus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The corpus that ships with actor-nas: the glosses and examples of WordNet 3.1 (Princeton
@@ -34,15 +35,34 @@ public final class GlossCorpus {
   private GlossCorpus() {}
 
   /**
-   * Reads the corpus.
+   * Reads the corpus as words.
    *
-   * @param vocabularySize the number of words to keep, at least 3. It must be smaller than the full
-   *     training vocabulary. Only a truncated vocabulary contains {@code <unk>}, which the other
-   *     splits need for unseen words
-   * @throws CorpusException if {@code vocabularySize} is too large
+   * @param vocabularySize the number of words to keep, at least 3; 0 for all
    */
   public static Corpus load(int vocabularySize) {
-    return text().tokenize(vocabularySize);
+    return load(Reading.words(vocabularySize));
+  }
+
+  /** Reads the corpus as words or as characters. */
+  public static Corpus load(Reading reading) {
+    CorpusText words = text();
+    CorpusText text =
+        reading.tokens() == Reading.Tokens.CHARACTERS
+            ? new CorpusText(
+                NAME,
+                characters(words.train()),
+                characters(words.valid()),
+                characters(words.test()))
+            : words;
+    return text.tokenize(reading.maxVocabulary(), Optional.empty());
+  }
+
+  private static NumberedText characters(NumberedText words) {
+    NumberedText.Builder characters = new NumberedText.Builder(words.name());
+    Tokenizer tokenizer = new Tokenizer(Reading.Tokens.CHARACTERS, characters);
+    words.forEachWord(
+        word -> tokenizer.accept(word.equals(Vocabulary.END_OF_SENTENCE) ? "\n" : word + " "));
+    return characters.build();
   }
 
   static CorpusText text() {

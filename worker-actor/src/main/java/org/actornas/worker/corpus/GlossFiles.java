@@ -1,7 +1,6 @@
 package org.actornas.worker.corpus;
 
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,9 +44,9 @@ public final class GlossFiles {
       }
     }
     for (Map.Entry<Split, StringBuilder> split : texts.entrySet()) {
-      byte[] bytes = split.getValue().toString().getBytes(StandardCharsets.UTF_8);
-      Text text = new Text(GlossCorpus.NAME, () -> new ByteArrayInputStream(bytes));
-      Files.write(folder.resolve(GlossCorpus.file(split.getKey())), NumberedText.of(text).encode());
+      NumberedText.Builder text = new NumberedText.Builder(GlossCorpus.NAME);
+      new Tokenizer(Reading.Tokens.WORDS, text).accept(split.getValue().toString());
+      Files.write(folder.resolve(GlossCorpus.file(split.getKey())), text.build().encode());
     }
   }
 

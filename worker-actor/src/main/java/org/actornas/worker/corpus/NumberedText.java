@@ -3,10 +3,12 @@ package org.actornas.worker.corpus;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 
 /**
  * The text of a split as numbers. Words are numbered from 0, in the order in which they first
@@ -15,63 +17,111 @@ import java.util.stream.IntStream;
  * @param name the name of the text, for error messages
  * @param words the distinct words, by number
  * @param firstLines the 1-based line number of each word's first occurrence
+ * @param counts the frequency of each word
  * @param numbers the text as a sequence of word numbers, including {@code <eos>}
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody changes the arrays, which may be large
-record NumberedText(String name, List<String> words, int[] firstLines, int[] numbers) {
-  /**
-   * Reads a text.
-   *
-   * @throws CorpusException if the text cannot be read, is not UTF-8, or has no word
-   */
-  static NumberedText of(Text text) {
-    Map<String, Integer> known = new LinkedHashMap<>();
-    IntStream.Builder lines = IntStream.builder();
-    IntStream.Builder numbers = IntStream.builder();
-    text.read(
-        (word, line) -> {
-          Integer number = known.get(word);
-          if (number == null) {
-            number = known.size();
-            known.put(word, number);
-            lines.add(Math.toIntExact(line));
-          }
-          numbers.add(number);
-        });
-    return new NumberedText(
-        text.name(),
-        List.copyOf(known.keySet()),
-        lines.build().toArray(),
-        numbers.build().toArray());
+record NumberedText(
+    String name, List<String> words, int[] firstLines, int[] counts, PackedNumbers numbers) {
+
+  /** Numbers the words of a text as they arrive. */
+  static final class Builder {
+    private static final int LONGEST_ARRAY = Integer.MAX_VALUE - 8;
+
+    private final String name;
+    private final long mostTokens =
+        Math.min(LONGEST_ARRAY, Runtime.getRuntime().maxMemory() / Corpus.BYTES_TO_READ_A_TOKEN);
+    private final Map<String, Integer> known = new LinkedHashMap<>();
+    private final PackedNumbers numbers = new PackedNumbers();
+    private int[] firstLines = new int[1];
+    private int[] counts = new int[1];
+    private int line = 1;
+
+    Builder(String name) {
+      this.name = name;
+    }
+
+    /**
+     * Appends a word.
+     *
+     * @throws CorpusException if the text becomes too long for the heap or for an array
+     */
+    void add(String word) {
+      if (numbers.size() == mostTokens) {
+        throw new CorpusException(tooLong());
+      }
+      Integer number = known.get(word);
+      if (number == null) {
+        number = known.size();
+        known.put(word, number);
+        if (number == counts.length) {
+          counts = Arrays.copyOf(counts, 2 * number);
+          firstLines = Arrays.copyOf(firstLines, 2 * number);
+        }
+        firstLines[number] = line;
+      }
+      counts[number]++;
+      numbers.add(number);
+      line += word.equals(Vocabulary.END_OF_SENTENCE) ? 1 : 0;
+    }
+
+    private String tooLong() {
+      return String.format(
+          Locale.ROOT,
+          "%s has more than %,d tokens, which is too many%s. Use a shorter text%s.",
+          name,
+          mostTokens,
+          mostTokens == LONGEST_ARRAY ? "" : " for Java's heap",
+          mostTokens == LONGEST_ARRAY ? "" : ", or a larger heap, such as NAS_JAVA_OPTS=-Xmx16g");
+    }
+
+    NumberedText build() {
+      return new NumberedText(
+          name,
+          List.copyOf(known.keySet()),
+          Arrays.copyOf(firstLines, known.size()),
+          Arrays.copyOf(counts, known.size()),
+          numbers);
+    }
   }
 
   /** Decodes the output of {@link #encode}. */
   static NumberedText decode(String name, byte[] bytes) {
     IntBuffer integers = ByteBuffer.wrap(bytes).asIntBuffer();
     int[] lines = new int[integers.get()];
-    int[] numbers = new int[integers.get()];
-    int start = integers.get(lines).get(numbers).position() * Integer.BYTES;
+    int[] sequence = new int[integers.get()];
+    int start = integers.get(lines).get(sequence).position() * Integer.BYTES;
     String words = new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8);
-    return new NumberedText(name, List.of(words.split(" ")), lines, numbers);
+    int[] counts = new int[lines.length];
+    PackedNumbers numbers = new PackedNumbers();
+    for (int number : sequence) {
+      counts[number]++;
+      numbers.add(number);
+    }
+    return new NumberedText(name, List.of(words.split(" ")), lines, counts, numbers);
   }
 
   /**
-   * Serializes this text: the two array lengths, the two arrays, then the space-separated words.
+   * Serializes this text: the two lengths, the first lines, the numbers, then the space-separated
+   * words.
    */
   byte[] encode() {
     byte[] text = String.join(" ", words).getBytes(StandardCharsets.UTF_8);
-    int start = (2 + firstLines.length + numbers.length) * Integer.BYTES;
+    int start = (2 + firstLines.length + numbers.size()) * Integer.BYTES;
     ByteBuffer bytes = ByteBuffer.allocate(start + text.length).put(start, text);
-    bytes.asIntBuffer().put(firstLines.length).put(numbers.length).put(firstLines).put(numbers);
+    IntBuffer integers = bytes.asIntBuffer();
+    integers.put(firstLines.length).put(numbers.size()).put(firstLines);
+    numbers.forEach(integers::put);
     return bytes.array();
   }
 
-  /** Returns the frequency of each word, indexed by word number. */
-  int[] counts() {
-    int[] counts = new int[words.size()];
-    for (int number : numbers) {
-      counts[number]++;
-    }
-    return counts;
+  /** Passes the words of the text to {@code action} in order. */
+  void forEachWord(Consumer<String> action) {
+    numbers.forEach(number -> action.accept(words.get(number)));
+  }
+
+  /** Whether the text has more than line ends. */
+  boolean hasWord() {
+    return words.stream().anyMatch(word -> !word.equals(Vocabulary.END_OF_SENTENCE));
   }
 }

@@ -1,117 +1,84 @@
 package org.actornas.worker.corpus;
 
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.MalformedInputException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
+import org.actornas.worker.corpus.Reading.Tokens;
 
-/**
- * The text of one split: UTF-8, one sentence per line, words separated by ASCII white space.
- *
- * @param name the name of the text, for error messages
- */
-record Text(String name, Opening open) {
+/** Reads the tokens of one file, which has plain text or {@linkplain JsonRecords JSON records}. */
+final class Text {
+  /** The number of characters that decide what kind of file it is. */
+  private static final int START = 1 << 13;
 
-  /** Opens a text as a byte stream, which the caller must close. */
-  interface Opening {
-    InputStream open() throws IOException;
-  }
-
-  static Text of(Path file) {
-    return new Text(file.toString(), () -> Files.newInputStream(file));
-  }
+  private Text() {}
 
   /**
-   * Passes each word to {@code reader}. Adds {@code <eos>} after every line, including empty lines.
+   * Reads a file.
    *
-   * @param reader receives each word and its 1-based line number
-   * @throws CorpusException if the text cannot be read, is not UTF-8, or has no word
+   * @param doubts receives a warning if the file is probably not read as intended
+   * @throws CorpusException if the file cannot be read or decoded, or has no word
    */
-  void read(ObjLongConsumer<String> reader) {
-    long words;
-    try (Reader characters =
-        new InputStreamReader(open.open(), StandardCharsets.UTF_8.newDecoder())) {
-      words = read(new Characters(characters), reader);
-    } catch (CharacterCodingException e) {
-      throw new CorpusException("%s %s.".formatted(name, encoding()), e);
+  static NumberedText read(Path file, Reading reading, Consumer<String> doubts) {
+    String name = file.toString();
+    NumberedText.Builder builder = new NumberedText.Builder(name);
+    Tokenizer tokenizer = new Tokenizer(reading.tokens(), builder);
+    try {
+      TextFile.read(
+          file,
+          reading.tokens() == Tokens.ASCII_WORDS,
+          decoded -> {
+            Reader characters = new BufferedReader(decoded);
+            String start = start(characters);
+            if (!reading.textField().isEmpty() && JsonRecords.isJson(name, start)) {
+              records(new JsonRecords(name, reading.textField()), characters, tokenizer);
+            } else {
+              Misreadings.ofStart(name, start, reading).ifPresent(doubts);
+              lines(characters, tokenizer);
+            }
+          });
+    } catch (TextFile.UndecodableException e) {
+      throw new CorpusException(e.getMessage() + ".", e);
     } catch (IOException e) {
       throw new CorpusException("cannot read " + name + ": " + e, e);
     }
-    if (words == 0) {
+    NumberedText text = builder.build();
+    if (!text.hasWord()) {
       throw new CorpusException(
           name + " is empty. It needs one sentence a line, the words separated by blanks.");
     }
+    return text;
   }
 
-  /** Returns an error message suffix that explains why the text is not UTF-8. */
-  private String encoding() {
-    try (InputStream bytes = open.open()) {
-      return Utf8.fault(bytes).orElse("has changed while it was read");
-    } catch (IOException e) {
-      return "cannot be read again: " + e;
+  /** Returns the first characters, and leaves them in the reader. */
+  private static String start(Reader characters) throws IOException {
+    StringBuilder start = new StringBuilder();
+    characters.mark(START + 1);
+    for (int c; start.length() < START && (c = characters.read()) >= 0; ) {
+      start.append((char) c);
     }
+    characters.reset();
+    return start.toString();
   }
 
-  /** Returns the number of words. */
-  private static long read(Characters text, ObjLongConsumer<String> reader) throws IOException {
-    StringBuilder word = new StringBuilder();
-    long words = 0;
-    long line = 1;
-    boolean lineBegun = false;
-    int c = text.read();
-    if (c == '\uFEFF') { // a byte order mark
-      c = text.read();
-    }
-    while (c >= 0 || lineBegun) {
-      if (c == 0) {
-        throw new MalformedInputException(1); // UTF-16, or binary data
-      }
-      boolean lineEnds = c == '\n' || c < 0;
-      boolean wordEnds = lineEnds || c == ' ' || (c >= '\t' && c <= '\r');
-      if (!wordEnds) {
-        word.append((char) c);
-      } else if (!word.isEmpty()) {
-        reader.accept(word.toString(), line);
-        word.setLength(0);
-        words++;
-      }
-      if (lineEnds) {
-        reader.accept(Vocabulary.END_OF_SENTENCE, line++);
-      }
-      lineBegun = !lineEnds;
-      c = c < 0 ? c : text.read();
-    }
-    return words;
+  private static void records(JsonRecords records, Reader characters, Tokenizer tokenizer)
+      throws IOException {
+    records.read(
+        characters,
+        text -> {
+          tokenizer.accept(text.isEmpty() ? "\n" : text.replace('\0', ' '));
+          tokenizer.end();
+        });
   }
 
-  /** Reads single characters like a BufferedReader, but without locking. */
-  private static final class Characters {
-    private final Reader source;
-    private final char[] buffer = new char[1 << 16];
-    private int next;
-    private int end;
-
-    Characters(Reader source) {
-      this.source = source;
-    }
-
-    /** Returns the next character, or -1 at the end of the text. */
-    int read() throws IOException {
-      if (next == end) {
-        next = 0;
-        end = source.read(buffer);
-        if (end < 0) {
-          end = 0;
-          return -1;
-        }
+  private static void lines(Reader characters, Tokenizer tokenizer) throws IOException {
+    char[] buffer = new char[1 << 16];
+    for (int count = characters.read(buffer); count >= 0; count = characters.read(buffer)) {
+      for (int i = 0; i < count; i++) {
+        tokenizer.accept(buffer[i]);
       }
-      return buffer[next++];
     }
+    tokenizer.end();
   }
 }

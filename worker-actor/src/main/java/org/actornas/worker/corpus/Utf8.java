@@ -15,16 +15,26 @@ import java.util.Optional;
 
 /** Reads UTF-8 text files, with a helpful error if a file is compressed or has another encoding. */
 public final class Utf8 {
-  private static final int START = 8;
+  /** The number of bytes by which the format of a file is recognized. */
+  static final int START = 1024;
+
+  static final String GZIP = "\u001F\u008B";
+
+  private static final int TAR_MAGIC_OFFSET = 257;
 
   /** Maps the magic bytes of each compression format, decoded as ISO 8859-1, to its name. */
   private static final Map<String, String> COMPRESSED =
       Map.of(
-          "\u001F\u008B", "gzip",
-          "PK\u0003\u0004", "zip",
-          "BZh", "bzip2",
-          "\u00FD7zXZ", "xz",
-          "(\u00B5/\u00FD", "zstd");
+          GZIP,
+          "gzip",
+          "PK\u0003\u0004",
+          "zip",
+          "BZh",
+          "bzip2",
+          "\u00FD7zXZ",
+          "xz",
+          "(\u00B5/\u00FD",
+          "zstd");
 
   private Utf8() {}
 
@@ -50,9 +60,7 @@ public final class Utf8 {
    */
   static Optional<String> fault(InputStream bytes) throws IOException {
     BufferedInputStream input = new BufferedInputStream(bytes);
-    input.mark(START);
-    String start = new String(input.readNBytes(START), StandardCharsets.ISO_8859_1);
-    input.reset();
+    String start = TextFile.start(input, START);
     // ISO 8859-1 maps each byte to one character
     BufferedReader lines =
         new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
@@ -80,6 +88,15 @@ public final class Utf8 {
 
   /** Recognizes the format of a file by its first bytes. */
   private static Optional<String> format(String start) {
+    if (start.startsWith("ustar", TAR_MAGIC_OFFSET)) {
+      return Optional.of("is a tar archive. Unpack it");
+    } else if (start.startsWith("PAR1")) {
+      return Optional.of("is a Parquet file. Save it as JSON Lines");
+    } else if (start.startsWith("%PDF-")) {
+      return Optional.of("is a PDF file. Save it as plain text");
+    } else if (start.startsWith("PK") && start.contains("[Content_Types].xml")) {
+      return Optional.of("is a document of Word or Excel. Save it as plain text");
+    }
     return COMPRESSED.entrySet().stream()
         .filter(format -> start.startsWith(format.getKey()))
         .map(format -> "is compressed by %s. Unpack it".formatted(format.getValue()))
@@ -93,16 +110,20 @@ public final class Utf8 {
   }
 
   /** Detects UTF-16 and UTF-32 from the first bytes of a file. */
-  private static Optional<String> wide(String start) {
+  static Optional<String> wide(String start) {
     if (start.startsWith("\u00FF\u00FE\0\0") || start.startsWith("\0\0\u00FE\u00FF")) {
       return Optional.of("UTF-32");
     } else if (start.startsWith("\u00FF\u00FE") || start.startsWith("\u00FE\u00FF")) {
       return Optional.of("UTF-16");
-    } else if (start.matches("(?s)([^\0]\0){2,4}")) {
-      return Optional.of("UTF-16LE");
-    } else if (start.matches("(?s)(\0[^\0]){2,4}")) {
-      return Optional.of("UTF-16BE");
     }
-    return Optional.empty();
+    // without a byte order mark: in Latin script, the high byte of most characters is NUL
+    int[] zeros = new int[2];
+    for (int i = 0; i < start.length(); i++) {
+      zeros[i % 2] += start.charAt(i) == 0 ? 1 : 0;
+    }
+    int high = Math.max(zeros[0], zeros[1]);
+    return high > start.length() / 4 + 1 && 10 * Math.min(zeros[0], zeros[1]) < high
+        ? Optional.of(high == zeros[0] ? "UTF-16BE" : "UTF-16LE")
+        : Optional.empty();
   }
 }

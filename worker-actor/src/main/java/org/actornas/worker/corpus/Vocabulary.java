@@ -13,6 +13,9 @@ public final class Vocabulary {
   /** The token for all words that the vocabulary lacks. */
   public static final String UNKNOWN = "<unk>";
 
+  /** The token between two words, if the tokens are characters. */
+  static final String SPACE = "<space>";
+
   /**
    * The smallest allowed vocabulary size, which leaves room for {@code <eos>}, {@code <unk>} and
    * one word.

@@ -151,29 +151,22 @@ class CorpusFolderTest {
         .isInstanceOf(CorpusException.class)
         .hasMessage(
             nowhere
-                + " does not exist. A corpus is a folder with train.txt, valid.txt and test.txt.");
+                + " does not exist. A corpus is a text file, or a folder with train.txt, valid.txt"
+                + " and test.txt.");
   }
 
   @Test
-  void a_file_in_the_folder_s_place_is_named() {
-    Path file = write("train.txt", "a\n");
-
-    assertThatThrownBy(() -> CorpusFolder.load(file, 0))
-        .isInstanceOf(CorpusException.class)
-        .hasMessage(
-            file
-                + " is not a folder. A corpus is a folder with train.txt, valid.txt and test.txt.");
-  }
-
-  @Test
-  void all_missing_splits_are_named_with_the_file_names_that_would_do() {
+  void all_missing_splits_are_named_with_the_files_that_were_found() {
     write("train.txt", "a\n");
+    write("valid.parquet", "a\n");
 
-    assertRejected(
-        "folder "
-            + folder
-            + " has no valid split (valid.txt, ptb.valid.txt, wiki.valid.tokens)"
-            + " and no test split (test.txt, ptb.test.txt, wiki.test.tokens)");
+    assertThatThrownBy(this::load)
+        .hasMessageStartingWith(
+            "folder "
+                + folder
+                + " has no valid split (such as valid.txt) and no test split (such as test.txt)."
+                + " It has train.txt, valid.parquet.")
+        .hasMessageEndingWith("If you give one file as --data, nas splits it.");
   }
 
   @Test
@@ -184,7 +177,8 @@ class CorpusFolderTest {
     assertRejected(
         "folder "
             + folder
-            + " has valid.txt and ptb.valid.txt for the valid split. Keep only one of them.");
+            + " has valid.txt and ptb.valid.txt for the valid split. Keep only one of them, or join"
+            + " them into valid.txt.");
   }
 
   @ParameterizedTest
@@ -231,14 +225,13 @@ class CorpusFolderTest {
             .formatted(file("valid.txt"), hex.substring(0, 2)));
   }
 
-  @ParameterizedTest
-  @CsvSource({"LATIN1", "UTF-16", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM"})
-  void a_text_in_another_encoding_can_be_used_after_the_conversion_that_the_message_names(
-      String encoding) throws IOException {
+  @Test
+  void a_text_in_latin_1_can_be_used_after_the_conversion_that_the_message_names()
+      throws IOException {
     String text = "caf\u00E9 caf\u00E9\n";
     write(text, text, text);
     Path file = file("train.txt");
-    Files.write(file, text.getBytes(Charset.forName(encoding)));
+    Files.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
 
     String message = catchThrowable(this::load).getMessage();
     Matcher advice = Pattern.compile("iconv -f (\\S+) -t UTF-8 OLD > NEW").matcher(message);
@@ -250,7 +243,10 @@ class CorpusFolderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1F8B0800, is compressed by gzip. Unpack it.",
+    "1F8B0800, 'is compressed by gzip, but is incomplete or damaged. Copy it again.'",
+    "FFFE610062, 'begins as UTF-16, but is incomplete or continues in another encoding. Save it as"
+        + " UTF-8.'",
+    "5041523115000015, is a Parquet file. Save it as JSON Lines.",
     "504B030414000000, is compressed by zip. Unpack it.",
     "FD377A585A00, is compressed by xz. Unpack it.",
     "6120620A6100, 'has NUL bytes, so it is not a text. Use one in UTF-8.'"
@@ -262,16 +258,15 @@ class CorpusFolderTest {
     assertRejected(file("test.txt") + " " + what);
   }
 
-  @Test
-  void an_unknown_word_where_there_is_no_unk_is_named_with_its_line_and_a_remedy() {
-    write("a b c a b a\n", "a\nb a\na new\n", "b\n");
+  @ParameterizedTest
+  @CsvSource({"0, a b c <eos> <unk>", "5, a b c <eos> <unk>", "4, a b <unk> <eos>"})
+  void a_new_word_adds_unk_within_the_limit_of_the_vocabulary(int limit, String words) {
+    write("a b c a b a\n", "a\n", "b new\n");
 
-    assertRejected(
-        file("valid.txt")
-            + " line 3: 'new' does not occur in the training split, and its vocabulary of 4 words has"
-            + " no <unk>. Write <unk> for rare words in the training split, or use"
-            + " --set corpus.vocabulary.max-size=3.");
-    assertThat(load(3).vocabulary().id("<unk>")).isPresent();
+    Corpus corpus = load(limit);
+
+    assertThat(corpus.vocabulary().words()).containsExactly(words.split(" "));
+    assertThat(text(corpus, Split.TEST)).isEqualTo("b <unk> <eos>");
   }
 
   private Corpus load() {

@@ -1,7 +1,6 @@
 package org.actornas.worker.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
@@ -46,18 +45,24 @@ class GlossCorpusTest {
   }
 
   @Test
-  void a_vocabulary_that_cuts_no_word_is_rejected() {
-    assertThatThrownBy(() -> GlossCorpus.load(0))
-        .isInstanceOf(CorpusException.class)
-        .hasMessageMatching("wordnet-glosses valid line \\d+: '.+' does not occur in .*");
+  void a_vocabulary_that_cuts_no_word_has_unk_for_the_new_words_of_other_splits() {
+    Corpus corpus = GlossCorpus.load(0);
+
+    assertThat(corpus.unknownWords().train()).isZero();
+    assertThat(corpus.unknownWords().valid()).isBetween(0.001, 0.05);
+  }
+
+  @Test
+  void its_characters_can_be_the_tokens() {
+    Corpus corpus = GlossCorpus.load(new Reading(0, Reading.Tokens.CHARACTERS, ""));
+
+    assertThat(corpus.vocabulary().words()).startsWith("<space>", "e").hasSizeLessThan(40);
   }
 
   private static void copy(NumberedText text, Path file) throws IOException {
     StringBuilder lines = new StringBuilder();
-    for (int number : text.numbers()) {
-      String word = text.words().get(number);
-      lines.append(word.equals(Vocabulary.END_OF_SENTENCE) ? "\n" : word + " ");
-    }
+    text.forEachWord(
+        word -> lines.append(word.equals(Vocabulary.END_OF_SENTENCE) ? "\n" : word + " "));
     Files.writeString(file, lines);
   }
 }
