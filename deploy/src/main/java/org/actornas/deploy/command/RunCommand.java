@@ -11,17 +11,14 @@ import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
-import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.Preloading;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.RunningSearch;
 import org.actornas.deploy.run.SearchFailedException;
-import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.SearchRunner;
-import org.actornas.deploy.run.WarmStart;
 import org.actornas.deploy.terminal.LineScreen;
 import org.actornas.deploy.terminal.LiveScreen;
 import org.actornas.deploy.terminal.Screen;
@@ -102,9 +99,10 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private int begin(Preloading libraries) throws Exception {
-    Prepared prepared = prepare(CorpusChecks.resolve(config.sources()), false, libraries);
-    ResolvedConfig resolved = prepared.config();
-    WarmStart.require(resolved.settings());
+    ResolvedConfig resolved = CorpusChecks.resolve(config.sources());
+    long started = System.nanoTime();
+    Optional<Corpus> corpus = SearchChecks.ofNew(resolved.settings(), devices(libraries));
+    Prepared prepared = new Prepared(resolved, false, corpus, started);
     RunDirectory run = RunDirectory.create(resolved, resolved.settings().run().strategy().label());
     try (FolderLock lock = FolderLock.take(run.path())) {
       return run(run, prepared);
@@ -129,7 +127,9 @@ final class RunCommand implements Callable<Integer> {
       Path file = RunDirectory.config(run.path());
       ResolvedConfig resolved = CorpusChecks.resolve(config.over(new ConfigSources().run(file)));
       run.requireUnfinished(resolved.settings().search().epochs());
-      return run(run, prepare(resolved, config.hasEpochs(), libraries));
+      long started = System.nanoTime();
+      Optional<Corpus> corpus = SearchChecks.ofResumed(resolved.settings(), devices(libraries));
+      return run(run, new Prepared(resolved, config.hasEpochs(), corpus, started));
     }
   }
 
@@ -143,18 +143,11 @@ final class RunCommand implements Callable<Integer> {
   private record Prepared(
       ResolvedConfig config, boolean isChanged, Optional<Corpus> corpus, long started) {}
 
-  /**
-   * Checks everything that could prevent the search from starting. Runs before a new folder is
-   * created.
-   */
-  private static Prepared prepare(ResolvedConfig resolved, boolean isChanged, Preloading libraries)
-      throws SearchFailedException {
-    long started = System.nanoTime();
-    SearchProgram.require(resolved.settings());
-    Optional<Corpus> corpus = ConfiguredCorpus.loadForSearch(resolved.settings());
-    libraries.await();
-    FoundDevices.require(resolved.settings());
-    return new Prepared(resolved, isChanged, corpus, started);
+  private static SearchChecks.DeviceCheck devices(Preloading libraries) {
+    return settings -> {
+      libraries.await();
+      FoundDevices.require(settings);
+    };
   }
 
   private int run(RunDirectory run, Prepared prepared)

@@ -5,8 +5,10 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
+import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.SearchFailedException;
-import org.actornas.deploy.run.SearchProgram;
+import org.actornas.tensorflow.Device;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,19 +31,28 @@ final class ValidateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
     ResolvedConfig resolved = config.sources().resolve();
-    CorpusChecks.requireFiles(resolved);
-    SearchProgram.require(resolved.settings());
-    if (!quiet) {
-      resolved.notes().forEach(spec.commandLine().getErr()::println);
-    }
+    PrintWriter err = spec.commandLine().getErr();
+    resolved.notes().stream()
+        .filter(note -> !quiet || note.startsWith("warning:"))
+        .forEach(err::println);
+    SearchChecks.ofNew(CorpusChecks.here(resolved).settings(), ValidateCommand::requireDevices)
+        .ifPresent(corpus -> CorpusChecks.warn(corpus, err));
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       out.println(resolved.merged().root().render(ConfigRenderOptions.concise()));
     } else if (!quiet) {
       out.print(resolved.text());
-      spec.commandLine().getErr().println("The configuration is correct.");
+      err.println("The configuration is correct.");
     }
     out.flush();
     return ExitCode.OK.code();
+  }
+
+  /** Every machine has a CPU, so only other devices are worth the seconds to load TensorFlow. */
+  private static void requireDevices(SearchConfig settings) throws SearchFailedException {
+    if (settings.evaluation().kind().hasCorpus()
+        && !settings.workers().devices().stream().allMatch(Device.CPU::equals)) {
+      FoundDevices.require(settings);
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDateTime;
@@ -12,6 +13,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.Disk;
@@ -69,12 +71,41 @@ public record RunDirectory(String id, Path path) {
       directory.write(config);
       return directory;
     } catch (IOException e) {
-      throw new SearchFailedException(
-          Reason.CONFIGURATION,
-          "the run's folder can't be written in %s: %s. Choose another folder by --out."
-              .formatted(run.directory(), FailureText.of(e)),
-          e);
+      throw unwritable(run, e);
     }
+  }
+
+  /** Throws what {@link #create} would throw, but leaves nothing behind. */
+  public static void requireCreatable(SearchConfig.Run run) throws SearchFailedException {
+    String id =
+        run.id().isEmpty()
+            ? newName(run.directory(), Clock.systemUTC(), run.strategy().label())
+            : run.id();
+    Path path = run.directory().resolve(id);
+    try {
+      requireShort(path);
+      Path existing = path.toAbsolutePath();
+      while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+        existing = Objects.requireNonNull(existing.getParent()); // the root exists
+      }
+      if (!Files.isDirectory(existing)) {
+        throw new NotDirectoryException(existing.toString());
+      } else if (Files.exists(path)) {
+        requireEmpty(id, path);
+      }
+      // Files.isWritable is true for /proc, where nothing can be created
+      Files.delete(Files.createTempFile(existing, ".nas-check", null));
+    } catch (IOException e) {
+      throw unwritable(run, e);
+    }
+  }
+
+  private static SearchFailedException unwritable(SearchConfig.Run run, IOException e) {
+    return new SearchFailedException(
+        Reason.CONFIGURATION,
+        "the run's folder can't be written in %s: %s. Choose another folder by --out."
+            .formatted(run.directory(), FailureText.of(e)),
+        e);
   }
 
   public void write(ResolvedConfig config) throws IOException {
@@ -215,12 +246,16 @@ public record RunDirectory(String id, Path path) {
     Path path = runs.resolve(id);
     requireShort(path);
     Files.createDirectories(path);
+    requireEmpty(id, path);
+    return new RunDirectory(id, path);
+  }
+
+  private static void requireEmpty(String id, Path path) throws IOException, SearchFailedException {
     if (!Disk.list(path).isEmpty()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "a run named '%s' exists: %s. Choose another --run-id, or none.".formatted(id, path));
     }
-    return new RunDirectory(id, path);
   }
 
   private static RunDirectory unnamed(Path runs, String kind) throws IOException {

@@ -301,7 +301,7 @@ class NasTest {
 
   @Test
   void validate_prints_a_configuration_with_the_same_settings() throws Exception {
-    Path data = SmallSearch.corpus(runs);
+    Path data = Files.writeString(runs.resolve("book.txt"), "a b c d\n".repeat(20_000));
     assertThat(nas("validate", "--preset=paper", "--seed=4", "--data=" + data)).isZero();
 
     Path file = Files.writeString(runs.resolve("again.conf"), console.out());
