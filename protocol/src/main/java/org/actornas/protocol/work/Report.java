@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -64,11 +65,13 @@ public record Report(
   }
 
   /** Whether the program ran to its end and gave a reward. */
+  @JsonIgnore
   public boolean isComplete() {
     return !hasFailed() && !stopped;
   }
 
   /** Whether the program was stopped early with a finite reward. */
+  @JsonIgnore
   public boolean isPartial() {
     return !hasFailed() && stopped;
   }
