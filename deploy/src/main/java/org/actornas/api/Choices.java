@@ -2,15 +2,17 @@ package org.actornas.api;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An architecture: the choice for each of its decisions.
  *
  * @param values the choices, keyed by decision name, in decision order. A decision whose conditions
- *     do not hold is omitted
+ *     do not hold is omitted. A choice is a string, a number, a boolean, null, a list or a map
  */
-public record Choices(Map<String, Object> values) {
+public record Choices(Map<String, @Nullable Object> values) {
   public Choices {
     values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
   }
@@ -40,11 +42,27 @@ public record Choices(Map<String, Object> values) {
     return choice(decision, Boolean.class);
   }
 
+  /** Whether the chosen value of a decision is null. */
+  public boolean isNull(String decision) {
+    return has(decision) && values.get(decision) == null;
+  }
+
+  /** Returns the chosen value of a decision whose choice is a list of the given type. */
+  public <T> List<T> list(String decision, Class<T> type) {
+    List<?> list = choice(decision, List.class);
+    if (!list.stream().allMatch(type::isInstance)) {
+      throw new IllegalArgumentException(
+          "the choice for '%s' is %s: expected a list of %s"
+              .formatted(decision, list, type.getSimpleName()));
+    }
+    return list.stream().map(type::cast).toList();
+  }
+
   private <T> T choice(String decision, Class<T> type) {
     Object choice = values.get(decision);
-    if (!type.isInstance(choice)) {
+    if (choice == null || !type.isInstance(choice)) {
       throw new IllegalArgumentException(
-          choice == null
+          !has(decision)
               ? "the architecture %s has no decision '%s'".formatted(values, decision)
               : "the choice for '%s' is %s: expected a %s"
                   .formatted(decision, choice, type.getSimpleName()));

@@ -1,8 +1,5 @@
 package org.actornas.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import org.actornas.protocol.log.LogEvent;
@@ -20,7 +17,6 @@ import org.slf4j.LoggerFactory;
 final class EvaluatorCalls implements EvaluationMethod {
   private static final Logger LOG = LoggerFactory.getLogger(EvaluatorCalls.class);
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final Evaluator evaluator;
   private final ProgramSettings settings;
@@ -38,21 +34,13 @@ final class EvaluatorCalls implements EvaluationMethod {
 
   @Override
   public Report run(String name, String architectureJson, StepListener steps) {
-    Choices choices = read(architectureJson);
+    Choices choices = JavaValues.choices(architectureJson);
     Report result = attempt(name, choices, steps);
     for (int i = 1; i < settings.attempts() && result.hasFailed(); i++) {
       LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
       result = attempt(name, choices, steps);
     }
     return result;
-  }
-
-  private static Choices read(String architectureJson) {
-    try {
-      return new Choices(JSON.readValue(architectureJson, new TypeReference<>() {}));
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("not an architecture: " + architectureJson, e);
-    }
   }
 
   private Report attempt(String name, Choices choices, StepListener steps) {

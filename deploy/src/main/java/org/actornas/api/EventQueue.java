@@ -38,14 +38,15 @@ final class EventQueue implements ProgressListener {
       add(
           line.succeeded()
               ? evaluated(choices, report)
-              : new Event.Failed(new Choices(choices), report.failure()));
+              : new Event.Failed(JavaValues.choices(choices), report.failure()));
     }
   }
 
   static Event.Evaluated evaluated(Map<String, Object> choices, Report report) {
     Map<String, Double> numbers = new LinkedHashMap<>();
     report.numbers().forEach(number -> numbers.put(number.name(), number.value()));
-    return new Event.Evaluated(new Choices(choices), new Evaluation(report.reward(), numbers));
+    return new Event.Evaluated(
+        JavaValues.choices(choices), new Evaluation(report.reward(), numbers));
   }
 
   @Override

@@ -48,8 +48,10 @@ public final class SearchBuilder {
   }
 
   private static Map<String, Object> hocon(Decision decision) {
+    Map<String, Object> when = new LinkedHashMap<>();
+    decision.conditions().forEach((name, values) -> when.put(name, JavaValues.forConfig(values)));
     return Map.of(
-        "name", decision.name(), "choices", decision.choices(), "when", decision.conditions());
+        "name", decision.name(), "choices", JavaValues.forConfig(decision.choices()), "when", when);
   }
 
   /** Sets the number of epochs, and how many architectures each epoch evaluates. */

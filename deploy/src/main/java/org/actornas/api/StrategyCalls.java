@@ -1,12 +1,15 @@
 package org.actornas.api;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Member;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.jspecify.annotations.Nullable;
 
 /** Lets the user's strategy choose the architectures of a search. */
 record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, Strategy.Space {
@@ -35,7 +38,7 @@ record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, 
   }
 
   private Choices choices(Architecture architecture) {
-    return new Choices(space.choicesOf(architecture));
+    return JavaValues.choices(space.choicesOf(architecture));
   }
 
   /** Converts the user's choices to an architecture, which stores the index of each choice. */
@@ -43,16 +46,29 @@ record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, 
     int[] values = new int[space.size()];
     for (int step = 0; step < values.length; step++) {
       if (choices.has(space.name(step))) {
-        List<?> all = space.decisions().get(step).choices();
-        values[step] = Math.max(0, all.indexOf(choices.values().get(space.name(step))));
+        values[step] = indexOf(step, choices.values().get(space.name(step)));
       }
     }
     Architecture architecture = space.architecture(values);
-    if (!choices(architecture).equals(choices)) {
+    if (!Objects.equals(
+        JavaValues.comparable(choices(architecture).values()),
+        JavaValues.comparable(choices.values()))) {
       throw new IllegalArgumentException(
           "the strategy proposes %s, which does not fit the decisions. %s would fit"
               .formatted(choices, choices(architecture)));
     }
     return architecture;
+  }
+
+  /** Returns the index of a choice, or 0 if the decision lacks it. */
+  private int indexOf(int step, @Nullable Object choice) {
+    Object wanted = JavaValues.comparable(choice);
+    List<Object> all = space.decisions().get(step).choices();
+    return IntStream.range(0, all.size())
+        .filter(
+            index ->
+                Objects.equals(wanted, JavaValues.comparable(JavaValues.plain(all.get(index)))))
+        .findFirst()
+        .orElse(0);
   }
 }

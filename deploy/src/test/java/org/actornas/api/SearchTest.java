@@ -245,7 +245,7 @@ class SearchTest {
     assertThatThrownBy(
             () -> new SearchBuilder(SearchTest::units, UNITS).folder(runs.resolve("run")).start())
         .isInstanceOf(SearchException.class)
-        .hasMessageContaining("'layers', which is no earlier decision");
+        .hasMessageContaining("'layers', which is no decision");
     assertThat(runs.resolve("run")).doesNotExist();
   }
 }

@@ -6,7 +6,6 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
-import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.deploy.terminal.FailureText;
 import org.actornas.worker.corpus.Utf8;
@@ -60,10 +58,10 @@ public final class ConfigSources {
 
   private static final String RUN_DIRECTORY = "nas.run.directory";
   private static final String RUN_ID = "nas.run.id";
+  private static final String COMMAND = "nas.evaluation.command";
+  private static final String DECISIONS = "nas.search-space.decisions";
 
-  private static final Pattern NUMBER =
-      Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
-
+  private final HoconReader reader = new HoconReader();
   private final List<ConfigProblem> problems = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private Config stored = ConfigFactory.empty();
@@ -73,6 +71,12 @@ public final class ConfigSources {
   private Config options = ConfigFactory.empty();
   private ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
   private boolean forCluster;
+  private boolean isSubmitted;
+
+  /**
+   * Whether the file belongs to an existing run, which opens even beyond the {@link ConfigLimits}.
+   */
+  private boolean isOfRun;
 
   /**
    * Locates this program's reference.conf. A lookup by name would also find Akka's many
@@ -115,11 +119,7 @@ public final class ConfigSources {
       report(option, "there is no such file");
     } else {
       try {
-        Utf8.read(path); // rejects invalid UTF-8, which the parser would silently replace
-        file =
-            ConfigFactory.parseFile(
-                path.toFile(),
-                ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false));
+        file = reader.file(path);
         rejectOtherRoots();
         if (AddedKeys.areAllThatIsMissing(file)) {
           file = file.withFallback(AddedKeys.VALUES);
@@ -138,6 +138,7 @@ public final class ConfigSources {
    * #text} apply. The keys of Akka, which some stored runs have, are ignored.
    */
   public ConfigSources run(Path path) {
+    isOfRun = true;
     try {
       untrusted(Utf8.read(path), path.toString(), List.of("nas.cluster"));
       if (file.root().containsKey("akka")) {
@@ -194,6 +195,7 @@ public final class ConfigSources {
    * @param origin the name of the text in error messages
    */
   public ConfigSources text(String hocon, String origin) {
+    isSubmitted = true;
     untrusted(hocon, origin, List.of("akka", "nas.cluster"));
     return this;
   }
@@ -201,12 +203,7 @@ public final class ConfigSources {
   private void untrusted(String hocon, String origin, List<String> forbidden) {
     resolving = ConfigResolveOptions.noSystem();
     try {
-      file =
-          ConfigFactory.parseString(
-              hocon,
-              ConfigParseOptions.defaults()
-                  .setOriginDescription(origin)
-                  .setIncluder(new NoIncludes(origin)));
+      file = new HoconReader().parse(hocon, origin, new NoIncludes(origin));
       rejectOtherRoots();
       for (String path : forbidden) {
         if (file.hasPathOrNull(path)) {
@@ -220,8 +217,6 @@ public final class ConfigSources {
       }
     } catch (ConfigException e) {
       report(origin, e);
-    } catch (StackOverflowError e) {
-      report(origin, "the text is nested too deeply");
     }
   }
 
@@ -240,15 +235,22 @@ public final class ConfigSources {
     String key = text.substring(0, equals).strip();
     String value = text.substring(equals + 1).strip();
     try {
-      ConfigValue parsed =
-          value.matches("(?s)[\\[{\"].*") ? hocon(value, option) : plain(value, option);
       String path =
           ROOTS.stream().anyMatch(root -> key.startsWith(root + ".")) ? key : "nas." + key;
+      boolean isHocon =
+          value.matches("(?s)[\\[{\"].*") && !(path.equals(COMMAND) && isCommandLine(value));
+      reader.check(path + " = " + (isHocon ? value : "\"\""), "--set " + key);
+      ConfigValue parsed = isHocon ? hocon(value, option) : plain(value, option);
       assignments = assignments.withValue(path, parsed);
     } catch (ConfigException e) {
       report(option, e);
     }
     return this;
+  }
+
+  /** Whether a text begins with a quoted word that other words follow. */
+  private static boolean isCommandLine(String value) {
+    return value.matches("(?s)\"[^\"\\\\]+\"\\s.*");
   }
 
   /**
@@ -289,7 +291,10 @@ public final class ConfigSources {
       merged = merged().resolve(resolving);
     } catch (ConfigException e) {
       report("", e);
-      throw new InvalidConfigException(problems);
+      throw new InvalidConfigException(problems, reader.warnings());
+    } catch (StackOverflowError e) {
+      report("the configuration", "its substitutions are nested too deeply");
+      throw new InvalidConfigException(problems, reader.warnings());
     }
     if (merged.hasPath(JOURNAL)) {
       merged = merged.withoutPath(JOURNAL);
@@ -298,10 +303,24 @@ public final class ConfigSources {
               .formatted(JOURNAL));
     }
     Optional<SearchConfig> settings = SearchKeys.read(merged, problems);
-    if (!problems.isEmpty()) {
-      throw new InvalidConfigException(problems);
+    String place =
+        settings.isEmpty() ? "" : ConfigProblem.place(merged.getValue(DECISIONS).origin());
+    if (!isOfRun && stored.isEmpty()) {
+      settings
+          .flatMap(ConfigLimits::exceededBy)
+          .ifPresent(excess -> problems.add(new ConfigProblem(DECISIONS, "", place, excess)));
     }
-    return new ResolvedConfig(settings.orElseThrow(), typed(merged), List.copyOf(notes));
+    if (!problems.isEmpty()) {
+      throw new InvalidConfigException(problems, reader.warnings());
+    }
+    Config typed = typed(merged);
+    if (!isSubmitted && merged.getValue(COMMAND).valueType() != ConfigValueType.LIST) {
+      // A resumed search reads the list in config.conf, so the identity must have the list too.
+      settings = SearchKeys.read(merged.withValue(COMMAND, typed.getValue(COMMAND)), problems);
+    }
+    notes.addAll(reader.warnings());
+    notes.addAll(Typos.neverActive(settings.orElseThrow().space(), place));
+    return new ResolvedConfig(settings.orElseThrow(), typed, List.copyOf(notes));
   }
 
   /**
@@ -311,7 +330,14 @@ public final class ConfigSources {
    */
   public String searchAsWritten() throws InvalidConfigException {
     var unused = resolve();
-    return ConfigText.of(NodeKeys.without(merged().resolve(resolving)));
+    Config search = merged().resolve(resolving);
+    if (stored.hasPath(DECISIONS)
+        && ValueText.of(stored.getValue(DECISIONS))
+            .equals(ValueText.of(search.getValue(DECISIONS)))) {
+      // The run's own digits are those that its program has received so far.
+      search = search.withValue(DECISIONS, stored.getValue(DECISIONS));
+    }
+    return ConfigText.of(NodeKeys.without(search));
   }
 
   private Config merged() {
@@ -332,10 +358,14 @@ public final class ConfigSources {
     for (Map.Entry<String, ConfigValue> entry : REFERENCE.entrySet()) {
       String key = entry.getKey();
       ConfigValue value = values.getValue(key);
-      if (value.valueType() == ConfigValueType.STRING) {
+      if (key.equals(COMMAND) && value.valueType() != ConfigValueType.LIST) {
+        List<String> words = CommandWords.parse(values, key);
+        typed =
+            typed.withValue(key, ConfigValueFactory.fromIterable(words).withOrigin(value.origin()));
+      } else if (value.valueType() == ConfigValueType.STRING) {
         String text = values.getString(key).strip();
         ConfigValueType wanted = entry.getValue().valueType();
-        if (wanted == ConfigValueType.NUMBER && NUMBER.matcher(text).matches()) {
+        if (wanted == ConfigValueType.NUMBER && WrittenValue.NUMBER.matcher(text).matches()) {
           value = hocon(text, "").withOrigin(value.origin());
         } else if (wanted == ConfigValueType.LIST) {
           List<String> items = Stream.of(text.split(",", -1)).map(String::strip).toList();

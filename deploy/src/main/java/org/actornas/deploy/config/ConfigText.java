@@ -2,7 +2,6 @@ package org.actornas.deploy.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import java.util.Comparator;
@@ -41,7 +40,7 @@ final class ConfigText {
     }
     text.append(indent).append(name);
     if (!isGroup) {
-      text.append(" = ").append(value(path)).append('\n');
+      text.append(" = ").append(WrittenValue.hocon(values.getValue(path))).append('\n');
       return;
     }
     text.append(" {\n");
@@ -56,13 +55,5 @@ final class ConfigText {
                         entry.getValue(),
                         indent + "  "));
     text.append(indent).append("}\n");
-  }
-
-  /** Formats a value. Numbers keep their original digits. */
-  private String value(String path) {
-    ConfigValue value = values.getValue(path);
-    return value.valueType() == ConfigValueType.NUMBER
-        ? values.getString(path)
-        : value.render(ConfigRenderOptions.concise());
   }
 }

@@ -1,16 +1,22 @@
 package org.actornas.deploy.config;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
+
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 
@@ -23,15 +29,25 @@ import org.actornas.protocol.architecture.SearchSpace.Decision;
  *   { name = units, choices = [16, 32], when = { layers = [1, 2] } }
  * ]
  * </pre>
+ *
+ * <p>In a search space, all conditions of a decision must hold, and each refers to one earlier
+ * decision. So this class moves a decision behind those that it depends on. An entry that can be
+ * active for several reasons becomes a decision for each case, and the cases exclude each other.
  */
 final class DecisionList {
-  private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,59}";
-  private static final Set<String> KEYS = Set.of("name", "choices", "when");
-  private static final int MAX_CHOICES = 10_000;
-
+  private final Map<String, List<WrittenDecision>> byName;
   private final List<Decision> decisions = new ArrayList<>();
 
-  private DecisionList() {}
+  /** The entry that each of the {@link #decisions} comes from. */
+  private final List<WrittenDecision> entries = new ArrayList<>();
+
+  private final Map<String, List<Integer>> stepsByName = new HashMap<>();
+  private final Set<WrittenDecision> added = new HashSet<>();
+
+  private DecisionList(List<WrittenDecision> written) {
+    this.byName =
+        written.stream().collect(groupingBy(WrittenDecision::name, LinkedHashMap::new, toList()));
+  }
 
   /**
    * Reads the value of a key.
@@ -40,127 +56,145 @@ final class DecisionList {
    *     what was expected
    */
   static List<Decision> parse(Config config, String key) {
-    DecisionList list = new DecisionList();
-    for (ConfigValue value : config.getList(key)) {
-      list.add(value);
-    }
+    List<WrittenDecision> written = config.getList(key).stream().map(WrittenDecision::new).toList();
+    DecisionList list = new DecisionList(written);
+    written.forEach(list::addWithParents);
     return list.decisions;
   }
 
-  private void add(ConfigValue value) {
-    if (!(value instanceof ConfigObject object)) {
-      throw mistake(value, "expected { name = ..., choices = [...] }");
-    }
-    object.keySet().stream()
-        .filter(key -> !KEYS.contains(key))
-        .findFirst()
-        .ifPresent(
-            key -> {
-              throw mistake(value, "it has '%s': expected name, choices and when".formatted(key));
-            });
-    Object name = object.containsKey("name") ? object.get("name").unwrapped() : "";
-    if (!name.toString().matches(NAME)) {
-      throw mistake(
-          value,
-          "its name is '%s': expected at most 60 letters, digits, hyphens and underscores, beginning with a letter"
-              .formatted(name));
-    }
-    if (step(name.toString()).isPresent()) {
-      throw mistake(value, "another decision is called '%s' too".formatted(name));
-    }
-    decisions.add(
-        new Decision(name.toString(), choices(name.toString(), object), conditions(object)));
-  }
-
-  private static List<Object> choices(String name, ConfigObject object) {
-    List<Object> choices = object.containsKey("choices") ? list(object.get("choices")) : List.of();
-    Set<String> texts = new HashSet<>();
-    for (Object choice : choices) {
-      if (!isPlain(choice)) {
-        throw mistake(
-            object,
-            "'%s' has the choice %s: expected texts, numbers or booleans".formatted(name, choice));
-      }
-      if (!texts.add(choice.toString())) {
-        throw mistake(object, "'%s' has the choice %s twice".formatted(name, choice));
+  private void addWithParents(WrittenDecision first) {
+    Deque<WrittenDecision> waiting = new ArrayDeque<>(List.of(first));
+    while (!added.contains(first)) {
+      WrittenDecision entry = waiting.getFirst();
+      When when = When.of(entry, byName);
+      Optional<WrittenDecision> parent =
+          when.parents().stream()
+              .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
+              .filter(each -> !added.contains(each))
+              .findFirst();
+      if (parent.isEmpty()) {
+        add(waiting.removeFirst(), when);
+      } else if (waiting.contains(parent.get())) {
+        throw entry.mistake(
+            "'%s' depends on itself%s: remove one of the conditions"
+                .formatted(
+                    entry.name(),
+                    parent.get().equals(entry) ? "" : " through '" + parent.get().name() + "'"));
+      } else {
+        waiting.addFirst(parent.get());
       }
     }
-    if (choices.isEmpty() || choices.size() > MAX_CHOICES) {
-      throw mistake(
-          object,
-          "'%s' has %d choices: expected choices = [...] with 1 to %,d of them"
-              .formatted(name, choices.size(), MAX_CHOICES));
-    }
-    return choices;
   }
 
-  private List<Condition> conditions(ConfigObject object) {
-    if (!object.containsKey("when")) {
-      return List.of();
-    }
-    if (!(object.get("when") instanceof ConfigObject when)) {
-      throw mistake(object, "its 'when' should be like { layers = [1, 2] }");
-    }
-    List<Condition> conditions = new ArrayList<>();
-    for (Map.Entry<String, ConfigValue> entry : when.entrySet()) {
-      int step =
-          step(entry.getKey())
-              .orElseThrow(
-                  () ->
-                      mistake(
-                          object,
-                          "it depends on '%s', which is no earlier decision%s"
-                              .formatted(
-                                  entry.getKey(),
-                                  Spelling.suggestion(
-                                      entry.getKey(),
-                                      decisions.stream().map(Decision::name).toList()))));
-      conditions.add(new Condition(step, values(object, decisions.get(step), entry.getValue())));
-    }
-    return conditions;
-  }
-
-  private static Set<Integer> values(ConfigObject object, Decision earlier, ConfigValue wanted) {
-    Set<Integer> values = new HashSet<>();
-    for (Object choice : list(wanted)) {
-      int value =
-          earlier.choices().stream().map(Object::toString).toList().indexOf(choice.toString());
-      if (value < 0) {
-        throw mistake(
-            object,
-            "it depends on %s = %s, which is none of the choices %s"
-                .formatted(earlier.name(), choice, earlier.choices()));
+  private void add(WrittenDecision entry, When when) {
+    List<List<Condition>> cases = cases(entry, when);
+    for (List<Condition> conditions : cases) {
+      for (int step : steps(entry.name())) {
+        if (Requirements.overlap(decisions, decisions.get(step).conditions(), conditions)) {
+          throw entry.mistake(
+              ("another decision is called '%s' too, and both can be active at once. Give them"
+                      + " conditions that exclude each other, or write one decision with"
+                      + " alternatives: when = [{ a = 1 }, { b = 2 }]")
+                  .formatted(entry.name()));
+        }
       }
-      values.add(value);
     }
-    if (values.isEmpty()) {
-      throw mistake(
-          object, "it depends on no value of %s, so it is never made".formatted(earlier.name()));
+    for (List<Condition> conditions : cases) {
+      stepsByName.computeIfAbsent(entry.name(), name -> new ArrayList<>()).add(decisions.size());
+      decisions.add(new Decision(entry.name(), entry.choices(), conditions));
+      entries.add(entry);
     }
-    return values;
+    added.add(entry);
   }
 
-  private Optional<Integer> step(String name) {
-    return IntStream.range(0, decisions.size())
-        .filter(step -> decisions.get(step).name().equals(name))
-        .boxed()
-        .findFirst();
+  /** Splits the conditions of an entry into one or more cases that exclude each other. */
+  private List<List<Condition>> cases(WrittenDecision entry, When when) {
+    List<List<Condition>> cases = new ArrayList<>();
+    for (List<When.Term> terms : when.alternatives()) {
+      List<List<Condition>> more = List.of(List.of());
+      for (When.Term term : terms) {
+        more = limited(entry, and(more, term));
+      }
+      for (List<Condition> earlier : cases) {
+        more =
+            limited(entry, more.stream().flatMap(each -> without(each, earlier).stream()).toList());
+      }
+      cases.addAll(more);
+    }
+    return limited(entry, cases);
   }
 
-  /** Returns the elements of a list. Any other value counts as a list of one element. */
-  private static List<Object> list(ConfigValue value) {
-    return value.valueType() == ConfigValueType.LIST
-        ? List.copyOf((List<?>) value.unwrapped())
-        : List.of(value.unwrapped());
+  /** Drops the cases that cannot occur, but never the last one, and checks the number. */
+  private List<List<Condition>> limited(WrittenDecision entry, List<List<Condition>> cases) {
+    if (cases.size() <= 1) {
+      return cases;
+    }
+    List<List<Condition>> possible = cases.stream().filter(this::canOccur).toList();
+    if (decisions.size() + possible.size() > ConfigLimits.DECISIONS) {
+      throw entry.mistake(
+          "each case of its conditions counts as a decision, which makes more than %,d decisions"
+              .formatted(ConfigLimits.DECISIONS));
+    }
+    return possible.isEmpty() ? cases.subList(0, 1) : possible;
   }
 
-  private static boolean isPlain(Object choice) {
-    return choice instanceof String || choice instanceof Number || choice instanceof Boolean;
+  /** Adds a term to each case, once for every decision that has the term's name and a choice. */
+  private List<List<Condition>> and(List<List<Condition>> cases, When.Term term) {
+    List<List<Condition>> result = new ArrayList<>();
+    for (int step : steps(term.name())) {
+      Set<Integer> values =
+          term.wanted().stream()
+              .flatMap(wanted -> entries.get(step).indexOf(wanted).stream())
+              .collect(toSet());
+      if (!values.isEmpty()) {
+        cases.forEach(each -> result.add(with(each, new Condition(step, values))));
+      }
+    }
+    return result;
   }
 
-  private static InvalidValueException mistake(ConfigValue decision, String what) {
-    int line = decision.origin().lineNumber();
-    return new InvalidValueException(
-        "the decision%s is wrong: %s".formatted(line < 1 ? "" : " in line " + line, what));
+  /**
+   * Returns the parts of a case that another case does not cover. In each part, another of the
+   * other case's requirements is the first to fail.
+   */
+  private List<List<Condition>> without(List<Condition> whole, List<Condition> other) {
+    if (!Requirements.overlap(decisions, whole, other)) {
+      return List.of(whole);
+    }
+    List<List<Condition>> parts = new ArrayList<>();
+    List<Condition> rest = whole;
+    for (Condition required : Requirements.of(decisions, other).conditions()) {
+      Set<Integer> others =
+          IntStream.range(0, decisions.get(required.step()).choices().size())
+              .boxed()
+              .filter(value -> !required.values().contains(value))
+              .collect(toSet());
+      parts.add(with(rest, new Condition(required.step(), others)));
+      rest = with(rest, required);
+    }
+    return parts.stream().filter(this::canOccur).toList();
+  }
+
+  private boolean canOccur(List<Condition> conditions) {
+    return Requirements.of(decisions, conditions).canBeMet();
+  }
+
+  private List<Integer> steps(String name) {
+    return stepsByName.getOrDefault(name, List.of());
+  }
+
+  /** Adds a condition, and merges it with an existing one on the same decision. */
+  private static List<Condition> with(List<Condition> conditions, Condition next) {
+    Set<Integer> values = new HashSet<>(next.values());
+    List<Condition> result = new ArrayList<>();
+    for (Condition condition : conditions) {
+      if (condition.step() == next.step()) {
+        values.retainAll(condition.values());
+      } else {
+        result.add(condition);
+      }
+    }
+    result.add(new Condition(next.step(), values));
+    return result;
   }
 }

@@ -10,7 +10,14 @@ public final class InvalidConfigException extends Exception {
   private final transient List<ConfigProblem> problems;
 
   public InvalidConfigException(List<ConfigProblem> problems) {
-    super(describe(problems));
+    this(problems, List.of());
+  }
+
+  /**
+   * @param warnings lines about text that looks mistyped, which may be the cause of a mistake
+   */
+  InvalidConfigException(List<ConfigProblem> problems, List<String> warnings) {
+    super(describe(problems) + lines(warnings));
     this.problems = List.copyOf(problems);
   }
 
@@ -20,6 +27,12 @@ public final class InvalidConfigException extends Exception {
    */
   public List<ConfigProblem> problems() {
     return problems;
+  }
+
+  private static String lines(List<String> warnings) {
+    return warnings.stream()
+        .map(warning -> System.lineSeparator() + "  " + warning)
+        .collect(Collectors.joining());
   }
 
   private static String describe(List<ConfigProblem> problems) {

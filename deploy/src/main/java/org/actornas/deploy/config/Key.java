@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigValueType;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -163,20 +162,12 @@ record Key<T>(
         any -> true);
   }
 
-  /**
-   * A key whose value is a program and its arguments. The value is a list or a space-separated
-   * string, and may be empty.
-   */
+  /** A key whose value is a program and its arguments, as a list or one text; may be empty. */
   static Key<List<String>> command(String path) {
     return new Key<>(
         path,
         "a program with its arguments, such as [python3, train.py]",
-        (config, key) ->
-            config.getValue(key).valueType() == ConfigValueType.LIST
-                ? config.getStringList(key)
-                : Arrays.stream(config.getString(key).split("\\s+"))
-                    .filter(word -> !word.isEmpty())
-                    .toList(),
+        CommandWords::parse,
         any -> true);
   }
 

@@ -14,7 +14,8 @@ import java.util.List;
  * @param settings the typed settings
  * @param merged the raw configuration behind the settings. It contains all {@code nas} keys and any
  *     Akka keys that the user has set
- * @param notes a line for the user about each group of keys that is set but has no effect
+ * @param notes lines for the user: a note about each group of keys that is set but has no effect,
+ *     and a warning about each value that looks mistyped
  */
 public record ResolvedConfig(SearchConfig settings, Config merged, List<String> notes) {
 
@@ -70,6 +71,11 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
   /** Returns this configuration as HOCON, with the comments of reference.conf. */
   public String text() {
     return text(merged);
+  }
+
+  /** Returns this configuration as one line of JSON. Numbers keep their digits. */
+  public String json() {
+    return WrittenValue.json(merged.root());
   }
 
   /**

@@ -49,8 +49,7 @@ public final class ConfiguredCorpus {
     if (kind == EvaluationKind.JAVA) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
-          "nas.evaluation.kind is java: a Java program evaluates the architectures of this search."
-              + " Only that program can start or resume it");
+          "nas.evaluation.kind is java: a Java program evaluates the architectures of this search. Only that program can start or resume it");
     }
     if (!kind.hasCorpus()) {
       return Optional.empty();

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Makes users' text safe for a terminal, so that it can neither break lines nor send commands. */
-final class Printable {
+public final class Printable {
   /** Matches control characters, line separators, and the marks that reorder a line. */
   private static final Pattern UNSAFE =
       Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
@@ -12,7 +12,7 @@ final class Printable {
   private Printable() {}
 
   /** Replaces each unsafe character by its escape sequence in JSON. */
-  static String of(String text) {
+  public static String of(String text) {
     return UNSAFE
         .matcher(text)
         .replaceAll(unsafe -> Matcher.quoteReplacement(escaped(unsafe.group().charAt(0))));

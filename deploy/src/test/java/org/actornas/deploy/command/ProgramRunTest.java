@@ -318,7 +318,7 @@ class ProgramRunTest {
         "search-space.decisions = [{ name = a, choices = [1, 1] }] | command | sh | 'a' has the choice 1 twice",
         "search-space.decisions = [{ name = a, choices = [1] }, { name = a, choices = [1] }] | command | sh | another decision is called 'a' too",
         "search-space.decisions = [{ name = layers, choices = [1] }, { name = b, choices = [1], when = { layer = 1 } }] | command | sh | did you mean layers?",
-        "search-space.decisions = [{ name = a, choices = [1], when = { a = 1 } }] | command | sh | it depends on 'a', which is no earlier decision",
+        "search-space.decisions = [{ name = a, choices = [1], when = { a = 1 } }] | command | sh | 'a' depends on itself",
         "search-space.decisions = [{ name = a, choices = [1] }, { name = b, choices = [1], when = { a = 2 } }] | command | sh | a = 2, which is none of the choices [1]",
         "search-space.decisions = [{ name = a, choices = [1], wen = 1 }] | command | sh | it has 'wen'",
         "search-space.decisions = [7] | command | sh | expected { name = ..., choices = [...] }"

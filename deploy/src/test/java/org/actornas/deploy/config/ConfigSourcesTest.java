@@ -378,6 +378,7 @@ class ConfigSourcesTest {
   void a_deeply_nested_configuration_is_reported_instead_of_a_stack_overflow() {
     assertThat(problemsOf(new ConfigSources().text("[".repeat(200_000), "it")))
         .extracting(ConfigProblem::expected)
-        .containsExactly("the text is nested too deeply");
+        .containsExactly(
+            "the text is nested too deeply: expected at most 64 groups and lists inside each other");
   }
 }

@@ -2,12 +2,14 @@ package org.actornas.protocol.architecture;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -22,9 +24,9 @@ public record SearchSpace(List<Decision> decisions) {
   /**
    * A decision of an architecture.
    *
-   * @param name a name that is unique in the search space
-   * @param choices the possible values, which are strings, numbers or booleans. There must be at
-   *     least one
+   * @param name any text. Decisions may share a name if their conditions exclude each other
+   * @param choices the possible values, which are strings, numbers, booleans or {@link
+   *     JsonLiteral}s. There must be at least one
    * @param conditions the conditions that must all hold for the decision to be active
    */
   public record Decision(String name, List<Object> choices, List<Condition> conditions) {
@@ -59,18 +61,22 @@ public record SearchSpace(List<Decision> decisions) {
     if (decisions.isEmpty()) {
       throw new IllegalArgumentException("a search space has at least one decision");
     }
-    Set<String> names = new HashSet<>();
+    Map<String, List<Decision>> byName = new HashMap<>();
     for (int step = 0; step < decisions.size(); step++) {
       Decision decision = decisions.get(step);
-      if (!names.add(decision.name())) {
-        throw new IllegalArgumentException("two decisions are called '" + decision.name() + "'");
-      }
       for (Condition condition : decision.conditions()) {
         if (condition.step() < 0 || condition.step() >= step) {
           throw new IllegalArgumentException(
               "the decision '%s' can depend on earlier ones only".formatted(decision.name()));
         }
       }
+      List<Decision> namesakes = byName.computeIfAbsent(decision.name(), name -> new ArrayList<>());
+      for (Decision other : namesakes) {
+        if (Requirements.overlap(decisions, other.conditions(), decision.conditions())) {
+          throw new IllegalArgumentException("two decisions are called '" + decision.name() + "'");
+        }
+      }
+      namesakes.add(decision);
     }
   }
 
@@ -82,6 +88,40 @@ public record SearchSpace(List<Decision> decisions) {
   /** The name of the decision at a step. */
   public String name(int step) {
     return decisions.get(step).name();
+  }
+
+  /** The names of the decisions in order, each only once. */
+  public List<String> names() {
+    return decisions.stream().map(Decision::name).distinct().toList();
+  }
+
+  /**
+   * Returns a text that tells the decision at a step from all others. It is the name, unless
+   * decisions share that name. The conditions then follow, as in {@code lr (optimizer = adam)}.
+   */
+  public String label(int step) {
+    int[] namesakes =
+        IntStream.range(0, size()).filter(other -> name(other).equals(name(step))).toArray();
+    if (namesakes.length == 1) {
+      return name(step);
+    }
+    String conditions = conditionsText(step);
+    long alike =
+        IntStream.of(namesakes)
+            .filter(other -> other < step && conditionsText(other).equals(conditions))
+            .count();
+    return "%s (%s)%s".formatted(name(step), conditions, alike == 0 ? "" : " #" + (alike + 1));
+  }
+
+  private String conditionsText(int step) {
+    return decisions.get(step).conditions().stream()
+        .map(
+            condition ->
+                condition.values().stream()
+                    .sorted()
+                    .map(value -> choice(condition.step(), value))
+                    .collect(Collectors.joining(" or ", name(condition.step()) + " = ", "")))
+        .collect(Collectors.joining(", "));
   }
 
   /** The number of choices of the decision at a step. */
@@ -166,10 +206,19 @@ public record SearchSpace(List<Decision> decisions) {
    * {"layers":2,"units":16}}.
    */
   public String json(Architecture architecture) {
+    return write(choicesOf(architecture));
+  }
+
+  /** Returns choice number {@code value} of the decision at {@code step} as the program gets it. */
+  public String json(int step, int value) {
+    return write(decisions.get(step).choices().get(value));
+  }
+
+  private static String write(Object value) {
     try {
-      return JSON.writeValueAsString(choicesOf(architecture));
+      return JSON.writeValueAsString(value);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("texts, numbers and booleans can always be written", e);
+      throw new IllegalStateException("choices can always be written", e);
     }
   }
 

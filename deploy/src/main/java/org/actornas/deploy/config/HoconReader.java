@@ -1,0 +1,145 @@
+package org.actornas.deploy.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigParseOptions;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.actornas.deploy.terminal.FailureText;
+import org.actornas.worker.corpus.TextFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses HOCON as editors save it, within the {@link ConfigLimits}, and collects warnings about
+ * {@link Typos}. Its methods report invalid text with a {@link ConfigException}.
+ */
+final class HoconReader {
+  private static final int MAX_WARNINGS = 20;
+
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The first warnings about the texts that were read. */
+  List<String> warnings() {
+    return warnings.size() <= MAX_WARNINGS
+        ? List.copyOf(warnings)
+        : Stream.concat(
+                warnings.stream().limit(MAX_WARNINGS),
+                Stream.of("warning: and %,d more".formatted(warnings.size() - MAX_WARNINGS)))
+            .toList();
+  }
+
+  /** Parses a file of the user, and the files that it includes. */
+  Config file(Path path) throws IOException {
+    return file(path, 0);
+  }
+
+  private Config file(Path path, int includes) throws IOException {
+    long size = Files.size(path);
+    if (size > ConfigLimits.FILE_MIB << 20) {
+      throw new IOException(
+          "%s has %,d bytes: expected a configuration of at most %d MiB"
+              .formatted(path, size, ConfigLimits.FILE_MIB));
+    }
+    return parse(TextFile.read(path), path.toString(), new Neighbours(path, includes, null));
+  }
+
+  /**
+   * Parses a text.
+   *
+   * @param origin the name of the text in messages
+   */
+  Config parse(String hocon, String origin, ConfigIncluder includer) {
+    // HOCON ends a line only at a line feed, so a comment would swallow all that follows it.
+    String text =
+        hocon.contains("\n") ? hocon.replaceAll("\r+\n|\r", "\n") : hocon.replaceAll("\\R", "\n");
+    check(text, origin);
+    return ConfigFactory.parseString(
+        text, ConfigParseOptions.defaults().setOriginDescription(origin).setIncluder(includer));
+  }
+
+  /** Checks the nesting of a text, and collects its warnings. */
+  void check(String text, String origin) {
+    ConfigOrigin whole = ConfigOriginFactory.newSimple(origin);
+    try {
+      HoconScan.scan(
+          text,
+          typed ->
+              Typos.in(typed)
+                  .ifPresent(
+                      typo ->
+                          warnings.add(
+                              "warning: %s: %s"
+                                  .formatted(
+                                      ConfigProblem.place(whole.withLineNumber(typed.line())),
+                                      typo))));
+    } catch (HoconScan.TooDeepException e) {
+      throw new ConfigException.Parse(whole.withLineNumber(e.line), e.getMessage(), e);
+    }
+  }
+
+  /** Includes the files beside a file. The library's includer handles all other names. */
+  private final class Neighbours implements ConfigIncluder {
+    private final Path including;
+    private final int includes;
+    private final @Nullable ConfigIncluder library;
+
+    Neighbours(Path including, int includes, @Nullable ConfigIncluder library) {
+      this.including = including;
+      this.includes = includes;
+      this.library = library;
+    }
+
+    @Override
+    public ConfigIncluder withFallback(ConfigIncluder fallback) {
+      return new Neighbours(including, includes, fallback);
+    }
+
+    @Override
+    public ConfigObject include(ConfigIncludeContext context, String what) {
+      File named =
+          new File(what).isAbsolute()
+              ? new File(what)
+              : new File(including.toFile().getParentFile(), what);
+      List<File> found =
+          (what.matches(".*\\.(conf|json|properties)")
+                  ? Stream.of("")
+                  : Stream.of(".conf", ".json", ".properties"))
+              .map(ending -> new File(named + ending))
+              .filter(File::isFile)
+              .toList();
+      return found.stream()
+          .map(file -> read(file).root())
+          .reduce(ConfigObject::withFallback)
+          .orElseGet(() -> Objects.requireNonNull(library).include(context, what));
+    }
+
+    private Config read(File included) {
+      ConfigOrigin origin = ConfigOriginFactory.newSimple(including.toString());
+      if (includes == ConfigLimits.NESTING) {
+        throw new ConfigException.Parse(
+            origin,
+            "its includes are nested too deeply. Does %s include itself?".formatted(included));
+      }
+      try {
+        return included.getName().endsWith(".properties")
+            ? ConfigFactory.parseFile(included)
+            : file(included.toPath(), includes + 1);
+      } catch (IOException e) {
+        throw new ConfigException.Parse(origin, FailureText.of(e), e);
+      }
+    }
+  }
+}
