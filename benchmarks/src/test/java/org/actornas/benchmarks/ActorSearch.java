@@ -68,6 +68,7 @@ final class ActorSearch implements AutoCloseable {
                 parts.controllerSettings(),
                 1,
                 Optional.empty(),
+                List.of(),
                 new Controller.Partners(
                     strategy, store, buffer, kit.spawn(recording(recorder.ref())), listener.ref()),
                 System::nanoTime));

@@ -133,6 +133,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       ControllerSettings settings,
       long term,
       Optional<SearchSnapshot> saved,
+      List<EvaluatedArchitecture> history,
       Partners partners,
       LongSupplier nanoTime) {
     super(context);
@@ -143,7 +144,12 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     this.clock = new RunningClock(nanoTime, settings.leases().leaseTimeout().dividedBy(2));
     this.core =
         new ControllerCore<>(
-            settings, term, saved, new SearchLog(context::getLog, partners.space()), now());
+            settings,
+            term,
+            saved,
+            history,
+            new SearchLog(context::getLog, partners.space()),
+            now());
     timers.startTimerWithFixedDelay(new Tick(), settings.tick());
     act();
   }
@@ -154,12 +160,14 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    *
    * @param term the leadership term
    * @param saved the state to resume from; empty for a new search
+   * @param history the lines that a program's evaluations had recorded when the state was saved
    * @param nanoTime a monotonic clock
    */
   public static Behavior<ControllerProtocol> create(
       ControllerSettings settings,
       long term,
       Optional<SearchSnapshot> saved,
+      List<EvaluatedArchitecture> history,
       Partners partners,
       LongSupplier nanoTime) {
     Behavior<Command> controller =
@@ -169,7 +177,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     context -> {
                       Controller actor =
                           new Controller(
-                              context, timers, settings, term, saved, partners, nanoTime);
+                              context, timers, settings, term, saved, history, partners, nanoTime);
                       return Behaviors.withMdc(
                           Command.class, message -> actor.logContext(message), actor);
                     }));
@@ -287,13 +295,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (action instanceof ControllerAction.Watch<ActorRef<WorkerProtocol>> watch) {
       getContext().watchWith(watch.worker(), new WorkerGone(watch.workerId(), watch.worker()));
     } else if (action instanceof ControllerAction.Draw<ActorRef<WorkerProtocol>> draw) {
-      askPolicy(
-          strategy ->
-              new Drawn(
-                  draw.isLast()
-                      ? strategy.best(draw.firstCounter(), draw.count())
-                      : strategy.propose(draw.firstCounter(), draw.count()),
-                  strategy.version()));
+      askPolicy(strategy -> new Drawn(draw.from(strategy), strategy.version()));
     } else if (action instanceof ControllerAction.Learn<ActorRef<WorkerProtocol>> learn) {
       askPolicy(strategy -> new LearnedFrom(strategy.learn(learn.results(), learn.remembered())));
     } else if (action instanceof ControllerAction.Prepare<ActorRef<WorkerProtocol>> prepare) {

@@ -232,9 +232,11 @@ class ControllerTest {
                 0,
                 new ControllerSettings.TextSizes(1000, 10, 2000),
                 new LeaseDesk.Rules("corpus-1", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 5),
-                new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5))),
+                new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),
+                Optional.empty()),
             1,
             saved,
+            List.of(),
             new Controller.Partners(
                 new NativeCalls<>(() -> policy, Runnable::run),
                 kit.spawn(store()),

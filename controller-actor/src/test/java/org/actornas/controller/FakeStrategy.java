@@ -37,12 +37,13 @@ public final class FakeStrategy implements SearchStrategy {
 
   @Override
   public List<SampledArchitecture> propose(long firstCounter, int count) {
-    return Cells.cells(firstCounter, count).stream()
-        .map(
-            cell ->
-                new SampledArchitecture(
-                    cell, new float[] {-1}, new float[] {2}, new float[] {1}, new float[0]))
-        .toList();
+    return Cells.cells(firstCounter, count).stream().map(this::describe).toList();
+  }
+
+  @Override
+  public SampledArchitecture describe(Architecture architecture) {
+    return new SampledArchitecture(
+        architecture, new float[] {-1}, new float[] {2}, new float[] {1}, new float[0]);
   }
 
   @Override

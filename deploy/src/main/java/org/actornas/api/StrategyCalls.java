@@ -20,9 +20,21 @@ record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, 
 
   @Override
   public Function<RandomGenerator, Architecture> explore(List<Member> population) {
+    double belowComplete =
+        population.stream()
+            .filter(member -> !member.wasStopped() && Float.isFinite(member.reward()))
+            .mapToDouble(member -> Math.nextDown(member.reward()))
+            .min()
+            .orElse(Double.POSITIVE_INFINITY);
     List<Strategy.Result> results =
         population.stream()
-            .map(member -> new Strategy.Result(choices(member.architecture()), member.reward()))
+            .map(
+                member ->
+                    new Strategy.Result(
+                        choices(member.architecture()),
+                        member.wasStopped()
+                            ? Math.min(member.reward(), belowComplete)
+                            : member.reward()))
             .toList();
     return random -> architecture(strategy.propose(results, this, random));
   }

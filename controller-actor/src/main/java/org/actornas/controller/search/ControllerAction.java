@@ -2,7 +2,11 @@ package org.actornas.controller.search;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.Results;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
@@ -24,8 +28,18 @@ public sealed interface ControllerAction<W> {
    * Let the strategy propose architectures; answered by {@link ControllerCore#onDrawn}.
    *
    * @param isLast whether these are the final candidates, one of which becomes the result
+   * @param untried empty if the strategy may propose any architecture
    */
-  record Draw<W>(long firstCounter, int count, boolean isLast) implements ControllerAction<W> {}
+  record Draw<W>(long firstCounter, int count, boolean isLast, Optional<UntriedProposals> untried)
+      implements ControllerAction<W> {
+    /** Asks the strategy, which may take long. */
+    public List<SampledArchitecture> from(SearchStrategy strategy) {
+      if (untried.isPresent()) {
+        return untried.get().from(strategy, firstCounter, count);
+      }
+      return isLast ? strategy.best(firstCounter, count) : strategy.propose(firstCounter, count);
+    }
+  }
 
   /** Store cells in the memory buffer; answered by {@link ControllerCore#onStored}. */
   record Store<W>(int epoch, List<Architecture> cells) implements ControllerAction<W> {}

@@ -69,11 +69,13 @@ public final class ControllerCore<W> {
   /**
    * @param term the leadership term
    * @param saved the state to resume from; empty for a new search
+   * @param history the lines that a program's evaluations had recorded when the state was saved
    */
   public ControllerCore(
       ControllerSettings settings,
       long term,
       Optional<SearchSnapshot> saved,
+      List<EvaluatedArchitecture> history,
       SearchLog log,
       long now) {
     this.log = log;
@@ -81,7 +83,7 @@ public final class ControllerCore<W> {
     this.state = settings.newSearch();
     this.samplesOnDemand = !settings.search().usesSharedWeights();
     this.architecturesPerStep = settings.search().controller().architecturesPerStep();
-    saved.ifPresent(state::restore);
+    saved.ifPresent(snapshot -> state.restore(snapshot, history));
     this.earlierUpdates = state.updatesInSearch();
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
     this.health = new SearchHealth(log, settings.text().vocabulary());
@@ -444,7 +446,7 @@ public final class ControllerCore<W> {
       } else if (next instanceof Next.Finish) {
         finish();
       } else {
-        actions.add(requests.open(next));
+        actions.add(requests.open(next, state.coverage().proposals()));
       }
     }
     saveIfDue();
@@ -490,9 +492,11 @@ public final class ControllerCore<W> {
   }
 
   private void finish() {
-    EvaluatedArchitecture best = state.best().orElseThrow();
-    if (best.succeeded()) {
-      end(new SearchEnd.Completed(best, state.scored()));
+    if (hasSucceeded()) {
+      if (state.isExhausted()) {
+        log.spaceExhausted(state);
+      }
+      end(new SearchEnd.Completed(state.best().orElseThrow(), state.scored()));
     } else if (samplesOnDemand) {
       fail("the program failed for every architecture. Correct it and start a new search");
     } else {

@@ -1,6 +1,9 @@
 package org.actornas.controller.search;
 
 import java.time.Duration;
+import java.util.Optional;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.random.CounterRandom;
 
 /**
  * The settings of a controller.
@@ -10,6 +13,7 @@ import java.time.Duration;
  * @param rewardEntropyWeight the weight of a cell's entropy in its reward
  * @param leases the timeouts and limits for leasing tasks to workers
  * @param checkpoints when the search is saved
+ * @param distinct empty if the search evaluates whatever the strategy proposes, even again
  */
 public record ControllerSettings(
     SearchSettings search,
@@ -17,7 +21,16 @@ public record ControllerSettings(
     float rewardEntropyWeight,
     TextSizes text,
     LeaseDesk.Rules leases,
-    Checkpoints checkpoints) {
+    Checkpoints checkpoints,
+    Optional<Distinct> distinct) {
+
+  /**
+   * The settings of a search that tries each architecture in one step only.
+   *
+   * @param repeats how often this step evaluates the architecture
+   * @param random the run's generator
+   */
+  public record Distinct(SearchSpace space, int repeats, CounterRandom random) {}
 
   /**
    * The sizes of the training text and of its minibatches.
@@ -40,7 +53,7 @@ public record ControllerSettings(
   /** Creates the state of a new search. */
   public SearchState newSearch() {
     return new SearchState(
-        search, usesMemory, rewardEntropyWeight, text.streamLength(), text.streamSteps());
+        search, usesMemory, rewardEntropyWeight, text.streamLength(), text.streamSteps(), distinct);
   }
 
   /** How often the controller checks leases and checkpoints. */

@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,8 +34,12 @@ final class ControllerSteps {
   /** Steps with rewards, in the order of arrival. */
   private final Deque<Step> rewarded = new ArrayDeque<>();
 
-  /** Computes the rewards of cells. */
-  record Rewards(float scale, float entropyWeight) {
+  /**
+   * Computes the rewards of cells.
+   *
+   * @param repeats how many consecutive evaluations of a step have the same architecture
+   */
+  record Rewards(float scale, float entropyWeight, int repeats) {
     /**
      * Returns {@code scale / perplexity + entropyWeight * entropy}. A perplexity of NaN counts as
      * infinite.
@@ -104,11 +109,11 @@ final class ControllerSteps {
             .orElseThrow(
                 () -> new IllegalStateException("no step waits for task " + event.taskId()));
     step.outcome = Optional.of(event.outcome());
-    event.outcome().reports().forEach(report -> ranks.add(report.reward()));
+    event.outcome().reports().forEach(ranks::add);
     rewarded.addLast(step);
     List<EvaluatedArchitecture> history = new ArrayList<>();
     Outcome.Evaluated outcome = event.outcome();
-    for (int k = 0; k < step.task.architectures().size(); k++) {
+    for (int k = 0; k < outcome.size(); k++) {
       double entropy = step.drawn.entropies().get(k);
       Optional<Report> report =
           outcome.reports().isEmpty() ? Optional.empty() : Optional.of(outcome.reports().get(k));
@@ -131,17 +136,6 @@ final class ControllerSteps {
         : outcome.reports().get(index).reward();
   }
 
-  /**
-   * Returns the reward that the policy learns from. A reward reported by a program is replaced with
-   * its rank.
-   */
-  private double learned(Step step, Outcome.Evaluated outcome, int index) {
-    double entropy = step.drawn.entropies().get(index);
-    return outcome.reports().isEmpty()
-        ? rewards.of(outcome.perplexity(index), entropy)
-        : ranks.of(outcome.reports().get(index).reward()) + rewards.entropyWeight() * entropy;
-  }
-
   /** The step that the policy learns from next, if its rewards have arrived. */
   private Optional<Step> next() {
     return asynchrony.isOverlapped()
@@ -160,8 +154,21 @@ final class ControllerSteps {
 
   private Ready ready(Step step, Baseline baseline, long staleness) {
     Outcome.Evaluated outcome = step.outcome.orElseThrow();
-    double[] earned = new double[outcome.size()];
-    Arrays.setAll(earned, k -> learned(step, outcome, k));
+    List<Integer> firsts = // the first evaluation of each architecture
+        IntStream.iterate(0, k -> k < outcome.size(), k -> k + rewards.repeats()).boxed().toList();
+    List<Report> reports =
+        outcome.reports().isEmpty()
+            ? List.of()
+            : firsts.stream().map(k -> mean(outcome.reports(), k)).toList();
+    double[] earned = new double[firsts.size()];
+    Arrays.setAll(
+        earned,
+        i -> {
+          double entropy = step.drawn.entropies().get(firsts.get(i));
+          return reports.isEmpty() // the reward of a program is replaced with its rank
+              ? rewards.of(outcome.perplexity(i), entropy)
+              : ranks.of(reports.get(i)) + rewards.entropyWeight() * entropy;
+        });
     Baseline updated = baseline.next(Arrays.stream(earned).average().orElseThrow());
     List<Double> advantages = Arrays.stream(earned).map(updated::advantage).boxed().toList();
     Optional<Results.OffPolicy> offPolicy =
@@ -169,16 +176,25 @@ final class ControllerSteps {
             ? Optional.empty()
             : Optional.of(
                 new Results.OffPolicy(
-                    step.drawn.logProbabilities(), asynchrony.maxImportanceWeight()));
+                    firsts.stream().map(step.drawn.logProbabilities()::get).toList(),
+                    asynchrony.maxImportanceWeight()));
     return new Ready(
         new Results(
-            step.task.architectures(),
-            IntStream.range(0, earned.length).mapToObj(k -> reward(outcome, k, 0)).toList(),
+            firsts.stream().map(step.task.architectures()::get).toList(),
+            reports.isEmpty()
+                ? firsts.stream().map(k -> reward(outcome, k, 0)).toList()
+                : reports.stream().map(Report::reward).toList(),
             advantages,
             offPolicy,
-            IntStream.range(0, earned.length).mapToObj(outcome::gradients).toList()),
+            firsts.stream().map(outcome::gradients).toList(),
+            reports),
         staleness,
         updated);
+  }
+
+  /** An architecture that was stopped early has no repeats. */
+  private Report mean(List<Report> reports, int first) {
+    return Report.mean(reports.subList(first, Math.min(reports.size(), first + rewards.repeats())));
   }
 
   /** Removes the next step, because the policy has learned from it. */
@@ -224,19 +240,18 @@ final class ControllerSteps {
    *
    * @param steps the steps, in the order of sampling
    * @param rewarded the IDs of the tasks whose rewards have arrived, in the order of arrival
-   * @param ranked the rewards of all programs that succeeded
    */
-  record Snapshot(List<SavedStep> steps, List<Long> rewarded, List<Double> ranked) {}
+  @JsonIgnoreProperties("ranked") // some stored checkpoints repeat the history's rewards here
+  record Snapshot(List<SavedStep> steps, List<Long> rewarded) {}
 
   Snapshot snapshot() {
     return new Snapshot(
         steps.stream().map(step -> new SavedStep(step.task, step.drawn, step.outcome)).toList(),
-        rewarded.stream().map(step -> step.task.id()).toList(),
-        ranks.snapshot());
+        rewarded.stream().map(step -> step.task.id()).toList());
   }
 
-  void restore(Snapshot snapshot) {
-    ranks.restore(snapshot.ranked());
+  void restore(Snapshot snapshot, List<EvaluatedArchitecture> history) {
+    history.forEach(line -> line.report().ifPresent(ranks::add));
     Map<Long, Step> byTask = new HashMap<>();
     for (SavedStep saved : snapshot.steps()) {
       Step step = new Step(saved.task(), saved.drawn());

@@ -85,7 +85,7 @@ public record FinishedEpochs(
                 0,
                 steps,
                 (long) epochs * settings.controller().steps(),
-                new ControllerSteps.Snapshot(List.of(), List.of(), List.of())),
+                new ControllerSteps.Snapshot(List.of(), List.of())),
             new Derivation.Snapshot(Optional.empty(), 0, candidates),
             new Retraining.Snapshot(List.of(), 0)),
         evaluated.stream()

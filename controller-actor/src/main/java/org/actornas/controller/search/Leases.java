@@ -254,7 +254,10 @@ public final class Leases {
 
   private static boolean fits(Task task, Outcome outcome) {
     if (outcome instanceof Outcome.Evaluated evaluated) {
-      return !(task instanceof Task.Training) && evaluated.size() == task.architectures().size();
+      // An architecture that is stopped early has one report, even if the task asks for repeats.
+      boolean wasStopped = evaluated.reports().size() == 1 && evaluated.reports().get(0).stopped();
+      return !(task instanceof Task.Training)
+          && (wasStopped || evaluated.size() == task.architectures().size());
     }
     return task instanceof Task.Training
         && ((Outcome.Trained) outcome).minibatches() == task.architectures().size();

@@ -29,10 +29,10 @@ final class PolicyProgress {
    * @param paced the pacing limit. If more than this many steps have been sampled in this phase,
    *     sampling pauses
    */
-  boolean stepIsDue(long paced) {
+  boolean stepIsDue(int epoch, long paced) {
     if (!settings.usesSharedWeights()) { // steps do not wait for the end of an epoch
-      return updatesInSearch + steps.size()
-          < (long) settings.epochs() * settings.controller().steps();
+      return updatesInPhase + steps.size()
+          < (settings.epochs() - epoch + 1L) * settings.controller().steps();
     }
     int drawn = updatesInPhase + steps.size();
     return drawn < settings.controller().steps()
@@ -46,6 +46,11 @@ final class PolicyProgress {
         new Task.Evaluation(taskId, event.architectures(), event.policyVersion(), stepsInSearch++);
     steps.sampled(task, event);
     return task;
+  }
+
+  /** Whether the policy has learned from every step that was sampled. */
+  boolean isIdle() {
+    return steps.size() == 0;
   }
 
   boolean isOpen(long taskId) {
@@ -107,13 +112,13 @@ final class PolicyProgress {
         baseline, version, updatesInPhase, stepsInSearch, updatesInSearch, steps.snapshot());
   }
 
-  void restore(Snapshot snapshot) {
+  void restore(Snapshot snapshot, List<EvaluatedArchitecture> history) {
     baseline = snapshot.baseline();
     version = snapshot.version();
     updatesInPhase = snapshot.updatesInPhase();
     stepsInSearch = snapshot.stepsInSearch();
     updatesInSearch = snapshot.updatesInSearch();
-    steps.restore(snapshot.steps());
+    steps.restore(snapshot.steps(), history);
   }
 
   Baseline baseline() {

@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.actornas.protocol.work.Report;
 
 /**
  * Ranks the rewards that the user's program reports. The policy learns from the ranks, so the scale
@@ -9,37 +10,27 @@ import java.util.List;
  * diverged, does no harm.
  */
 final class RewardRanks {
-  /** The rewards of all programs that succeeded. */
-  private final List<Double> rewards = new ArrayList<>();
+  /** The reports of all programs that did not fail. */
+  private final List<Report> reports = new ArrayList<>();
 
-  void add(double reward) {
-    if (!Double.isNaN(reward)) {
-      rewards.add(reward);
+  void add(Report report) {
+    if (!report.hasFailed()) {
+      reports.add(report);
     }
   }
 
   /**
-   * Returns the rank of a reward among all rewards so far, from -1 to 1. The rank is the fraction
-   * of lower rewards minus the fraction of higher rewards.
-   *
-   * @param reward the reward, or NaN if the program failed. NaN ranks below all rewards
+   * Returns the rank of a report among all reports so far, from -1 to 1. The rank is the fraction
+   * of {@linkplain Report#WORST_FIRST worse} reports minus the fraction of better ones.
    */
-  double of(double reward) {
-    if (rewards.isEmpty()) {
+  double of(Report report) {
+    if (reports.isEmpty()) {
       return 0;
     }
     double balance = 0;
-    for (double other : rewards) {
-      balance += Double.isNaN(reward) ? -1 : Double.compare(reward, other);
+    for (Report other : reports) {
+      balance += Integer.signum(Report.WORST_FIRST.compare(report, other));
     }
-    return balance / rewards.size();
-  }
-
-  List<Double> snapshot() {
-    return List.copyOf(rewards);
-  }
-
-  void restore(List<Double> saved) {
-    rewards.addAll(saved);
+    return balance / reports.size();
   }
 }

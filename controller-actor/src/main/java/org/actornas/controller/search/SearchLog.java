@@ -84,6 +84,10 @@ public final class SearchLog {
     log(LogEvent.SEARCH_STOPPED, state.epoch(), state.phase().label(), reason);
   }
 
+  void spaceExhausted(SearchState state) {
+    log(LogEvent.SPACE_EXHAUSTED, state.coverage().size(), state.epoch());
+  }
+
   void leaseGranted(Leases.NewLease leased, String worker) {
     long task = leased.id().taskId();
     int attempt = leased.id().attempt();

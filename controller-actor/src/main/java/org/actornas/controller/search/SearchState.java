@@ -44,6 +44,8 @@ public final class SearchState {
   private final Derivation derivation;
   private final Retraining retraining;
   private final SuccessiveHalving halving = new SuccessiveHalving();
+  private final ProgramResults results = new ProgramResults();
+  private final Coverage coverage;
   private Optional<EvaluatedArchitecture> best = Optional.empty();
 
   /**
@@ -60,14 +62,17 @@ public final class SearchState {
       boolean usesMemory,
       float rewardEntropyWeight,
       int streamLength,
-      int streamSteps) {
+      int streamSteps,
+      Optional<ControllerSettings.Distinct> distinct) {
+    this.coverage = new Coverage(distinct);
     this.settings = settings;
     this.usesMemory = usesMemory;
     this.training = new SharedTraining(settings, new CursorPool(streamLength, streamSteps));
     this.policy =
         new PolicyProgress(
             settings,
-            new ControllerSteps.Rewards(settings.controller().rewardScale(), rewardEntropyWeight));
+            new ControllerSteps.Rewards(
+                settings.controller().rewardScale(), rewardEntropyWeight, coverage.repeats()));
     this.derivation = new Derivation(settings.candidates().raceSize());
     this.retraining = new Retraining(settings.candidates().retrained());
     this.phase = firstPhase();
@@ -148,7 +153,8 @@ public final class SearchState {
   }
 
   private boolean stepIsDue() {
-    return policy.stepIsDue(phase == Phase.CONTROLLER ? Long.MAX_VALUE : stepsPaced());
+    return !coverage.isComplete()
+        && policy.stepIsDue(epoch, phase == Phase.CONTROLLER ? Long.MAX_VALUE : stepsPaced());
   }
 
   /**
@@ -217,7 +223,15 @@ public final class SearchState {
   private Effects planStep(SearchEvent.StepSampled event) {
     require(phase == Phase.CONTROLLER || phase == Phase.OVERLAPPED, event);
     require(stepIsDue(), event);
-    Task.Evaluation task = policy.drawn(nextTask, event);
+    coverage.tried(event.architectures());
+    Task.Evaluation task =
+        policy.drawn(
+            nextTask,
+            new SearchEvent.StepSampled(
+                event.policyVersion(),
+                coverage.repeated(event.architectures()),
+                coverage.repeated(event.entropies()),
+                coverage.repeated(event.logProbabilities())));
     planned(List.of(task), event.architectures());
     return Effects.ofTasks(List.of(task));
   }
@@ -227,20 +241,16 @@ public final class SearchState {
     List<EvaluatedArchitecture> history = policy.rewarded(epoch, event);
     for (EvaluatedArchitecture line : history) {
       statistics = statistics.evaluated(line);
-      if (best.filter(this::isComparable).isEmpty()
+      results.add(line);
+      if (line.report().isPresent()) {
+        best = results.best();
+      } else if (best.filter(earlier -> earlier.epoch() == epoch).isEmpty()
           || EvaluatedArchitecture.BEST_FIRST.compare(line, best.get()) < 0) {
+        // Shared weights improve with each epoch, so cells are compared only within an epoch.
         best = Optional.of(line);
       }
     }
     return Effects.ofHistory(history, giveUpStale());
-  }
-
-  /**
-   * Whether new evaluations can be compared with an earlier one. Shared weights improve with each
-   * epoch, so cells are compared only within an epoch.
-   */
-  private boolean isComparable(EvaluatedArchitecture earlier) {
-    return !settings.usesSharedWeights() || earlier.epoch() == epoch;
   }
 
   private List<StaleStep> giveUpStale() {
@@ -268,10 +278,19 @@ public final class SearchState {
     boolean othersDone =
         phase == Phase.CONTROLLER
             || (phase == Phase.OVERLAPPED && training.isDone() && training.isPlannedAhead());
-    if (othersDone && policy.updatesInPhase() == settings.controller().steps()) {
+    if (othersDone && (policy.updatesInPhase() == settings.controller().steps() || isExhausted())) {
       boolean stores = usesMemory && settings.memory().wanted(epoch, bufferSize) > 0;
       enter(stores ? Phase.MEMORY : Phase.EPOCH_END);
     }
+  }
+
+  /** Whether the whole search space has been evaluated, so that the search ends early. */
+  boolean isExhausted() {
+    return coverage.isComplete() && policy.isIdle();
+  }
+
+  Coverage coverage() {
+    return coverage;
   }
 
   private Effects finishMemory(SearchEvent.MemoryStored event) {
@@ -284,7 +303,8 @@ public final class SearchState {
 
   private Effects endEpoch(SearchEvent.EpochEnded event) {
     require(phase == Phase.EPOCH_END, event);
-    if (epoch >= settings.epochs()) { // keep the last epoch's metrics for the status
+    if (epoch >= settings.epochs()
+        || isExhausted()) { // keep the last epoch's metrics for the status
       enter(settings.candidates().count() > 0 ? Phase.DERIVATION : Phase.DONE);
     } else {
       beginNextEpoch();
@@ -380,8 +400,10 @@ public final class SearchState {
   /**
    * Restores a snapshot into this newly created state. If the saved search had finished and more
    * epochs are now configured, the next epoch begins.
+   *
+   * @param history the lines that were recorded up to the snapshot. Only a program's lines matter
    */
-  public void restore(SearchSnapshot snapshot) {
+  public void restore(SearchSnapshot snapshot, List<EvaluatedArchitecture> history) {
     epoch = snapshot.point().epoch();
     phase = snapshot.point().phase();
     nextTask = snapshot.point().nextTask();
@@ -389,10 +411,14 @@ public final class SearchState {
     bufferSize = snapshot.bufferSize();
     statistics = snapshot.statistics();
     training.restore(snapshot.phases().training());
-    policy.restore(snapshot.phases().policy());
-    best = snapshot.best();
+    policy.restore(snapshot.phases().policy(), history);
+    history.forEach(results::add);
+    coverage.restore(
+        history,
+        policy.openTasks().stream().flatMap(task -> task.architectures().stream()).toList());
+    best = settings.usesSharedWeights() ? snapshot.best() : results.best();
     halving.restore(snapshot.rungs());
-    if (epochsDone() == epoch && epoch < settings.epochs()) {
+    if (epochsDone() == epoch && epoch < settings.epochs() && !isExhausted()) {
       beginNextEpoch();
     } else {
       derivation.restore(snapshot.phases().derivation());
@@ -472,7 +498,8 @@ public final class SearchState {
    * the cell with the best minibatch result in the current epoch. If this epoch has no results yet,
    * the previous epoch's best cell is used.
    *
-   * <p>If a program evaluates the architectures, this is the best one of the whole search.
+   * <p>If a program evaluates the architectures, this is the best one of the whole search, with the
+   * mean of its repeats. It is empty if all evaluations have failed.
    */
   public Optional<EvaluatedArchitecture> best() {
     return derivation.scored().stream().min(EvaluatedArchitecture.BEST_FIRST).or(() -> best);

@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import java.util.Optional;
+import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 
 /**
@@ -21,12 +22,19 @@ final class StrategyRequests<W> {
     return open.isPresent();
   }
 
-  /** Opens a request. Returns the action that sends it. */
-  ControllerAction<W> open(Next next) {
+  /**
+   * Opens a request. Returns the action that sends it.
+   *
+   * @param untried the source of a step's architectures; empty if they need not be new
+   */
+  ControllerAction<W> open(Next next, Optional<UntriedProposals> untried) {
     open = Optional.of(next);
     if (next instanceof Next.Sample sample) {
       return new ControllerAction.Draw<>(
-          sample.firstCounter(), sample.count(), sample.purpose() == Next.Purpose.CANDIDATES);
+          sample.firstCounter(),
+          sample.count(),
+          sample.purpose() == Next.Purpose.CANDIDATES,
+          sample.purpose() == Next.Purpose.STEP ? untried : Optional.empty());
     } else if (next instanceof Next.Preparation preparation) {
       return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
     }

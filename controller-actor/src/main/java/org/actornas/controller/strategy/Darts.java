@@ -131,6 +131,11 @@ final class Darts implements SearchStrategy {
   }
 
   @Override
+  public SampledArchitecture describe(Architecture architecture) {
+    return weights().describe(architecture);
+  }
+
+  @Override
   public Learned learn(Results results, List<Architecture> remembered) {
     ChoiceShares weights = weights();
     double[] gradient = new double[size];

@@ -47,10 +47,11 @@ record DifferentialEvolution(SearchSpace space) implements Explorer {
                 Comparator.comparing(
                         (Integer i) ->
                             !population.get(i).architecture().equals(result.architecture()))
-                    .thenComparing(i -> population.get(i).reward()))
+                    .thenComparing(population::get, Member.WORST_FIRST))
             .orElseThrow();
     Member before = population.get(rival);
-    if (result.reward() < before.reward() && !result.architecture().equals(before.architecture())) {
+    if (Member.WORST_FIRST.compare(result, before) < 0
+        && !result.architecture().equals(before.architecture())) {
       return population;
     }
     List<Member> members = new ArrayList<>(population);

@@ -39,6 +39,11 @@ record Enas(PolicyNetwork policy) implements SearchStrategy {
   }
 
   @Override
+  public SampledArchitecture describe(Architecture architecture) {
+    return policy.trace(List.of(architecture)).get(0);
+  }
+
+  @Override
   public Learned learn(Results results, List<Architecture> remembered) {
     List<Double> weights =
         results

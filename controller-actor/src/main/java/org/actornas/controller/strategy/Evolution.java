@@ -1,6 +1,5 @@
 package org.actornas.controller.strategy;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -31,7 +30,7 @@ record Evolution(SearchSpace space) implements Explorer {
   private static Architecture parent(List<Member> population, RandomGenerator random) {
     return Stream.generate(() -> population.get(random.nextInt(population.size())))
         .limit(TOURNAMENT)
-        .max(Comparator.comparingDouble(Member::reward))
+        .max(Member.WORST_FIRST)
         .orElseThrow()
         .architecture();
   }

@@ -1,6 +1,7 @@
 package org.actornas.controller.strategy;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -20,6 +21,9 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
 final class PopulationStrategy implements SearchStrategy {
   private static final String DECISIONS = "decisions";
   private static final String REWARDS = "rewards";
+
+  /** The rungs that each member has passed, or -1. It exists only if a member was stopped early. */
+  private static final String STOPS = "stops";
 
   private final SearchSpace space;
   private final CounterRandom random;
@@ -58,11 +62,14 @@ final class PopulationStrategy implements SearchStrategy {
   }
 
   @Override
+  public SampledArchitecture describe(Architecture architecture) {
+    return shares.describe(architecture);
+  }
+
+  @Override
   public Learned learn(Results results, List<Architecture> remembered) {
     for (int k = 0; k < results.architectures().size(); k++) {
-      population =
-          explorer.add(
-              population, Member.of(results.architectures().get(k), results.rewards().get(k)));
+      population = explorer.add(population, results.member(k));
     }
     boolean learns = explorer.capacity() > 0;
     if (learns) {
@@ -101,13 +108,19 @@ final class PopulationStrategy implements SearchStrategy {
     }
     float[] decisions = new float[population.size() * space.size()];
     float[] rewards = new float[population.size()];
+    float[] stops = new float[population.size()];
     for (int i = 0; i < rewards.length; i++) {
       rewards[i] = population.get(i).reward();
+      stops[i] = population.get(i).stoppedAfter();
       for (int step = 0; step < space.size(); step++) {
         decisions[i * space.size() + step] = population.get(i).architecture().decision(step);
       }
     }
-    return new PolicySnapshot(version, Map.of(DECISIONS, decisions, REWARDS, rewards));
+    Map<String, float[]> variables = new HashMap<>(Map.of(DECISIONS, decisions, REWARDS, rewards));
+    if (population.stream().anyMatch(Member::wasStopped)) {
+      variables.put(STOPS, stops);
+    }
+    return new PolicySnapshot(version, variables);
   }
 
   @Override
@@ -115,7 +128,9 @@ final class PopulationStrategy implements SearchStrategy {
     Map<String, float[]> variables = snapshot.variables();
     float[] rewards = variables.getOrDefault(REWARDS, new float[0]);
     float[] decisions = variables.getOrDefault(DECISIONS, new float[0]);
-    if (!Set.of(REWARDS, DECISIONS).containsAll(variables.keySet())
+    float[] stops = variables.get(STOPS);
+    if (!Set.of(REWARDS, DECISIONS, STOPS).containsAll(variables.keySet())
+        || (stops != null && stops.length != rewards.length)
         || decisions.length != rewards.length * space.size()
         || rewards.length > explorer.capacity()) {
       throw new IllegalArgumentException(
@@ -130,7 +145,9 @@ final class PopulationStrategy implements SearchStrategy {
       }
       Architecture architecture = Architecture.of(values);
       space.require(architecture);
-      members.add(new Member(architecture, rewards[i]));
+      members.add(
+          new Member(
+              architecture, rewards[i], stops == null ? Member.NOT_STOPPED : (int) stops[i]));
     }
     population = List.copyOf(members);
     version = snapshot.version();

@@ -1,8 +1,10 @@
 package org.actornas.controller.strategy;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.work.Report;
 
 /**
  * The evaluated architectures that a strategy learns from in one update.
@@ -17,13 +19,15 @@ import org.actornas.protocol.architecture.Architecture;
  * @param gradients the gradient of each architecture's loss with respect to the DARTS choice
  *     weights. Each gradient is empty unless the strategy {@linkplain
  *     StrategyName#learnsFromGradients learns from gradients}
+ * @param reports the program's report on each architecture; empty with shared weights
  */
 public record Results(
     List<Architecture> architectures,
     List<Double> rewards,
     List<Double> advantages,
     Optional<OffPolicy> offPolicy,
-    List<List<Double>> gradients) {
+    List<List<Double>> gradients,
+    List<Report> reports) {
 
   /**
    * The probabilities of the architectures under the older policy that sampled them.
@@ -42,14 +46,32 @@ public record Results(
     rewards = List.copyOf(rewards);
     advantages = List.copyOf(advantages);
     gradients = List.copyOf(gradients);
+    reports = List.copyOf(reports);
   }
 
-  /** Results without gradients. */
+  /** Results without gradients and reports. */
   public Results(
       List<Architecture> architectures,
       List<Double> rewards,
       List<Double> advantages,
       Optional<OffPolicy> offPolicy) {
-    this(architectures, rewards, advantages, offPolicy, List.of());
+    this(architectures, rewards, advantages, offPolicy, List.of(), List.of());
+  }
+
+  /** The results of an earlier search by program, for a strategy with a population. */
+  public static Results reported(List<Architecture> architectures, List<Report> reports) {
+    return new Results(
+        architectures,
+        reports.stream().map(Report::reward).toList(),
+        Collections.nCopies(reports.size(), 0.0),
+        Optional.empty(),
+        List.of(),
+        reports);
+  }
+
+  Member member(int index) {
+    return reports.isEmpty()
+        ? Member.of(architectures.get(index), rewards.get(index))
+        : Member.of(architectures.get(index), reports.get(index));
   }
 }

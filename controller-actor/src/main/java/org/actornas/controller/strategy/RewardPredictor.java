@@ -86,7 +86,7 @@ final class RewardPredictor {
             result -> {
               double rank = 0;
               for (Member other : results) {
-                rank += (1 + Integer.signum(Float.compare(result.reward(), other.reward()))) / 2.0;
+                rank += (1 + Integer.signum(Member.WORST_FIRST.compare(result, other))) / 2.0;
               }
               return NORMAL.inverseCumulativeProbability(rank / results.size());
             })

@@ -65,6 +65,9 @@ public interface SearchStrategy extends AutoCloseable {
    */
   List<SampledArchitecture> propose(long firstCounter, int count);
 
+  /** Returns an architecture with the probabilities that it would have as a proposal. */
+  SampledArchitecture describe(Architecture architecture);
+
   /**
    * Returns the final candidates of a search: the architectures that the strategy expects to be
    * best. Some of them may never have been evaluated.

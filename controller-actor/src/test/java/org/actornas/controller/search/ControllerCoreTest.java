@@ -194,7 +194,8 @@ class ControllerCoreTest {
     assertThat(ended().how())
         .isEqualTo(
             new SearchEnd.Failed(
-                "workers failed 3 times (nas.workers.max-attempts) at task 0 (train-shared); the last time: device lost"));
+                "workers failed 3 times (nas.workers.max-attempts) at task 0 (train-shared); the"
+                    + " last time: device lost"));
     assertThat(worker.next()).isEqualTo(new WorkerProtocol.SearchEnded());
     assertThat(news).containsExactly(new ControllerAction.Finish<>());
   }
@@ -336,7 +337,8 @@ class ControllerCoreTest {
 
     assertThat(((SearchEnd.Failed) ended().how()).reason())
         .startsWith(
-            "no worker made progress for 50 s, which is nas.workers.lease-timeout = 10 s times nas.workers.stall-timeouts = 5. 2 tasks are open; workers: ")
+            "no worker made progress for 50 s, which is nas.workers.lease-timeout = 10 s times"
+                + " nas.workers.stall-timeouts = 5. 2 tasks are open; workers: ")
         .contains("w1");
   }
 
@@ -805,9 +807,11 @@ class ControllerCoreTest {
             new ControllerSettings.TextSizes(1000, 10, 2000),
             new LeaseDesk.Rules(
                 "corpus-1", TIMEOUT, Integer.MAX_VALUE, MAX_ATTEMPTS, STALL_TIMEOUTS),
-            new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE)),
+            new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),
+            Optional.empty()),
         ++term,
         saved,
+        List.of(),
         new SearchLog(() -> NOPLogger.NOP_LOGGER),
         now);
   }

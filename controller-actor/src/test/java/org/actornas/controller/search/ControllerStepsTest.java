@@ -21,19 +21,19 @@ class ControllerStepsTest {
   private final Baseline none = Baseline.empty(0.75);
 
   private static ControllerSteps steps(Schedule schedule) {
-    return new ControllerSteps(new Rewards(80, 0.5f), new Asynchrony(schedule, 2, 5, 1.5));
+    return new ControllerSteps(new Rewards(80, 0.5f, 1), new Asynchrony(schedule, 2, 5, 1.5));
   }
 
   @Test
   void a_reward_is_the_scale_over_the_perplexity_plus_the_weighted_entropy() {
-    assertThat(new Rewards(80, 0.5f).of(160, 3)).isEqualTo(0.5 + 1.5);
-    assertThat(new Rewards(80, 0).of(160, 3)).isEqualTo(0.5);
+    assertThat(new Rewards(80, 0.5f, 1).of(160, 3)).isEqualTo(0.5 + 1.5);
+    assertThat(new Rewards(80, 0, 1).of(160, 3)).isEqualTo(0.5);
   }
 
   @Test
   void for_an_infinite_or_nan_perplexity_the_reward_is_the_entropy_term() {
-    assertThat(new Rewards(80, 0.5f).of(Double.NaN, 3)).isEqualTo(1.5);
-    assertThat(new Rewards(80, 0.5f).of(Double.POSITIVE_INFINITY, 3)).isEqualTo(1.5);
+    assertThat(new Rewards(80, 0.5f, 1).of(Double.NaN, 3)).isEqualTo(1.5);
+    assertThat(new Rewards(80, 0.5f, 1).of(Double.POSITIVE_INFINITY, 3)).isEqualTo(1.5);
   }
 
   @Test

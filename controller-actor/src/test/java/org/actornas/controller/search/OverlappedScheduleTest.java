@@ -155,7 +155,7 @@ class OverlappedScheduleTest {
           search.step();
         }
         SearchState restored = search(2, 2, seed).state;
-        restored.restore(search.state.snapshot());
+        restored.restore(search.state.snapshot(), List.of());
         Phase phase = search.state.phase();
 
         ScriptedSearch after = search.with(restored, seed).play();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.policy.PolicyUpdate;
@@ -95,7 +96,10 @@ class PolicyScheduleTest {
   @Test
   void the_entropy_adds_to_the_reward_with_its_weight() {
     ScriptedSearch search =
-        new ScriptedSearch(new SearchState(ScriptedSearch.settings(0), false, 0.25f, 1000, 10), 1)
+        new ScriptedSearch(
+                new SearchState(
+                    ScriptedSearch.settings(0), false, 0.25f, 1000, 10, Optional.empty()),
+                1)
             .play();
 
     assertThat(search.history)

@@ -63,9 +63,11 @@ class ProgramSearchTest {
             0,
             new ControllerSettings.TextSizes(0, 1, 0),
             new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
-            new Checkpoints(Duration.ofDays(1), Duration.ofDays(2))),
+            new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
+            Optional.empty()),
         1,
         saved,
+        List.of(),
         new SearchLog(() -> NOPLogger.NOP_LOGGER),
         0);
   }

@@ -59,7 +59,7 @@ class RetrainingTest {
 
     search.finish(trainings.get(1));
     SearchState restored = ScriptedSearch.state(settings, false);
-    restored.restore(search.snapshot());
+    restored.restore(search.snapshot(), List.of());
     EvaluatedArchitecture line = search.history.get(search.history.size() - 1);
 
     assertThat(trainings).hasSize(2).hasOnlyElementsOfType(Task.ScratchTraining.class);

@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
@@ -67,7 +68,7 @@ public final class ScriptedSearch {
   }
 
   static SearchState state(SearchSettings settings, boolean usesMemory) {
-    return new SearchState(settings, usesMemory, 0, 1000, 10);
+    return new SearchState(settings, usesMemory, 0, 1000, 10, Optional.empty());
   }
 
   static SearchSettings settings(int lag) {

@@ -178,7 +178,7 @@ class SearchStateTest {
     assertThat(state.best().orElseThrow().architecture())
         .isEqualTo(races.get(1).architectures().get(1));
     SearchState restored = ScriptedSearch.state(0, false);
-    restored.restore(state.snapshot());
+    restored.restore(state.snapshot(), List.of());
     assertThat(restored.openTasks()).containsExactly(races.get(0), races.get(2));
   }
 
@@ -279,7 +279,7 @@ class SearchStateTest {
       search.step();
       SearchState restored = ScriptedSearch.state(lag, usesMemory);
 
-      restored.restore(search.state.snapshot());
+      restored.restore(search.state.snapshot(), List.of());
 
       assertThat(restored.snapshot()).isEqualTo(search.state.snapshot());
       assertThat(restored.next()).isEqualTo(search.state.next());
@@ -299,7 +299,7 @@ class SearchStateTest {
     SearchState longer =
         ScriptedSearch.state(ScriptedSearch.settings(EPOCHS + 2, asynchrony), true);
 
-    longer.restore(ended.state.snapshot());
+    longer.restore(ended.state.snapshot(), List.of());
     ScriptedSearch extended = ended.with(longer, 1).play();
 
     assertThat(extended.epochs)

@@ -244,7 +244,8 @@ class SearchStrategyTest {
                 List.of(earned),
                 List.of(baseline.advantage(earned)),
                 Optional.empty(),
-                List.of(gradients(proposed.get(0)))),
+                List.of(gradients(proposed.get(0))),
+                List.of()),
             all.subList(Math.max(0, all.size() - 20), all.size()));
         all.addAll(proposed);
       }

@@ -199,13 +199,15 @@ public record SearchConfig(
    *     EvaluationKind#COMMAND}
    * @param compareFromStep the step at which early stopping first compares an architecture with the
    *     others. A value of 0 disables early stopping
+   * @param repeats how often a program evaluates each architecture; 0 for whenever it is proposed
    */
   public record Evaluation(
       EvaluationKind kind,
       int batch,
       int splitStreams,
       ProgramSettings program,
-      int compareFromStep) {
+      int compareFromStep,
+      int repeats) {
     /** Whether a program evaluates the architectures. */
     public boolean isByProgram() {
       return kind != EvaluationKind.SHARED;

@@ -284,7 +284,8 @@ final class SearchKeys {
                       choice(
                           "evaluation.working-directory", ProgramSettings.WorkingDirectory.class),
                       flag("evaluation.link-paths"))),
-              whole("evaluation.compare-from-step", 0)),
+              whole("evaluation.compare-from-step", 0),
+              whole("evaluation.repeats", 0, 1000)),
           SCRATCH,
           record(
               SearchConfig.Study.class,

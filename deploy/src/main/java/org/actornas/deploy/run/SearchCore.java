@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.actornas.analysis.drawing.CellImage;
 import org.actornas.buffer.MemoryBuffer;
@@ -18,8 +19,10 @@ import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.controller.RunRecorder;
 import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.recorder.SavedSearch;
+import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
@@ -46,6 +49,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
    *
    * @param storage the files of the run; the recorder closes them
    * @param saved the last checkpoint without its weights; empty for a new search
+   * @param history a program's evaluations up to the checkpoint; empty with shared weights
    * @param policy the strategy's learned state, restored from the checkpoint or an earlier run. It
    *     is empty if the strategy starts untrained
    * @param buffer the content of the memory buffer, from the checkpoint or from an earlier run
@@ -56,6 +60,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
   public record Resources(
       RunStorage storage,
       Optional<SavedSearch> saved,
+      List<EvaluatedArchitecture> history,
       Optional<PolicySnapshot> policy,
       BufferSnapshot buffer,
       SharedWeights weights,
@@ -98,6 +103,9 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
         return new Resources(
             storage,
             saved.map(SavedSearch::withoutWeights),
+            parts.config().evaluation().isByProgram()
+                ? HistoryFile.read(run.resolve("history.jsonl"), parts.config().space()).lines()
+                : List.of(),
             saved.isPresent() ? saved.map(SavedSearch::policy) : WarmStart.policy(parts.config()),
             saved.isPresent() ? saved.get().buffer() : WarmStart.buffer(parts.config()),
             parts.weights(saved.map(SavedSearch::weights)),
@@ -163,6 +171,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
                 parts.controllerSettings(),
                 resources.storage().fence().term(),
                 saved.map(SavedSearch::search),
+                resources.history(),
                 partners,
                 System::nanoTime),
             "controller",

@@ -210,7 +210,12 @@ public final class SearchParts {
             config.workers().mostTrainingAtOnce(),
             config.workers().recovery().maxAttempts(),
             config.workers().recovery().stallTimeouts()),
-        config.checkpoints());
+        config.checkpoints(),
+        config.evaluation().isByProgram() && config.evaluation().repeats() > 0
+            ? Optional.of(
+                new ControllerSettings.Distinct(
+                    config.space(), config.evaluation().repeats(), random()))
+            : Optional.empty());
   }
 
   /**

@@ -177,7 +177,8 @@ final class Targets {
             true,
             0,
             100_000,
-            10);
+            10,
+            Optional.empty());
     var unused = search.apply(new SearchEvent.TrainingSampled(CELLS));
     Path manifest;
     try (RunStorage storage = open(run)) {

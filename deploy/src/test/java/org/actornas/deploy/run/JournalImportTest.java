@@ -83,7 +83,7 @@ class JournalImportTest {
     // 3 epochs of 20 minibatches and 15 steps, and 10 + 10 + 4 cells for the buffer
     assertThat(saved.search().point().nextArchitecture()).isEqualTo(129);
     var state = parts(run).controllerSettings().newSearch();
-    state.restore(saved.search());
+    state.restore(saved.search(), List.of());
     assertThat(state.epoch()).isEqualTo(4);
     assertThat(state.baseline().value()).isEqualTo(3.603357);
   }

@@ -3,6 +3,7 @@ package org.actornas.deploy.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.Asynchrony;
 import org.actornas.controller.search.ControllerSettings;
@@ -54,7 +55,8 @@ record SearchPlan(ControllerSettings settings) {
                 STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(
                 Duration.ofNanos(1 + world.below(2 * World.TIMEOUT)),
-                Duration.ofNanos(World.TIMEOUT * (1 + world.below(5))))));
+                Duration.ofNanos(World.TIMEOUT * (1 + world.below(5)))),
+            Optional.empty()));
   }
 
   private static Asynchrony asynchrony(World world) {
@@ -73,7 +75,7 @@ record SearchPlan(ControllerSettings settings) {
   /** Restores the search from a checkpoint. */
   SearchState restored(SearchSnapshot saved) {
     SearchState state = settings.newSearch();
-    state.restore(saved);
+    state.restore(saved, List.of());
     return state;
   }
 

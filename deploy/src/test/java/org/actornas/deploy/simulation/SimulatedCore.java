@@ -104,6 +104,7 @@ final class SimulatedCore {
             plan.settings(),
             term,
             saved.map(Checkpoint::search),
+            List.of(),
             new SearchLog(() -> NOPLogger.NOP_LOGGER),
             world.now());
     tick();

@@ -76,7 +76,8 @@ final class StepwiseSearch implements AutoCloseable {
           0,
           new ControllerSettings.TextSizes(1000, 10, 2000),
           new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), 1, 1, 1),
-          new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)));
+          new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
+          Optional.empty());
 
   private final RunStorage storage;
   private final List<Optional<SearchSnapshot>> saves;
@@ -128,6 +129,7 @@ final class StepwiseSearch implements AutoCloseable {
             SETTINGS,
             storage.fence().term(),
             saved.map(SavedSearch::search),
+            List.of(),
             new SearchLog(() -> NOPLogger.NOP_LOGGER),
             now);
   }

@@ -28,8 +28,12 @@ public enum LogEvent implements Labelled {
       "All epochs are done, the candidates are scored and the best cell is written."
           + " `perplexity` is the perplexity of the best candidate on the whole validation split,"
           + " and `architecture` lists that candidate's decisions. If a program evaluates the"
-          + " architectures, there is no `perplexity`, `reward` is the highest reward, and"
+          + " architectures, there is no `perplexity`, `reward` is the reward of the best, and"
           + " `choices` has the names and values of its choices as JSON text."),
+  SPACE_EXHAUSTED(
+      Level.INFO,
+      List.of("architectures", "epoch"),
+      "A program has evaluated all `architectures` of the search space, so the search ends."),
   RESULT_POOR(
       Level.WARN,
       List.of("perplexity", "unigram_perplexity", "vocabulary", "remedy"),

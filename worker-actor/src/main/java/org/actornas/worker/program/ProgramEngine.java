@@ -43,7 +43,7 @@ public final class ProgramEngine implements Engine {
     for (Architecture architecture : work.architectures()) {
       boolean isOnly = work.architectures().size() == 1;
       String evaluation = work.minibatch() + (isOnly ? "" : "/" + reports.size());
-      RungListener rungs = new RungListener(isOnly ? firstRung : 0, listener);
+      RungListener rungs = new RungListener(reports.isEmpty() ? firstRung : 0, listener);
       String choices = json.apply(architecture);
       Report result = program.run(evaluation, choices, rungs);
       if (result.hasFailed()) {

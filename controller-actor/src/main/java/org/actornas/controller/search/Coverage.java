@@ -1,0 +1,71 @@
+package org.actornas.controller.search;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.strategy.UntriedProposals;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.Untried;
+
+/**
+ * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
+ * counts as tried as soon as it is sampled.
+ */
+final class Coverage {
+  private final Optional<ControllerSettings.Distinct> settings;
+  private Optional<Untried> untried;
+
+  Coverage(Optional<ControllerSettings.Distinct> settings) {
+    this.settings = settings;
+    this.untried = settings.map(distinct -> new Untried(distinct.space()));
+  }
+
+  void tried(List<Architecture> architectures) {
+    untried.ifPresent(left -> architectures.forEach(left::remove));
+  }
+
+  /**
+   * Marks what a resumed search has tried. If the search had no success, or nothing left to try,
+   * its failed architectures get a new chance, because the user may have removed the cause.
+   *
+   * @param running the architectures of the steps that have no result yet
+   */
+  void restore(List<EvaluatedArchitecture> history, List<Architecture> running) {
+    List<Architecture> succeeded =
+        history.stream()
+            .filter(EvaluatedArchitecture::succeeded)
+            .map(EvaluatedArchitecture::architecture)
+            .toList();
+    tried(history.stream().map(EvaluatedArchitecture::architecture).toList());
+    if (succeeded.isEmpty() || (isComplete() && running.isEmpty())) {
+      untried = settings.map(distinct -> new Untried(distinct.space()));
+      tried(succeeded);
+    }
+    tried(running);
+  }
+
+  /** Whether the whole search space has been tried. */
+  boolean isComplete() {
+    return untried.filter(Untried::isEmpty).isPresent();
+  }
+
+  /** The number of architectures that have been tried. */
+  int size() {
+    return untried.map(Untried::tried).orElse(0);
+  }
+
+  /** The source of the next step's architectures; empty if the strategy may repeat itself. */
+  Optional<UntriedProposals> proposals() {
+    return untried.map(left -> new UntriedProposals(left, settings.orElseThrow().random()));
+  }
+
+  /** How often a step evaluates each of its architectures. */
+  int repeats() {
+    return settings.map(ControllerSettings.Distinct::repeats).orElse(1);
+  }
+
+  /** Lists each element once for each repeat. */
+  <T> List<T> repeated(List<T> elements) {
+    return elements.stream().flatMap(one -> Collections.nCopies(repeats(), one).stream()).toList();
+  }
+}

@@ -1,0 +1,65 @@
+package org.actornas.controller.strategy;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.Untried;
+import org.actornas.protocol.random.CounterRandom;
+
+/**
+ * Gets untried architectures from any strategy. If the strategy proposes a tried one, it is asked
+ * again. If it insists, a neighbour of its proposals is taken, and as a last resort the first
+ * untried architecture of the space.
+ *
+ * @param untried is only read. It must not change during a call
+ */
+public record UntriedProposals(Untried untried, CounterRandom random) {
+  private static final int PROPOSALS = 16;
+
+  /** The largest number of mutations between a proposal and its neighbour. */
+  private static final int DISTANCE = 8;
+
+  /** The counters of further proposals differ by this number, which no search reaches by itself. */
+  private static final long FURTHER = 1L << 48;
+
+  /** Returns {@code count} different architectures, or all untried ones if there are fewer. */
+  public List<SampledArchitecture> from(SearchStrategy strategy, long firstCounter, int count) {
+    Set<Architecture> chosen = new HashSet<>();
+    Predicate<Architecture> isNew = one -> untried.contains(one) && !chosen.contains(one);
+    long left = untried.stream().limit(count).count();
+    List<SampledArchitecture> samples = new ArrayList<>();
+    for (int i = 0; i < left; i++) {
+      samples.add(one(strategy, firstCounter + i, isNew));
+      chosen.add(samples.get(i).architecture());
+    }
+    return samples;
+  }
+
+  private SampledArchitecture one(
+      SearchStrategy strategy, long counter, Predicate<Architecture> isNew) {
+    List<Architecture> tried = new ArrayList<>();
+    for (int i = 0; i < PROPOSALS; i++) {
+      SampledArchitecture proposal = strategy.propose(counter + i * FURTHER, 1).get(0);
+      if (isNew.test(proposal.architecture())) {
+        return proposal;
+      }
+      tried.add(proposal.architecture());
+    }
+    RandomGenerator draws =
+        random.at(CounterRandom.Purpose.ARCHITECTURE, counter + PROPOSALS * FURTHER);
+    for (int distance = 1; distance <= DISTANCE; distance++) {
+      tried.replaceAll(one -> untried.space().mutate(one, draws));
+      for (Architecture neighbour : tried) {
+        if (isNew.test(neighbour)) {
+          return strategy.describe(neighbour);
+        }
+      }
+    }
+    return strategy.describe(untried.stream().filter(isNew).findFirst().orElseThrow());
+  }
+}
