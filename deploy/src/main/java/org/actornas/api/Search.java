@@ -54,7 +54,7 @@ public final class Search implements AutoCloseable {
     return new SearchResult(
         summary.run().folder(),
         summary.run().complete(),
-        summary.ranked().stream()
+        summary.trials().ranked().stream()
             .map(ranked -> EventQueue.evaluated(ranked.choices(), ranked.report()))
             .toList());
   }

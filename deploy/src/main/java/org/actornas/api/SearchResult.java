@@ -11,7 +11,8 @@ import java.util.Optional;
  *     report} can read
  * @param isComplete false if the search was stopped. Start a new search in the same folder to
  *     resume
- * @param ranked the ten best architectures, the best first
+ * @param ranked the ten best architectures, the best first. Repeats count by their mean, and an
+ *     architecture that was stopped early comes after all complete ones
  */
 public record SearchResult(Path folder, boolean isComplete, List<Event.Evaluated> ranked) {
   public SearchResult {

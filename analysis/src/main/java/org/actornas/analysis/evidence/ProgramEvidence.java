@@ -3,6 +3,7 @@ package org.actornas.analysis.evidence;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -18,8 +19,8 @@ public record ProgramEvidence(
     List<EpochDecisions> decisions)
     implements SearchEvidence {
 
-  /** An architecture and what the program reported about it. */
-  public record Evaluation(Architecture architecture, Report report) {}
+  /** An architecture of a controller step, and what the program reported about it. */
+  public record Evaluation(long step, Architecture architecture, Report report) {}
 
   /**
    * Per-decision statistics of the architectures sampled in one epoch.
@@ -39,17 +40,30 @@ public record ProgramEvidence(
     return new ProgramEvidence(run.named(name), space, evaluations, decisions);
   }
 
+  /** Ranks the architectures of the given evaluations. */
+  public static Ranking ranking(List<Evaluation> evaluations) {
+    Ranking ranking = new Ranking();
+    evaluations.forEach(one -> ranking.add(one.step(), one.architecture(), one.report()));
+    return ranking;
+  }
+
   /**
-   * Returns the running maximum of the rewards, with one value per evaluation. The values are
-   * negative infinity until an evaluation succeeds.
+   * Returns the reward of the best architecture after each evaluation. The values are negative
+   * infinity until an evaluation is complete. A repeat can lower them.
    */
   public double[] bestSoFar() {
+    Ranking ranking = new Ranking();
     double[] best = new double[evaluations.size()];
-    double highest = Double.NEGATIVE_INFINITY;
     for (int i = 0; i < best.length; i++) {
-      double reward = evaluations.get(i).report().reward();
-      highest = Double.isNaN(reward) ? highest : Math.max(highest, reward);
-      best[i] = highest;
+      Evaluation next = evaluations.get(i);
+      var unused = ranking.add(next.step(), next.architecture(), next.report());
+      best[i] =
+          ranking
+              .best()
+              .map(Ranking.Entry::report)
+              .filter(Report::isComplete)
+              .map(Report::reward)
+              .orElse(Double.NEGATIVE_INFINITY);
     }
     return best;
   }

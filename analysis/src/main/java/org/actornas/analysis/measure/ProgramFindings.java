@@ -7,10 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.work.Report;
 
 /**
  * The findings on runs in which a program evaluated the architectures. Strategies are compared by
@@ -76,13 +79,19 @@ public record ProgramFindings(
                 most));
       }
     }
-    failures(runs).ifPresent(verdict::add);
+    count(runs, Report::hasFailed, "The program failed in %d of %d evaluations.")
+        .ifPresent(verdict::add);
+    count(
+            runs,
+            Report::isPartial,
+            "%d of %d evaluations were stopped early. They rank below the complete ones.")
+        .ifPresent(verdict::add);
     return new ProgramFindings(best(runs), verdict, budgets, comparisons);
   }
 
   /**
-   * Returns a run's best reward after the given number of evaluations, or negative infinity if all
-   * failed.
+   * Returns a run's best reward after the given number of evaluations, or negative infinity if none
+   * is complete.
    */
   public static double bestOf(ProgramEvidence run, int evaluations) {
     return run.bestSoFar()[evaluations - 1];
@@ -94,15 +103,26 @@ public record ProgramFindings(
         .max(Comparator.comparingDouble(run -> bestOf(run, run.evaluations().size())))
         .filter(run -> Double.isFinite(bestOf(run, run.evaluations().size())))
         .map(ProgramFindings::found)
-        .orElse("The program failed in all evaluations.");
+        .orElse(
+            runs.stream()
+                    .flatMap(run -> run.evaluations().stream())
+                    .allMatch(one -> one.report().hasFailed())
+                ? "The program failed in all evaluations."
+                : "No evaluation ran to its end.");
   }
 
   private static String found(ProgramEvidence best) {
-    double[] soFar = best.bestSoFar();
-    double reward = soFar[soFar.length - 1];
-    int found = (int) IntStream.range(0, soFar.length).filter(i -> soFar[i] < reward).count() + 1;
+    List<ProgramEvidence.Evaluation> all = best.evaluations();
+    Ranking.Entry entry = ProgramEvidence.ranking(all).best().orElseThrow();
+    long before =
+        all.stream().takeWhile(one -> !one.architecture().equals(entry.architecture())).count();
     return "The best architecture has a reward of %s. The strategy %s with seed %d found it after %d of %d evaluations."
-        .formatted(NumberText.fourDigits(reward), best.label(), best.seed(), found, soFar.length);
+        .formatted(
+            NumberText.fourDigits(entry.report().reward()),
+            best.label(),
+            best.seed(),
+            before + 1,
+            all.size());
   }
 
   private static Map<String, Comparison> comparisons(
@@ -171,15 +191,15 @@ public record ProgramFindings(
                             : ""));
   }
 
-  private static Optional<String> failures(List<ProgramEvidence> runs) {
-    int all = runs.stream().mapToInt(run -> run.evaluations().size()).sum();
-    long failed =
+  /** Says how many of all evaluations are of a kind; empty if none is. */
+  private static Optional<String> count(
+      List<ProgramEvidence> runs, Predicate<Report> kind, String sentence) {
+    List<Report> all =
         runs.stream()
             .flatMap(run -> run.evaluations().stream())
-            .filter(evaluation -> Double.isNaN(evaluation.report().reward()))
-            .count();
-    return failed == 0
-        ? Optional.empty()
-        : Optional.of("The program failed in %d of %d evaluations.".formatted(failed, all));
+            .map(ProgramEvidence.Evaluation::report)
+            .toList();
+    long count = all.stream().filter(kind).count();
+    return count == 0 ? Optional.empty() : Optional.of(sentence.formatted(count, all.size()));
   }
 }

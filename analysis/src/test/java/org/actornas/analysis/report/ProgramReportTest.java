@@ -40,11 +40,16 @@ class ProgramReportTest {
   private static ProgramEvidence run(String strategy, long seed, double highest) {
     List<Evaluation> evaluations = new ArrayList<>();
     evaluations.add(
-        new Evaluation(Architecture.of(0, 0), new Report(Double.NaN, List.of(), "exit code 1")));
+        new Evaluation(
+            evaluations.size(),
+            Architecture.of(0, 0),
+            new Report(Double.NaN, List.of(), "exit code 1")));
     for (int units = 0; units < 8; units++) {
       evaluations.add(
           new Evaluation(
-              Architecture.of(1, units), Report.of(highest * (units + 1) / 8, List.of())));
+              evaluations.size(),
+              Architecture.of(1, units),
+              Report.of(highest * (units + 1) / 8, List.of())));
     }
     return new ProgramEvidence(
         new SearchEvidence.Run(

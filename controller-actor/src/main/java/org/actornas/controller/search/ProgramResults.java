@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.work.Ranking;
 
 /** The {@link Ranking} of the lines of a history that have a program's report. Not thread-safe. */
@@ -31,6 +33,13 @@ public final class ProgramResults {
 
   public Ranking ranking() {
     return ranking;
+  }
+
+  /** Whether each architecture of the space has been evaluated. */
+  public boolean covers(SearchSpace space) {
+    Untried untried = new Untried(space);
+    firstLines.keySet().forEach(untried::remove);
+    return untried.isEmpty();
   }
 
   /** The best architectures, each as one line with the mean of its reports. */

@@ -194,8 +194,7 @@ class ControllerCoreTest {
     assertThat(ended().how())
         .isEqualTo(
             new SearchEnd.Failed(
-                "workers failed 3 times (nas.workers.max-attempts) at task 0 (train-shared); the"
-                    + " last time: device lost"));
+                "workers failed 3 times (nas.workers.max-attempts) at task 0 (train-shared); the last time: device lost"));
     assertThat(worker.next()).isEqualTo(new WorkerProtocol.SearchEnded());
     assertThat(news).containsExactly(new ControllerAction.Finish<>());
   }
@@ -337,8 +336,7 @@ class ControllerCoreTest {
 
     assertThat(((SearchEnd.Failed) ended().how()).reason())
         .startsWith(
-            "no worker made progress for 50 s, which is nas.workers.lease-timeout = 10 s times"
-                + " nas.workers.stall-timeouts = 5. 2 tasks are open; workers: ")
+            "no worker made progress for 50 s, which is nas.workers.lease-timeout = 10 s times nas.workers.stall-timeouts = 5. 2 tasks are open; workers: ")
         .contains("w1");
   }
 

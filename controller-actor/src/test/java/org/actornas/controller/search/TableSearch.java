@@ -50,6 +50,7 @@ final class TableSearch {
     this.space = space;
     this.strategy = strategy;
     this.rewards = rewards;
+    this.core = start();
   }
 
   /** Starts or resumes the search, and runs it to its end. */
@@ -59,7 +60,7 @@ final class TableSearch {
 
   /** Starts or resumes the search, and saves it as soon as the history has that many lines. */
   TableSearch play(int lines) {
-    core = new ControllerCore<>(settings(), 1, saved, history, new SearchLog(() -> NOPLogger.NOP_LOGGER), 0);
+    core = start();
     running.clear();
     act();
     for (int worker = 0; worker < workers; worker++) {
@@ -73,9 +74,15 @@ final class TableSearch {
     return this;
   }
 
+  private ControllerCore<Integer> start() {
+    return new ControllerCore<>(
+        settings(), 1, saved, history, new SearchLog(() -> NOPLogger.NOP_LOGGER), 0);
+  }
+
   private ControllerSettings settings() {
     return new ControllerSettings(
-        SmallSchedule.of(epochCount, 1, steps, perStep, new SearchSettings.Candidates(1, 1, 0)).byProgram(),
+        SmallSchedule.of(epochCount, 1, steps, perStep, new SearchSettings.Candidates(1, 1, 0))
+            .byProgram(),
         false,
         0,
         new ControllerSettings.TextSizes(0, 1, 0),
@@ -87,14 +94,17 @@ final class TableSearch {
   }
 
   private void advance(Running program) {
-    Report report = Report.of(program.rewards().get(program.rung()), List.of()).promoted(program.rung());
+    Report report =
+        Report.of(program.rewards().get(program.rung()), List.of()).promoted(program.rung());
     List<Report> reports = new ArrayList<>(List.of(report));
     if (program.rung() < program.rewards().size() - 1) {
       isStopped = false;
-      core.onRung(program.lease().id(), "w" + program.worker(), program.rung(), report, program.worker());
+      core.onRung(
+          program.lease().id(), "w" + program.worker(), program.rung(), report, program.worker());
       act();
       if (!isStopped) {
-        running.add(new Running(program.worker(), program.lease(), program.rewards(), program.rung() + 1));
+        running.add(
+            new Running(program.worker(), program.lease(), program.rewards(), program.rung() + 1));
         return;
       }
       reports.set(0, report.asLast());
@@ -104,7 +114,8 @@ final class TableSearch {
           .map(rewards)
           .forEach(curve -> reports.add(Report.of(curve.get(curve.size() - 1), List.of())));
     }
-    core.onDone(program.lease().id(), "w" + program.worker(), Outcome.Evaluated.byProgram(reports), 0);
+    core.onDone(
+        program.lease().id(), "w" + program.worker(), Outcome.Evaluated.byProgram(reports), 0);
     act();
     request(program.worker());
   }

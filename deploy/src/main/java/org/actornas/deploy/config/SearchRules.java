@@ -44,34 +44,29 @@ final class SearchRules {
         "evaluation.kind",
         (List<String> command, EvaluationKind kind) ->
             command.isEmpty() == (kind != EvaluationKind.COMMAND),
-        "does not fit nas.evaluation.kind = %s: set a command only with kind = command, which"
-            + " requires one");
+        "does not fit nas.evaluation.kind = %s: set a command only with kind = command, which requires one");
     keys.compare(
         "search-space.decisions",
         "evaluation.kind",
         (List<Decision> decisions, EvaluationKind kind) -> decisions.isEmpty() || !kind.hasCorpus(),
-        "does not fit nas.evaluation.kind = %s, which is for recurrent cells. Set it to command,"
-            + " with a program that evaluates these decisions");
+        "does not fit nas.evaluation.kind = %s, which is for recurrent cells. Set it to command, with a program that evaluates these decisions");
     keys.compare(
         "run.strategy",
         "evaluation.kind",
         (StrategyName strategy, EvaluationKind kind) ->
             strategy != StrategyName.JAVA || kind == EvaluationKind.JAVA,
-        "does not fit nas.evaluation.kind = %s: only a Java program that runs the search itself can"
-            + " bring a strategy");
+        "does not fit nas.evaluation.kind = %s: only a Java program that runs the search itself can bring a strategy");
     keys.compare(
         "run.strategy",
         "evaluation.kind",
         (StrategyName strategy, EvaluationKind kind) ->
             !strategy.learnsFromGradients() || kind == EvaluationKind.SHARED,
-        "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared"
-            + " weights give");
+        "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared weights give");
     keys.compare(
         "evaluation.compare-from-step",
         "policy.architectures-per-step",
         (Integer from, Integer architectures) -> from == 0 || architectures == 1,
-        "expected 0 with nas.policy.architectures-per-step = %s: architectures can be stopped early"
-            + " only if each controller step has one");
+        "expected 0 with nas.policy.architectures-per-step = %s: architectures can be stopped early only if each controller step has one");
     keys.compare(
         "evaluation.repeats",
         "evaluation.kind",
@@ -83,8 +78,7 @@ final class SearchRules {
           "from-scratch.time-budget",
           "evaluation.timeout",
           (Duration budget, Duration timeout) -> budget.compareTo(timeout) < 0,
-          "expected less than nas.evaluation.timeout, which is %s: the timeout would kill each"
-              + " training run");
+          "expected less than nas.evaluation.timeout, which is %s: the timeout would kill each training run");
     }
     if (keys.has("search.schedule", Schedule.OVERLAPPED)) {
       keys.compare(
@@ -111,8 +105,7 @@ final class SearchRules {
         "memory-buffer.reconstruct-from-epoch",
         "memory-buffer.first-epoch",
         (Integer from, Integer first) -> from > first,
-        "expected an epoch after nas.memory-buffer.first-epoch, which is %s: the buffer is empty"
-            + " until its end");
+        "expected an epoch after nas.memory-buffer.first-epoch, which is %s: the buffer is empty until its end");
     keys.compare(
         "checkpoint.max-age",
         "checkpoint.interval",

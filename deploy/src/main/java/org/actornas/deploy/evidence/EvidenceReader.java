@@ -164,7 +164,7 @@ public final class EvidenceReader {
             .flatMap(
                 line ->
                     line.report().stream()
-                        .map(report -> new Evaluation(line.architecture(), report)))
+                        .map(report -> new Evaluation(line.step(), line.architecture(), report)))
             .toList(),
         SampledDecisions.byEpoch(config.space(), history).entrySet().stream()
             .map(

@@ -38,9 +38,6 @@ import org.tensorflow.TensorFlow;
 
 /** Writes a search's final output: the best/ folder and run.json. */
 public final class FinishedRun {
-  /** Number of best architectures in the summary. */
-  private static final int RANKED = 10;
-
   private static final Logger LOG = LoggerFactory.getLogger(FinishedRun.class);
 
   private final String id;
@@ -144,9 +141,7 @@ public final class FinishedRun {
             ended.how() instanceof SearchEnd.Completed,
             fence.run()),
         best,
-        EvaluatedArchitecture.best(candidates, RANKED).stream()
-            .flatMap(line -> line.report().stream().map(report -> ranked(line, report)))
-            .toList(),
+        Summary.Trials.of(candidates, parts.config().space()),
         Summary.Samples.of(
             candidates,
             parts.config().search().candidates().count(),
@@ -162,10 +157,6 @@ public final class FinishedRun {
                         corpus.unknownWords())),
         new Summary.Cost(tokens(ended.effort()), phases(ended, preparing)),
         files(best));
-  }
-
-  private Summary.Ranked ranked(EvaluatedArchitecture line, Report report) {
-    return new Summary.Ranked(parts.config().space().choicesOf(line.architecture()), report);
   }
 
   /** The number of training and evaluation tokens processed. */

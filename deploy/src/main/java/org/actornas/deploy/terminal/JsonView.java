@@ -57,10 +57,17 @@ final class JsonView {
       int distinct,
       int failed,
       double meanReward,
-      List<Ranked> bestArchitectures)
+      List<Ranked> bestArchitectures,
+      int stopped,
+      boolean exhausted)
       implements Found {}
 
-  private record Ranked(Map<String, Object> choices, double reward, Map<String, Double> numbers) {}
+  private record Ranked(
+      Map<String, Object> choices,
+      double reward,
+      Map<String, Double> numbers,
+      int evaluations,
+      boolean stopped) {}
 
   private record Perplexities(
       @Nullable String bestCell,
@@ -133,11 +140,18 @@ final class JsonView {
         samples.distinct(),
         samples.infinite(),
         samples.results().mean(),
-        summary.ranked().stream()
+        summary.trials().ranked().stream()
             .map(
                 one ->
-                    new Ranked(one.choices(), one.report().reward(), one.report().numbersByName()))
-            .toList());
+                    new Ranked(
+                        one.choices(),
+                        one.report().reward(),
+                        one.report().numbersByName(),
+                        one.evaluations(),
+                        one.report().stopped()))
+            .toList(),
+        summary.trials().stopped(),
+        summary.trials().exhausted());
   }
 
   private static Found perplexities(Summary summary, CorpusEvidence corpus) {

@@ -2,29 +2,34 @@ package org.actornas.deploy.terminal;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
+import org.actornas.controller.search.ProgramResults;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Quality;
+import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
 
 /**
  * The result of a search. A perplexity that was not measured is NaN.
  *
  * @param best the best architecture; empty if none was evaluated
- * @param ranked the top architectures without duplicates, best first. The list is empty unless a
- *     program evaluates the architectures
+ * @param trials what a program's evaluations have found; {@link Trials#NONE} with shared weights
  * @param samples the statistics of the cells that were sampled at the end. If a program evaluates
  *     the architectures, the statistics cover all of them
  * @param corpus the corpus details; empty if a program evaluates the architectures
@@ -33,7 +38,7 @@ import org.actornas.protocol.work.Report;
 public record Summary(
     Run run,
     Optional<EvaluatedArchitecture> best,
-    List<Ranked> ranked,
+    Trials trials,
     Samples samples,
     Optional<CorpusEvidence> corpus,
     Cost cost,
@@ -71,16 +76,59 @@ public record Summary(
    * An architecture that a program has evaluated.
    *
    * @param choices the choices keyed by decision name
+   * @param report the mean of the evaluations that count
+   * @param evaluations the number of its evaluations
+   * @param counted how many of them count. The others failed or were stopped early
    */
-  public record Ranked(Map<String, Object> choices, Report report) {
+  public record Ranked(Map<String, Object> choices, Report report, int evaluations, int counted) {
     public Ranked {
       choices = Collections.unmodifiableMap(new LinkedHashMap<>(choices));
     }
   }
 
   /**
+   * The evaluations of a program.
+   *
+   * @param ranked the top architectures without duplicates, best first
+   * @param stopped the number of evaluations that were stopped early
+   * @param complete the number of architectures with a complete evaluation
+   * @param exhausted whether each architecture of the search space was evaluated
+   */
+  public record Trials(List<Ranked> ranked, int stopped, int complete, boolean exhausted) {
+    public static final Trials NONE = new Trials(List.of(), 0, 0, false);
+
+    /** The number of top architectures. */
+    private static final int RANKED = 10;
+
+    public Trials {
+      ranked = List.copyOf(ranked);
+    }
+
+    public static Trials of(List<EvaluatedArchitecture> history, SearchSpace space) {
+      ProgramResults results = ProgramResults.of(history);
+      return new Trials(
+          results.ranking().best(RANKED).stream()
+              .map(
+                  one ->
+                      new Ranked(
+                          space.choicesOf(one.architecture()),
+                          one.report(),
+                          one.evaluations(),
+                          one.counted()))
+              .toList(),
+          (int)
+              history.stream()
+                  .flatMap(line -> line.report().stream())
+                  .filter(Report::isPartial)
+                  .count(),
+          (int) results.ranking().all().stream().filter(one -> one.report().isComplete()).count(),
+          results.covers(space));
+    }
+  }
+
+  /**
    * Statistics of evaluated architectures. Their results are perplexities on the whole validation
-   * split, or rewards.
+   * split, or the mean rewards of complete evaluations.
    *
    * @param scored the number of architectures that were evaluated
    * @param planned the number of architectures that should have been evaluated
@@ -95,19 +143,18 @@ public record Summary(
     public static Samples of(
         List<EvaluatedArchitecture> candidates, int planned, boolean estimated) {
       Map<Architecture, Double> cells = new HashMap<>();
-      for (EvaluatedArchitecture cell : candidates) {
-        if (cell.report().isEmpty()) {
-          cells.put(cell.architecture(), cell.perplexity());
-        } else { // a program may evaluate an architecture several times; keep the best reward
-          cells.merge(
-              cell.architecture(),
-              cell.reward(),
-              (one, other) -> Double.isNaN(one) || other > one ? other : one);
+      candidates.forEach(cell -> cells.put(cell.architecture(), cell.perplexity()));
+      Set<Architecture> stopped = new HashSet<>();
+      for (Ranking.Entry entry : ProgramResults.of(candidates).ranking().all()) {
+        cells.put(entry.architecture(), entry.report().reward());
+        if (entry.report().isPartial()) {
+          stopped.add(entry.architecture());
         }
       }
       double[] finite =
-          cells.values().stream()
-              .mapToDouble(Double::doubleValue)
+          cells.entrySet().stream()
+              .filter(cell -> !stopped.contains(cell.getKey()))
+              .mapToDouble(Map.Entry::getValue)
               .filter(Double::isFinite)
               .sorted()
               .toArray();
@@ -115,7 +162,7 @@ public record Summary(
           candidates.size(),
           planned,
           cells.size(),
-          cells.size() - finite.length,
+          cells.size() - stopped.size() - finite.length,
           Results.of(finite),
           estimated);
     }
@@ -139,7 +186,6 @@ public record Summary(
   }
 
   public Summary {
-    ranked = List.copyOf(ranked);
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
   }
 
@@ -157,11 +203,7 @@ public record Summary(
    */
   List<String> doubts() {
     if (corpus.isEmpty()) {
-      return samples.infinite() == 0
-          ? List.of()
-          : List.of(
-              "The program failed for %d of %d architectures. The log says why."
-                  .formatted(samples.infinite(), samples.distinct()));
+      return doubtsOfProgram();
     }
     Optional<String> leftOut =
         samples.infinite() == 0
@@ -179,12 +221,31 @@ public record Summary(
         .toList();
   }
 
+  private List<String> doubtsOfProgram() {
+    List<String> doubts = new ArrayList<>();
+    if (samples.infinite() > 0) {
+      doubts.add(
+          "The program failed for %d of %d architectures. The log says why."
+              .formatted(samples.infinite(), samples.distinct()));
+    }
+    for (Ranked first : trials.ranked().stream().limit(1).toList()) {
+      if (first.report().isPartial()) {
+        doubts.add("No evaluation ran to its end. The best reward is an early one.");
+      } else if (first.counted() < first.evaluations()) {
+        doubts.add(
+            "Only %d of the %d evaluations of the best architecture ran to their end. The others do not count in its mean."
+                .formatted(first.counted(), first.evaluations()));
+      }
+    }
+    return doubts;
+  }
+
   /**
    * The choices of the best architecture keyed by decision name; empty unless a program evaluates
    * the architectures.
    */
   public Map<String, Object> choices() {
-    return ranked.isEmpty() ? Map.of() : ranked.get(0).choices();
+    return trials.ranked().isEmpty() ? Map.of() : trials.ranked().get(0).choices();
   }
 
   double bestPerplexity() {

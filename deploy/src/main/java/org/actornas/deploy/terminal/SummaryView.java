@@ -43,6 +43,7 @@ final class SummaryView {
     } else {
       view.choices();
       view.rewards();
+      view.trials();
     }
     view.doubts();
     view.time();
@@ -70,7 +71,10 @@ final class SummaryView {
   private void choices() {
     title("Best architecture");
     if (summary.choices().isEmpty()) {
-      lines.add("  none: no architecture was evaluated yet");
+      lines.add(
+          summary.samples().scored() == 0
+              ? "  none: no architecture was evaluated yet"
+              : "  none: each evaluation has failed");
     }
     summary
         .choices()
@@ -92,14 +96,39 @@ final class SummaryView {
     lines.add(
         (value("best", NumberText.fourDigits(summary.best().get().reward())) + "  " + numbers)
             .stripTrailing());
+    if (summary.trials().complete() == 0) {
+      return;
+    }
     lines.add(
         value(
-                "mean of %d".formatted(samples.distinct() - samples.infinite()),
+                "mean of %d".formatted(summary.trials().complete()),
                 NumberText.fourDigits(samples.results().mean()))
             + "  "
             + NumberText.fourDigits(samples.results().min())
             + " to "
             + NumberText.fourDigits(samples.results().max()));
+  }
+
+  /** Says what the numbers of {@link #rewards} count, and why the search has ended. */
+  private void trials() {
+    Summary.Trials trials = summary.trials();
+    List<String> notes = new ArrayList<>();
+    trials.ranked().stream()
+        .limit(1)
+        .filter(best -> best.counted() > 1)
+        .forEach(
+            best ->
+                notes.add(
+                    "The best reward is the mean of %d evaluations.".formatted(best.counted())));
+    if (trials.stopped() > 0) {
+      notes.add(
+          "%d of %d evaluations were stopped early. They rank below the complete ones, and the mean leaves them out."
+              .formatted(trials.stopped(), summary.samples().scored()));
+    }
+    if (trials.exhausted()) {
+      notes.add("The search space is exhausted: each of its architectures was evaluated.");
+    }
+    notes.forEach(note -> lines.addAll(WordWrap.lines("  " + note, style.width(), 2)));
   }
 
   private void cell() {

@@ -48,7 +48,7 @@ class ProgramRunTest {
         """
         nas {
           %s
-          evaluation { kind = %s, command = %s, attempts = 1 }
+          evaluation { kind = %s, command = %s, attempts = 1, repeats = 0 }
           search { epochs = 3, controller-steps = 8 }
           memory-buffer { samples-per-epoch = 10, reconstruct-samples = 5 }
         }
@@ -183,8 +183,8 @@ class ProgramRunTest {
         .hasContent("{\"layers\":2,\"units\":16}");
     assertThat(run.resolve("evaluations").resolve("0").resolve("stdout.txt")).exists();
     assertThat(summary.path("best_architectures").path(0).toString())
-        .isEqualTo(
-            "{\"choices\":{\"layers\":2,\"units\":16},\"reward\":2.0,\"numbers\":{\"seconds\":0.5}}");
+        .startsWith(
+            "{\"choices\":{\"layers\":2,\"units\":16},\"reward\":2.0,\"numbers\":{\"seconds\":0.5},");
     assertThat(ended.err()).contains("search-started").doesNotContain("corpus", "perplexity");
     assertThat(SmallSearch.plain("ls", folder.toString()).out()).contains("reward 2");
     assertThat(SmallSearch.plain("show", run.toString()).out())

@@ -55,7 +55,7 @@ class SummaryViewTest {
     return new Summary(
         new Summary.Run("a", "enas-memory", 7, 15, samples == 100, RUN),
         best,
-        List.of(),
+        Summary.Trials.NONE,
         samples == 0
             ? Summary.Samples.of(List.of(), 100, false)
             : new Summary.Samples(
@@ -108,10 +108,16 @@ class SummaryViewTest {
         new Summary(
             new Summary.Run("a", "enas", 7, 10, true, RUN),
             Optional.of(reported(-0.25)),
-            List.of(
-                new Summary.Ranked(
-                    new TreeMap<>(Map.of("layers", 2, "units", 16)),
-                    reported(-0.25).report().orElseThrow())),
+            new Summary.Trials(
+                List.of(
+                    new Summary.Ranked(
+                        new TreeMap<>(Map.of("layers", 2, "units", 16)),
+                        reported(-0.25).report().orElseThrow(),
+                        1,
+                        1)),
+                0,
+                1,
+                false),
             Summary.Samples.of(List.of(reported(-0.25), reported(Double.NaN)), 0, false),
             Optional.empty(),
             new Summary.Cost(0, Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9))),
@@ -142,7 +148,8 @@ class SummaryViewTest {
             "'best_choices':{'layers':2,'units':16},'best_reward':-0.25,"
                 + "'best_numbers':{'loss':0.25},'evaluations':2,'distinct':2,'failed':1,"
                 + "'mean_reward':-0.25,'best_architectures':[{'choices':{'layers':2,'units':16},"
-                + "'reward':-0.25,'numbers':{'loss':0.25}}]")
+                + "'reward':-0.25,'numbers':{'loss':0.25},'evaluations':1,'stopped':false}],"
+                + "'stopped':0,'exhausted':false")
         .doesNotContain("perplexity");
   }
 
@@ -162,7 +169,7 @@ class SummaryViewTest {
         new Summary(
             new Summary.Run("b", "enas", 1, 3, false, Path.of("my runs/b")),
             Optional.empty(),
-            List.of(),
+            Summary.Trials.NONE,
             Summary.Samples.of(List.of(), 100, false),
             Optional.of(TEXT),
             new Summary.Cost(0, PHASES),
@@ -261,7 +268,7 @@ class SummaryViewTest {
         new Summary(
             new Summary.Run("a", "enas-memory", 123_456_789, 150, true, RUN),
             best(1e39, DERIVATION),
-            List.of(),
+            Summary.Trials.NONE,
             Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7, false),
             Optional.of(TEXT),
             new Summary.Cost(12_345_678, PHASES),
@@ -276,7 +283,7 @@ class SummaryViewTest {
         new Summary(
             new Summary.Run("a", "enas", 7, 15, true, RUN),
             best,
-            List.of(),
+            Summary.Trials.NONE,
             samples,
             Optional.of(TEXT),
             new Summary.Cost(12, PHASES),

@@ -1,0 +1,194 @@
+package org.actornas.controller.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.actornas.controller.policy.EntropyUse;
+import org.actornas.controller.policy.PolicySettings;
+import org.actornas.controller.policy.ReconstructionForm;
+import org.actornas.controller.strategy.Explorer;
+import org.actornas.controller.strategy.Member;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.SearchSpace.Condition;
+import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.work.Report;
+import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Duplicates, repeats and early results in a search by program. */
+class DistinctSearchTest {
+  /** It has (1 + 2 * 4) * 3 = 27 architectures. */
+  private static final SearchSpace SPACE =
+      new SearchSpace(
+          List.of(
+              new Decision("layers", List.of(0, 1, 2)),
+              new Decision("units", List.of(1, 2, 3, 4), List.of(new Condition(0, Set.of(1, 2)))),
+              new Decision("rate", List.of(1, 2, 3))));
+
+  private static List<Double> sum(Architecture architecture) {
+    return List.of((double) IntStream.of(architecture.decisions()).sum());
+  }
+
+  private static SearchStrategy open(StrategyName name) {
+    return SearchStrategy.open(
+        name,
+        new PolicySettings(
+            8,
+            1,
+            10,
+            0.1f,
+            0.5f,
+            new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
+            new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0)),
+        SPACE,
+        new CounterRandom(1),
+        SessionSettings.singleThreaded());
+  }
+
+  private static TableSearch random(Function<Architecture, List<Double>> rewards) {
+    return new TableSearch(SPACE, open(StrategyName.RANDOM), rewards);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"DARTS", "JAVA"})
+  void each_strategy_evaluates_each_architecture_once_and_then_ends(StrategyName name) {
+    try (SearchStrategy strategy = open(name)) {
+      TableSearch search = new TableSearch(SPACE, strategy, DistinctSearchTest::sum);
+      search.workers = 8;
+
+      assertThat(search.play().architectures()).hasSize(27).doesNotHaveDuplicates();
+      assertThat(search.architectures()).allSatisfy(SPACE::require);
+      assertThat(search.epochs).hasSize(3);
+      assertThat(search.best().architecture()).isEqualTo(Architecture.of(2, 3, 2));
+    }
+  }
+
+  @Test
+  void a_strategy_that_insists_gets_the_neighbours_of_its_proposal_first() {
+    Architecture favourite = Architecture.of(2, 2, 1);
+    Explorer stubborn =
+        new Explorer() {
+          @Override
+          public int capacity() {
+            return 0;
+          }
+
+          @Override
+          public Function<RandomGenerator, Architecture> explore(List<Member> population) {
+            return random -> favourite;
+          }
+        };
+    TableSearch search =
+        new TableSearch(
+            SPACE,
+            SearchStrategy.of(SPACE, new CounterRandom(1), stubborn),
+            DistinctSearchTest::sum);
+    search.perStep = 4;
+
+    assertThat(search.play().architectures()).hasSize(27).doesNotHaveDuplicates();
+    assertThat(search.architectures().subList(0, 4))
+        .startsWith(favourite)
+        .allMatch(one -> one.distance(favourite) <= 2);
+  }
+
+  @Test
+  void a_resumed_search_repeats_neither_finished_nor_running_architectures() {
+    TableSearch search = random(DistinctSearchTest::sum);
+    search.workers = 3;
+    search.play(13);
+
+    assertThat(search.play().architectures()).hasSize(27).doesNotHaveDuplicates();
+    search.epochCount = 20;
+    assertThat(search.play().history).hasSize(27);
+    assertThat(search.epochs).hasSize(3);
+    assertThat(search.best().reward()).isEqualTo(7);
+  }
+
+  @Test
+  void a_resumed_search_with_nothing_left_tries_its_failed_architectures_again() {
+    Set<Integer> broken = new HashSet<>(Set.of(2));
+    TableSearch search =
+        random(one -> broken.contains(one.decision(0)) ? List.of(Double.NaN) : sum(one));
+    assertThat(search.play().best().reward()).isEqualTo(6);
+
+    broken.clear();
+
+    assertThat(search.play().history).hasSize(27 + 12);
+    assertThat(search.best().reward()).isEqualTo(7);
+  }
+
+  @Test
+  void without_a_number_of_repeats_the_strategy_may_repeat_itself() {
+    TableSearch search = random(DistinctSearchTest::sum);
+    search.repeats = 0;
+
+    assertThat(search.play().history).hasSize(100);
+  }
+
+  @Test
+  void repeats_count_by_their_mean_for_the_best_and_for_the_strategy() {
+    Architecture lucky = Architecture.of(0, 0, 0);
+    Iterator<Double> luck = List.of(9.0, 0.0, 3.0).iterator();
+    TableSearch search = random(one -> one.equals(lucky) ? List.of(luck.next()) : sum(one));
+    search.repeats = 3;
+    search.perStep = 2;
+
+    assertThat(search.play().history).hasSize(3 * 27);
+    assertThat(search.best().reward()).isEqualTo(7);
+    List<Double> learned = new ArrayList<>();
+    search.learned.stream()
+        .filter(results -> results.architectures().contains(lucky))
+        .forEach(
+            results -> learned.add(results.rewards().get(results.architectures().indexOf(lucky))));
+    assertThat(learned).containsExactly(4.0);
+  }
+
+  @Test
+  void a_stopped_architecture_is_not_repeated_and_does_not_win_by_its_early_reward() {
+    // each architecture overfits: its early reward is above all final ones
+    TableSearch search = random(one -> List.of(100 + sum(one).get(0), sum(one).get(0)));
+    search.repeats = 2;
+    search.play(11);
+    search.play();
+
+    List<Report> reports = search.history.stream().flatMap(line -> line.report().stream()).toList();
+    long stopped = reports.stream().filter(Report::stopped).count();
+    assertThat(stopped).isPositive();
+    assertThat(reports).hasSize((int) (stopped + 2 * (27 - stopped)));
+    assertThat(search.best().reward()).isEqualTo(7);
+    assertThat(Metric.BEST_REWARD.of(search.epochs.get(2))).isEqualTo(7.0);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EVOLUTION", "DIFFERENTIAL_EVOLUTION", "PREDICTOR"})
+  void a_population_prefers_complete_results_also_after_a_checkpoint(StrategyName name) {
+    try (SearchStrategy strategy = open(name);
+        SearchStrategy restored = open(name)) {
+      TableSearch search =
+          new TableSearch(SPACE, strategy, one -> List.of(100 + sum(one).get(0), sum(one).get(0)));
+      search.epochCount = 2;
+      search.play();
+      restored.restore(strategy.snapshot());
+
+      assertThat(search.history).anyMatch(line -> line.report().orElseThrow().stopped());
+      assertThat(sum(restored.best(0, 1).get(0).architecture()))
+          .containsExactly(search.best().reward());
+      assertThat(restored.snapshot().variables()).containsKey("stops");
+    }
+  }
+}
