@@ -27,12 +27,13 @@ class SearchTest {
 
   @TempDir private Path runs;
 
-  /** Returns a builder for a search with 2 epochs of 5 evaluations. */
+  /** Returns a builder for a search with 2 epochs of 5 evaluations, which may be duplicates. */
   private SearchBuilder builder(String run, Evaluator evaluator) {
     return new SearchBuilder(evaluator, LAYERS, UNITS)
         .epochs(2, 5)
         .strategy("random")
         .set("evaluation.attempts", 1)
+        .set("evaluation.repeats", 0)
         .folder(runs.resolve(run));
   }
 

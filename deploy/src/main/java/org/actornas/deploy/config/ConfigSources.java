@@ -309,6 +309,7 @@ public final class ConfigSources {
       settings
           .flatMap(ConfigLimits::exceededBy)
           .ifPresent(excess -> problems.add(new ConfigProblem(DECISIONS, "", place, excess)));
+      problems.addAll(settings.isEmpty() ? List.of() : SampleLimits.exceededBy(merged));
     }
     if (!problems.isEmpty()) {
       throw new InvalidConfigException(problems, reader.warnings());
