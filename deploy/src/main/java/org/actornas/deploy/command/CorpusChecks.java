@@ -54,9 +54,7 @@ final class CorpusChecks {
       }
       throw new CommandException(
           ExitCode.CORPUS,
-          ("the preset %s needs --data FOLDER: its corpus, Penn Treebank, is licensed and does not"
-               + " ship. Any text file, or any folder with train.txt, valid.txt and test.txt, will"
-               + " do.")
+          "the preset %s needs --data FOLDER: its corpus, Penn Treebank, is licensed and does not ship. Any text file, or any folder with train.txt, valid.txt and test.txt, will do."
               .formatted(preset.group(1)),
           e);
     }

@@ -2,6 +2,7 @@ package org.actornas.deploy.command;
 
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.worker.corpus.Corpus;
 
 /**
  * Estimates the memory that a search needs on CPUs. The constants are fitted to the peak RSS of
@@ -49,6 +50,6 @@ final class MemoryEstimate {
     // The store needs room for two copies of the weights, because replaced blocks stay in the
     // heap for a while. Each worker holds two: the pulled blocks and the model's variables.
     double floats = weights * (2 + 2.0 * workers) + step * workers;
-    return (long) (FIXED + Float.BYTES * (floats + tokens));
+    return (long) (FIXED + Float.BYTES * floats) + Corpus.BYTES_TO_READ_A_TOKEN * tokens;
   }
 }

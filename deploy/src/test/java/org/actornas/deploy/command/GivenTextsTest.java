@@ -98,6 +98,15 @@ class GivenTextsTest {
     assertThat(read.out().strip()).as(read.err()).isEqualTo("1 0 3");
   }
 
+  @Test
+  void a_syntax_error_in_a_cell_is_one_line_that_names_its_place() throws IOException {
+    Files.writeString(folder.resolve("architecture.json"), "{\n  \"nodes\": 2,\n}");
+
+    Ended read = nas("export --format=ints @/architecture.json");
+
+    assertThat(read.err()).hasLineCount(1).contains("not JSON: line 3: Unexpected character");
+  }
+
   /** Runs a command in which {@code @} stands for the folder. */
   private Ended nas(String command) {
     return SmallSearch.plain(command.replace("@", folder.toString()).split(" +"));

@@ -38,6 +38,15 @@ class MemoryEstimateTest {
         .isCloseTo(measured, within(0.2 * measured));
   }
 
+  /** The measured values are the peak RSS of short searches, on a folder and on one file. */
+  @ParameterizedTest
+  @CsvSource({"1124", "1209"})
+  void the_estimate_for_100_million_tokens_covers_the_measured_memory(double measured)
+      throws Exception {
+    assertThat(MemoryEstimate.bytes(settings("demo"), 2000, 100_000_000) / MIB)
+        .isBetween(measured, 1.2 * measured);
+  }
+
   @Test
   void every_worker_needs_the_same_additional_memory() throws Exception {
     long one = MemoryEstimate.bytes(settings("paper"), 10_000, 0);

@@ -100,7 +100,7 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
     try {
       file = MAPPER.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new InvalidArchitectureException("not JSON: " + e.getMessage(), e);
+      throw new InvalidArchitectureException("not JSON: " + fault(e), e);
     }
     int[] decisions =
         StreamSupport.stream(file.path("decisions").spliterator(), false)
@@ -118,6 +118,16 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
                 : NodeForm.HIGHWAY);
     read.requireSame(file);
     return read;
+  }
+
+  /** Describes a syntax error and its place, without the parser's remarks on its own settings. */
+  private static String fault(JsonProcessingException e) {
+    String fault =
+        e.getOriginalMessage()
+            .replaceFirst("(?s)(: enable `| \\((start marker|for \\w+ starting)).*", "");
+    return e.getLocation() == null
+        ? fault
+        : "line %d: %s".formatted(e.getLocation().getLineNr(), fault);
   }
 
   /**

@@ -13,8 +13,7 @@ public enum Remedy {
       "lower nas.from-scratch.learning-rate.initial or nas.from-scratch.initial-range"),
   SHORT_TRAINING("raise nas.from-scratch.epochs"),
   SMALL_VOCABULARY(
-      "raise nas.corpus.vocabulary.max-size, or use training text that resembles the other splits"
-          + " (a text without spaces between its words needs nas.corpus.tokens = characters)");
+      "raise nas.corpus.vocabulary.max-size, or use training text that resembles the other splits (a text without spaces between its words needs nas.corpus.tokens = characters)");
 
   private final String text;
 

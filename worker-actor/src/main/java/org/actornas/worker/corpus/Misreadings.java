@@ -37,12 +37,10 @@ final class Misreadings {
                   : "To read only the text, make each line a JSON object, the first one too.");
     } else if (!lines.isEmpty() && isTableHeader(lines.get(0))) {
       doubt =
-          "looks like a table (CSV or TSV), but all its columns are read as text. Save only the"
-              + " column of the text.";
+          "looks like a table (CSV or TSV), but all its columns are read as text. Save only the column of the text.";
     } else if (MARKUP.matcher(start).lookingAt()) {
       doubt =
-          "looks like HTML, XML, RTF or PDF, and its markup is read as text. Save it as plain"
-              + " text.";
+          "looks like HTML, XML, RTF or PDF, and its markup is read as text. Save it as plain text.";
     } else if (start.startsWith(LFS_POINTER)) {
       doubt = "is a pointer of Git LFS, not the text. Run git lfs pull.";
     } else if (reading.tokens() == Tokens.ASCII_WORDS && LONE_RETURN.matcher(start).find()) {
@@ -81,8 +79,7 @@ final class Misreadings {
         ? Optional.empty()
         : Optional.of(
             text.name()
-                + " has few spaces, as Chinese, Japanese and Thai have, so whole phrases count as"
-                + " words. Make its characters the tokens with --set corpus.tokens=characters.");
+                + " has few spaces, as Chinese, Japanese and Thai have, so whole phrases count as words. Make its characters the tokens with --set corpus.tokens=characters.");
   }
 
   /** The weight of a character in the length of a word. Scripts without spaces weigh more. */

@@ -28,9 +28,12 @@ record NumberedText(
   static final class Builder {
     private static final int LONGEST_ARRAY = Integer.MAX_VALUE - 8;
 
+    /** Leaves room for the words and for the garbage collector. */
+    private static final int HEAP_PER_TOKEN = Corpus.BYTES_TO_READ_A_TOKEN + 2;
+
     private final String name;
     private final long mostTokens =
-        Math.min(LONGEST_ARRAY, Runtime.getRuntime().maxMemory() / Corpus.BYTES_TO_READ_A_TOKEN);
+        Math.min(LONGEST_ARRAY, Runtime.getRuntime().maxMemory() / HEAP_PER_TOKEN);
     private final Map<String, Integer> known = new LinkedHashMap<>();
     private final PackedNumbers numbers = new PackedNumbers();
     private int[] firstLines = new int[1];

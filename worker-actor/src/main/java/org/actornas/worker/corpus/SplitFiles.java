@@ -33,8 +33,7 @@ final class SplitFiles {
     if (!Files.exists(path)) {
       throw new CorpusException(
           path
-              + " does not exist. A corpus is a text file, or a folder with train.txt, valid.txt"
-              + " and test.txt.");
+              + " does not exist. A corpus is a text file, or a folder with train.txt, valid.txt and test.txt.");
     }
     List<Path> files = Files.isDirectory(path) ? inFolder(path) : List.of(path);
     for (Path file : files) {

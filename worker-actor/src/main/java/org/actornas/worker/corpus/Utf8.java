@@ -70,8 +70,8 @@ public final class Utf8 {
       CharBuffer characters = CharBuffer.allocate(line.length());
       if (StandardCharsets.UTF_8.newDecoder().decode(left, characters, true).isError()) {
         String latin1 =
-            "is not UTF-8: line %d has the byte 0x%02X after %d bytes. If it is Latin-1, %s"
-                .formatted(number, left.get(), left.position() - 1, conversion("LATIN1"));
+            "is not UTF-8: line %d has the byte 0x%02X after %d bytes. If it is Latin-1 or Windows-1252, %s"
+                .formatted(number, left.get(), left.position() - 1, conversion("WINDOWS-1252"));
         return Optional.of(format(start).orElse(latin1));
       } else if (line.indexOf(0) >= 0) {
         return Optional.of(

@@ -151,8 +151,7 @@ class CorpusFolderTest {
         .isInstanceOf(CorpusException.class)
         .hasMessage(
             nowhere
-                + " does not exist. A corpus is a text file, or a folder with train.txt, valid.txt"
-                + " and test.txt.");
+                + " does not exist. A corpus is a text file, or a folder with train.txt, valid.txt and test.txt.");
   }
 
   @Test
@@ -164,8 +163,7 @@ class CorpusFolderTest {
         .hasMessageStartingWith(
             "folder "
                 + folder
-                + " has no valid split (such as valid.txt) and no test split (such as test.txt)."
-                + " It has train.txt, valid.parquet.")
+                + " has no valid split (such as valid.txt) and no test split (such as test.txt). It has train.txt, valid.parquet.")
         .hasMessageEndingWith("If you give one file as --data, nas splits it.");
   }
 
@@ -177,8 +175,7 @@ class CorpusFolderTest {
     assertRejected(
         "folder "
             + folder
-            + " has valid.txt and ptb.valid.txt for the valid split. Keep only one of them, or join"
-            + " them into valid.txt.");
+            + " has valid.txt and ptb.valid.txt for the valid split. Keep only one of them, or join them into valid.txt.");
   }
 
   @ParameterizedTest
@@ -221,7 +218,7 @@ class CorpusFolderTest {
     }
 
     assertRejected(
-        "%s is not UTF-8: line 2 has the byte 0x%s after 2 bytes. If it is Latin-1, convert it: iconv -f LATIN1 -t UTF-8 OLD > NEW."
+        "%s is not UTF-8: line 2 has the byte 0x%s after 2 bytes. If it is Latin-1 or Windows-1252, convert it: iconv -f WINDOWS-1252 -t UTF-8 OLD > NEW."
             .formatted(file("valid.txt"), hex.substring(0, 2)));
   }
 
@@ -244,8 +241,7 @@ class CorpusFolderTest {
   @ParameterizedTest
   @CsvSource({
     "1F8B0800, 'is compressed by gzip, but is incomplete or damaged. Copy it again.'",
-    "FFFE610062, 'begins as UTF-16, but is incomplete or continues in another encoding. Save it as"
-        + " UTF-8.'",
+    "FFFE610062, 'begins as UTF-16, but is incomplete or continues in another encoding. Save it as UTF-8.'",
     "5041523115000015, is a Parquet file. Save it as JSON Lines.",
     "504B030414000000, is compressed by zip. Unpack it.",
     "FD377A585A00, is compressed by xz. Unpack it.",
