@@ -47,6 +47,7 @@ class FuzzTest {
     targets =
         List.of(
             Targets.wire(kit.system()),
+            Targets.text(room("text")),
             Targets.history(room("history")),
             Targets.epochs(room("epochs")),
             Targets.weightsLog(room("weights-log")),

@@ -3,8 +3,10 @@ package org.actornas.deploy.fuzz;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.NotSerializableException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
@@ -56,6 +59,9 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.weights.block.StalenessScaling;
+import org.actornas.worker.corpus.CorpusException;
+import org.actornas.worker.corpus.CorpusFolder;
+import org.actornas.worker.corpus.Reading;
 
 /** The fuzz targets: code that reads bytes from a socket or a disk. */
 final class Targets {
@@ -141,6 +147,29 @@ final class Targets {
           Files.write(folder.resolve(name), bytes);
           var unused = JournalWeights.read(folder, shape, initial, new StalenessScaling(0.5), 8);
         });
+  }
+
+  /** Returns the target that reads one text, as words and as characters. */
+  static Target text(Path folder) throws IOException {
+    String lines = "the caf\u00E9 opens\r\n\u6211\u4EEC go\n".repeat(20);
+    byte[] records =
+        "{\"id\": [1], \"text\": \"a \\u00e9\"}\n".repeat(40).getBytes(StandardCharsets.UTF_8);
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream gzip = new GZIPOutputStream(packed)) {
+      gzip.write(records);
+    }
+    return new Target(
+        "a text",
+        List.of(
+            new Target.Sample("CHARACTERS", lines.getBytes(StandardCharsets.UTF_8)),
+            new Target.Sample("ASCII_WORDS", lines.getBytes(StandardCharsets.UTF_16)),
+            new Target.Sample("WORDS", records),
+            new Target.Sample("WORDS", packed.toByteArray())),
+        Set.of(CorpusException.class),
+        (tokens, bytes) ->
+            CorpusFolder.load(
+                Files.write(folder.resolve("book.txt"), bytes),
+                new Reading(5, Reading.Tokens.valueOf(tokens), "text")));
   }
 
   private interface FileReader {
