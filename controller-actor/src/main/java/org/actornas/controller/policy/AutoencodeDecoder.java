@@ -46,12 +46,19 @@ record AutoencodeDecoder(
    *
    * @param finalHidden the state h_D for each of M architectures, [M, H]
    */
-  Operand<TFloat32> logits(Ops tf, DecisionLayout layout, Operand<TFloat32> finalHidden) {
-    Lstm lstm = new Lstm(tf, recurrent.value());
-    Operand<TFloat32> projected =
-        tf.math.add(tf.linalg.matMul(finalHidden, context.value()), bias.value());
-    List<Operand<TFloat32>> hidden =
-        lstm.unroll(Collections.nCopies(layout.decisions() - 1, projected));
+  Operand<TFloat32> logits(
+      Ops tf, Variables variables, DecisionLayout layout, Operand<TFloat32> finalHidden) {
+    int steps = layout.decisions() - 1;
+    List<Operand<TFloat32>> hidden;
+    if (layout.isLong()) {
+      hidden =
+          new FusedLstm(tf, variables, context, recurrent, bias)
+              .hidden(tf.stack(Collections.nCopies(steps, finalHidden)), steps);
+    } else {
+      Operand<TFloat32> projected =
+          tf.math.add(tf.linalg.matMul(finalHidden, context.value()), bias.value());
+      hidden = new Lstm(tf, recurrent.value()).unroll(Collections.nCopies(steps, projected));
+    }
     return OutputLayers.plain(tf, layout, output, outputBias).logits(tf.stack(hidden));
   }
 }

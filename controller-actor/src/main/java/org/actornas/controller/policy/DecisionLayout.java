@@ -18,6 +18,14 @@ record DecisionLayout(SearchSpace space) {
   /** The value added to padding logits, so that their probability is exactly 0. */
   static final float MASKED = -1e9f;
 
+  /** The most decisions for which training unrolls the LSTM. Every recurrent cell has fewer. */
+  static final int MAX_UNROLLED = 128;
+
+  /** Whether training uses a {@link FusedLstm}. */
+  boolean isLong() {
+    return decisions() > MAX_UNROLLED;
+  }
+
   /** The number of decisions, D. */
   int decisions() {
     return space.size();
@@ -47,10 +55,11 @@ record DecisionLayout(SearchSpace space) {
    * padding.
    */
   float[] mask() {
-    float[] mask = new float[decisions() * width()];
+    int width = width();
+    float[] mask = new float[decisions() * width];
     for (int step = 0; step < decisions(); step++) {
-      for (int value = space.choices(step); value < width(); value++) {
-        mask[step * width() + value] = MASKED;
+      for (int value = space.choices(step); value < width; value++) {
+        mask[step * width + value] = MASKED;
       }
     }
     return mask;
@@ -77,11 +86,12 @@ record DecisionLayout(SearchSpace space) {
    */
   int[] inputsOf(int[] decisions, int count) {
     int[] inputs = new int[decisions.length];
+    int firstRow = START + 1;
     for (int step = 1; step < decisions(); step++) {
-      int firstRow = firstRow(step - 1);
       for (int column = 0; column < count; column++) {
         inputs[step * count + column] = firstRow + decisions[(step - 1) * count + column];
       }
+      firstRow += space.choices(step - 1);
     }
     return inputs;
   }

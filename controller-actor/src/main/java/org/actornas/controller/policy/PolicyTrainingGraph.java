@@ -84,7 +84,7 @@ final class PolicyTrainingGraph {
     this.tf = tf;
     this.layout = layout;
     this.settings = settings;
-    TeacherForcing forcing = TeacherForcing.add(tf, layout, settings, policy);
+    TeacherForcing forcing = TeacherForcing.add(tf, layout, settings, variables, policy);
     this.batch = forcing.batch();
     this.advantages =
         tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE)));

@@ -39,7 +39,7 @@ final class ReconstructionGraph {
       PolicyVariables policy) {
     this.tf = tf;
     this.layout = layout;
-    this.forcing = TeacherForcing.add(tf, layout, settings, policy);
+    this.forcing = TeacherForcing.add(tf, layout, settings, variables, policy);
     this.loss =
         layout.decisions() == 1
             ? tf.constant(0f) // with a single decision, there is nothing to reconstruct
@@ -65,7 +65,7 @@ final class ReconstructionGraph {
       case AUTOENCODE -> {
         Operand<TFloat32> logits =
             AutoencodeDecoder.add(variables, layout, settings.hidden())
-                .logits(tf, layout, forcing.hidden().get(steps - 1));
+                .logits(tf, variables, layout, forcing.hidden().get(steps - 1));
         yield losses.negativeLogLikelihood(
             Distributions.of(tf, logits), withoutLast(oneHot), steps - 1);
       }

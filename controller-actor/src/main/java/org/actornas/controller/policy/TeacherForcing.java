@@ -2,6 +2,7 @@ package org.actornas.controller.policy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -15,21 +16,29 @@ import org.tensorflow.types.TInt32;
  * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
-record TeacherForcing(Ops tf, PolicyBatch batch, PolicyVariables policy, OutputLayers layers) {
+record TeacherForcing(
+    Ops tf, PolicyBatch batch, Variables variables, PolicyVariables policy, OutputLayers layers) {
 
   /** Adds a batch and the policy's output layers to the graph. */
   static TeacherForcing add(
-      Ops tf, DecisionLayout layout, PolicySettings settings, PolicyVariables policy) {
+      Ops tf,
+      DecisionLayout layout,
+      PolicySettings settings,
+      Variables variables,
+      PolicyVariables policy) {
     return new TeacherForcing(
         tf,
         PolicyBatch.add(tf, layout),
+        variables,
         policy,
         new OutputLayers(tf, layout, settings, policy.output(), policy.outputBias()));
   }
 
   /** Computes the hidden state of the LSTM at each of the D steps, each [R, H]. */
   List<Operand<TFloat32>> hidden() {
-    return lstm().unroll(projectedInputs());
+    return batch.layout().isLong()
+        ? fused(0, batch.layout().decisions())
+        : lstm().unroll(projectedInputs());
   }
 
   /**
@@ -37,10 +46,23 @@ record TeacherForcing(Ops tf, PolicyBatch batch, PolicyVariables policy, OutputL
    * second step starts from the zero state, as the first step does.
    */
   List<Operand<TFloat32>> restartedHidden() {
+    if (batch.layout().isLong()) {
+      return Stream.concat(fused(0, 1).stream(), fused(1, batch.layout().decisions() - 1).stream())
+          .toList();
+    }
     List<Output<TFloat32>> inputs = projectedInputs();
     List<Operand<TFloat32>> hidden = new ArrayList<>(lstm().unroll(inputs.subList(0, 1)));
     hidden.addAll(lstm().unroll(inputs.subList(1, inputs.size())));
     return hidden;
+  }
+
+  /** Computes the hidden states of some steps, of which the first starts from the zero state. */
+  private List<Operand<TFloat32>> fused(int first, int steps) {
+    Operand<TInt32> rows =
+        tf.slice(
+            batch.inputs(), tf.constant(new int[] {first, 0}), tf.constant(new int[] {steps, -1}));
+    return new FusedLstm(tf, variables, policy.input(), policy.recurrent(), policy.bias())
+        .hidden(tf.gather(policy.embedding().value(), rows, tf.constant(0)), steps);
   }
 
   private Lstm lstm() {
@@ -72,9 +94,10 @@ record TeacherForcing(Ops tf, PolicyBatch batch, PolicyVariables policy, OutputL
     }
     Conditions conditions = new Conditions(tf, layout);
     List<Output<TInt32>> made = tf.unstack(batch.decisions(), (long) layout.decisions()).output();
-    return tf.stack(
-        tf.unstack(logits, (long) layout.decisions()).output().stream()
-            .map(each -> conditions.mask(made, each))
-            .toList());
+    // The masks are computed apart from the logits, so that they add nothing to differentiate.
+    Operand<TFloat32> zero =
+        tf.zerosLike(Distributions.oneHot(tf, made.get(0), layout.width())); // [R, C]
+    return tf.math.add(
+        logits, tf.stack(made.stream().map(unused -> conditions.mask(made, zero)).toList()));
   }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
@@ -40,7 +41,14 @@ final class Variables {
       Placeholder<TFloat32> newValue,
       AssignVariableOp assignment) {}
 
+  /** The gradient of a loss with respect to an input of an operation. */
+  record Flow(Operand<TFloat32> input, Operand<TFloat32> gradient) {}
+
+  private record OwnGradient(
+      Operand<TFloat32> output, Function<Operand<TFloat32>, List<Flow>> backward) {}
+
   private final Ops tf;
+  private final List<OwnGradient> ownGradients = new ArrayList<>();
   private final Map<String, Variable> variables = new LinkedHashMap<>();
 
   Variables(Ops tf) {
@@ -66,16 +74,41 @@ final class Variables {
   }
 
   /**
+   * Lets {@link #gradients} pass through an operation that TensorFlow cannot differentiate.
+   *
+   * @param backward computes the gradients of the operation's inputs from that of its output
+   * @return the output to use instead of the operation's own
+   */
+  Operand<TFloat32> withOwnGradient(
+      Operand<TFloat32> output, Function<Operand<TFloat32>, List<Flow>> backward) {
+    Operand<TFloat32> detached = tf.stopGradient(output);
+    ownGradients.add(new OwnGradient(detached, backward));
+    return detached;
+  }
+
+  /**
    * Adds the gradients of a scalar loss to the graph. The result has only the variables that affect
    * the loss, because TensorFlow rejects the gradient of any other variable.
    */
   Map<Variable, Operand<TFloat32>> gradients(Operand<TFloat32> loss) {
     Set<GraphOperation> upstream = ((Graph) loss.env()).subgraphTo(Set.of(loss));
+    Operand<TFloat32> total = loss;
+    for (int i = ownGradients.size() - 1; i >= 0; i--) {
+      OwnGradient own = ownGradients.get(i);
+      if (upstream.contains(own.output().op())) {
+        for (Flow flow : own.backward().apply(tf.gradients(total, List.of(own.output())).dy(0))) {
+          // The gradient of sum(x * g) with respect to x is g, if g counts as a constant.
+          Operand<TFloat32> product = tf.math.mul(flow.input(), tf.stopGradient(flow.gradient()));
+          Operand<TFloat32> flat = tf.reshape(product, tf.constant(new int[] {-1}));
+          total = tf.math.add(total, tf.reduceSum(flat, tf.constant(0)));
+        }
+      }
+    }
     List<Variable> affecting =
         variables.values().stream().filter(each -> upstream.contains(each.value().op())).toList();
     Map<Variable, Operand<TFloat32>> gradients = new LinkedHashMap<>();
     if (!affecting.isEmpty()) {
-      Gradients all = tf.gradients(loss, affecting.stream().map(Variable::value).toList());
+      Gradients all = tf.gradients(total, affecting.stream().map(Variable::value).toList());
       for (int i = 0; i < affecting.size(); i++) {
         gradients.put(affecting.get(i), all.<TFloat32>dy(i));
       }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
@@ -200,9 +201,17 @@ final class ReferencePolicy {
     int steps = space.size() - 1;
     double loss = 0;
     for (int step = 0; step < steps; step++) {
-      for (int state = step + 1; state <= steps; state++) {
+      int read = step + 1;
+      int[] recalling =
+          steps < DecisionLayout.MAX_UNROLLED
+              ? IntStream.rangeClosed(read, steps).toArray()
+              : IntStream.rangeClosed(1, 16)
+                  .map(i -> i * steps / 16)
+                  .filter(t -> t >= read)
+                  .toArray();
+      for (int state : recalling) {
         double[] q = recalled(step, states.get(state));
-        loss -= Math.log(q[architecture.decision(step)]) / (steps - step);
+        loss -= Math.log(q[architecture.decision(step)]) / recalling.length;
       }
     }
     return loss / steps;
