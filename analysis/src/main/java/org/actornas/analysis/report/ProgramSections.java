@@ -207,7 +207,7 @@ final class ProgramSections {
             .map(
                 effect ->
                     List.of(
-                        space.name(effect.decision()),
+                        space.label(effect.decision()),
                         space.choice(effect.decision(), effect.choice()),
                         PageNumbers.reward(effect.effect()),
                         PageNumbers.reward(effect.low()),
@@ -293,7 +293,7 @@ final class ProgramSections {
             .mapToObj(
                 step ->
                     Series.mean(
-                        space.name(step),
+                        space.label(step),
                         look(step),
                         group.seeds().stream()
                             .flatMap(run -> run.decisions().stream())

@@ -282,6 +282,7 @@ final class SummaryView {
   }
 
   private static String named(String name, Style style) {
-    return "  " + style.dim(name) + " ".repeat(Math.max(1, NAME - name.length()));
+    String shown = Printable.of(name);
+    return "  " + style.dim(shown) + " ".repeat(Math.max(1, NAME - shown.length()));
   }
 }
