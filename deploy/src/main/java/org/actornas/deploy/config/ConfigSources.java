@@ -50,6 +50,10 @@ public final class ConfigSources {
               reference(), ConfigParseOptions.defaults().setOriginDescription("reference.conf"))
           .withOnlyPath("nas");
 
+  /** Each key with its default, also where the default is the value of another key. */
+  private static final Set<Map.Entry<String, ConfigValue>> DEFAULTS =
+      REFERENCE.resolve().entrySet();
+
   /** The top-level groups allowed in a configuration file. */
   private static final Set<String> ROOTS = Set.of("nas", "akka");
 
@@ -356,7 +360,7 @@ public final class ConfigSources {
    */
   private Config typed(Config values) {
     Config typed = values;
-    for (Map.Entry<String, ConfigValue> entry : REFERENCE.entrySet()) {
+    for (Map.Entry<String, ConfigValue> entry : DEFAULTS) {
       String key = entry.getKey();
       ConfigValue value = values.getValue(key);
       if (key.equals(COMMAND) && value.valueType() != ConfigValueType.LIST) {

@@ -3,7 +3,6 @@ package org.actornas.deploy.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueType;
 import java.util.Comparator;
 import java.util.List;
 
@@ -29,7 +28,7 @@ final class ConfigText {
     if (!values.hasPath(path)) {
       return;
     }
-    boolean isGroup = reference.valueType() == ConfigValueType.OBJECT;
+    boolean isGroup = reference instanceof ConfigObject;
     if (isGroup && !text.isEmpty() && !text.toString().endsWith("{\n")) {
       text.append('\n');
     }
