@@ -6,10 +6,13 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.actornas.checkpoint.DamagedFileException;
 
 /**
@@ -58,6 +61,38 @@ public final class GrowingLines<T> {
       snapshot = List.copyOf(values);
     }
     return snapshot;
+  }
+
+  /**
+   * Returns the values of the last complete lines, back to the first one that is not wanted. Reads
+   * only the end of the file.
+   *
+   * @throws DamagedFileException if one of these lines is invalid
+   */
+  List<T> readEnd(Predicate<T> wanted) throws IOException {
+    Deque<T> found = new ArrayDeque<>();
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      long size = channel.size();
+      for (long length = 1 << 16; ; length *= 4) {
+        long start = Math.max(0, size - length);
+        byte[] tail = bytes(channel, start, Math.toIntExact(size - start));
+        String[] lines = new String(tail, StandardCharsets.UTF_8).split("\n", -1);
+        // the last piece is no complete line, and the first may have begun earlier
+        for (int i = lines.length - 2 - found.size(); i >= (start == 0 ? 0 : 1); i--) {
+          T value = parser.apply(lines[i]);
+          if (!wanted.test(value)) {
+            return List.copyOf(found);
+          }
+          found.addFirst(value);
+        }
+        if (start == 0) {
+          return List.copyOf(found);
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      var unused = read(); // throws an exception that has the number of the line
+      throw new DamagedFileException(file, String.valueOf(e.getMessage()), e);
+    }
   }
 
   /** Parses the complete lines in the next chunk. Returns whether there were any. */

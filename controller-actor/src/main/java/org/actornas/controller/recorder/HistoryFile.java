@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
@@ -156,7 +157,16 @@ public final class HistoryFile {
     return new GrowingLines<>(file, line -> parse(line, space));
   }
 
-  private static EvaluatedArchitecture parse(String text, SearchSpace space) {
+  /**
+   * Reads the last lines, back to the first one that is not wanted. This needs no search space, so
+   * the decisions are not checked.
+   */
+  public static List<EvaluatedArchitecture> end(Path file, Predicate<EvaluatedArchitecture> wanted)
+      throws IOException {
+    return new GrowingLines<>(file, line -> parse(line, null)).readEnd(wanted);
+  }
+
+  private static EvaluatedArchitecture parse(String text, @Nullable SearchSpace space) {
     return text.contains("\"numbers\":")
         ? evaluated(read(text, ProgramLine.class), space)
         : evaluated(read(text, CellLine.class), space);
@@ -176,7 +186,7 @@ public final class HistoryFile {
     }
   }
 
-  private static EvaluatedArchitecture evaluated(CellLine line, SearchSpace space) {
+  private static EvaluatedArchitecture evaluated(CellLine line, @Nullable SearchSpace space) {
     // the name of the worker is interned, because a few names occur in up to millions of lines
     return new EvaluatedArchitecture(
         new EvaluatedArchitecture.Position(Phase.labelled(line.stage), line.epoch, line.step),
@@ -187,7 +197,7 @@ public final class HistoryFile {
             line.entropy, line.worker.intern(), line.policyVersion, line.weightsVersion));
   }
 
-  private static EvaluatedArchitecture evaluated(ProgramLine line, SearchSpace space) {
+  private static EvaluatedArchitecture evaluated(ProgramLine line, @Nullable SearchSpace space) {
     return new EvaluatedArchitecture(
         new EvaluatedArchitecture.Position(Phase.labelled(line.stage), line.epoch, line.step),
         chosen(line.decisions, space),
@@ -201,10 +211,14 @@ public final class HistoryFile {
    * Returns the architecture of a line. An inactive decision is stored as null, or as 0 in files
    * from older releases.
    */
-  private static Architecture chosen(List<@Nullable Integer> decisions, SearchSpace space) {
+  private static Architecture chosen(
+      List<@Nullable Integer> decisions, @Nullable SearchSpace space) {
     Architecture architecture =
         architecture(
             decisions.stream().mapToInt(choice -> choice == null ? 0 : choice).toArray(), space);
+    if (space == null) {
+      return architecture;
+    }
     boolean[] active = space.active(architecture.decisions());
     for (int step = 0; step < active.length; step++) {
       if (active[step] && decisions.get(step) == null) {
@@ -214,9 +228,11 @@ public final class HistoryFile {
     return architecture;
   }
 
-  private static Architecture architecture(int[] decisions, SearchSpace space) {
+  private static Architecture architecture(int[] decisions, @Nullable SearchSpace space) {
     Architecture architecture = Architecture.of(decisions);
-    space.require(architecture);
+    if (space != null) {
+      space.require(architecture);
+    }
     return architecture;
   }
 }
