@@ -4,22 +4,25 @@ import static java.util.stream.Collectors.averagingDouble;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.work.Report;
 import org.hipparchus.distribution.continuous.TDistribution;
 import org.hipparchus.stat.StatUtils;
 
 /**
  * Estimates how one choice affects the score of an architecture. The result is only a correlation:
- * the choice can look good because it often occurs together with another choice that is good.
+ * the choice can look good because it often occurs together with another choice that is good. The
+ * effects of a decision are centred: weighted by their numbers of architectures, they cancel out.
  *
  * @param decision the index of the decision in sampling order
  * @param choice the index of the choice within the decision
@@ -38,34 +41,42 @@ public record ChoiceEffect(
 
   /**
    * Computes the effect on the reward for each choice that occurs in enough architectures. The
-   * choice with the highest mean reward comes first. The baseline is the mean reward of all
+   * choice with the strongest evidence comes first. The baseline is the mean reward of all
    * architectures to which the decision applies. Extremely low rewards are clamped. Otherwise, a
    * few training runs that diverged would hide all other effects.
    *
-   * @param rewards the reward of each distinct architecture
+   * <p>An early reward says nothing about the final one, so an architecture that was stopped counts
+   * as the worst complete one. Leaving it out would flatter the choices that are often stopped.
+   *
+   * @param results the result of each distinct architecture. Failed ones are left out
    */
-  public static List<ChoiceEffect> onRewards(SearchSpace space, Map<Architecture, Double> rewards) {
-    List<ChoiceEffect> effects = new ArrayList<>();
-    double lowest = lowestUsual(rewards);
-    for (int step = 0; step < space.size(); step++) {
-      Map<Architecture, Double> active = new LinkedHashMap<>(rewards);
-      active.replaceAll((cell, reward) -> Math.max(reward, lowest));
-      int decision = step;
-      active.keySet().removeIf(cell -> !space.active(cell.decisions())[decision]);
-      double mean = active.values().stream().mapToDouble(Double::doubleValue).average().orElse(0);
-      active.replaceAll((cell, reward) -> reward - mean);
-      effects.addAll(ofDecision(step, space.choices(step), active, difference -> difference));
+  public static List<ChoiceEffect> onRewards(SearchSpace space, List<Ranking.Entry> results) {
+    double[] complete =
+        results.stream()
+            .map(Ranking.Entry::report)
+            .filter(Report::isComplete)
+            .mapToDouble(Report::reward)
+            .toArray();
+    if (complete.length == 0) {
+      return List.of();
     }
-    effects.sort(Comparator.comparingDouble(ChoiceEffect::effect).reversed());
-    return effects;
+    double lowest = Math.max(StatUtils.min(complete), lowestUsual(complete));
+    Map<Architecture, Double> rewards = new LinkedHashMap<>();
+    for (Ranking.Entry result : results) {
+      Report report = result.report();
+      if (!report.hasFailed()) {
+        rewards.put(
+            result.architecture(), report.stopped() ? lowest : Math.max(report.reward(), lowest));
+      }
+    }
+    return effects(space, rewards, difference -> difference);
   }
 
   /**
    * The lower bound for clamping rewards: the lower quartile minus three times the interquartile
    * range. There is no bound if the quartiles are equal.
    */
-  private static double lowestUsual(Map<Architecture, Double> rewards) {
-    double[] values = rewards.values().stream().mapToDouble(Double::doubleValue).toArray();
+  private static double lowestUsual(double[] values) {
     double lower = StatUtils.percentile(values, 25);
     double distance = StatUtils.percentile(values, 75) - lower;
     return distance > 0 ? lower - 3 * distance : Double.NEGATIVE_INFINITY;
@@ -73,7 +84,7 @@ public record ChoiceEffect(
 
   /**
    * Computes the effect on the perplexity for each choice that occurs in enough cells. The choice
-   * with the lowest perplexities comes first. Cells are compared with the mean of their group.
+   * with the strongest evidence comes first. Cells are compared with the mean of their group.
    *
    * @param space the search space of the cells. It must have no conditional decisions
    * @param groups the cells, grouped by when they were evaluated. Perplexities are compared only
@@ -86,70 +97,124 @@ public record ChoiceEffect(
             .collect(
                 groupingBy(
                     Difference::cell, LinkedHashMap::new, averagingDouble(Difference::value)));
-    List<ChoiceEffect> effects = new ArrayList<>();
-    for (int step = 0; step < space.size(); step++) {
-      effects.addAll(ofDecision(step, space.choices(step), differences, Math::expm1));
-    }
-    effects.sort(Comparator.comparingDouble(ChoiceEffect::effect));
-    return effects;
+    return effects(space, differences, Math::expm1);
   }
 
   /**
-   * @param differences each architecture's difference from the mean
-   * @param scale a function that converts a difference to an effect
+   * An effect and its size in half-widths of its interval. The evidence is a float, so that the two
+   * choices of a decision, which mirror each other, have the same.
    */
-  private static List<ChoiceEffect> ofDecision(
-      int step, int choices, Map<Architecture, Double> differences, DoubleUnaryOperator scale) {
-    Tally[] tallies = new Tally[choices];
-    Arrays.setAll(tallies, choice -> new Tally());
-    differences.forEach((cell, difference) -> tallies[cell.decision(step)].add(difference));
-    List<ChoiceEffect> effects = new ArrayList<>();
-    for (int choice = 0; choice < choices; choice++) {
-      if (tallies[choice].count >= ENOUGH && tallies[choice].count < differences.size()) {
-        effects.add(tallies[choice].effect(step, choice, scale));
+  private record Tested(ChoiceEffect effect, float evidence) {}
+
+  /**
+   * @param scores the score of each distinct architecture
+   * @param scale a function that converts a difference of scores to an effect
+   */
+  private static List<ChoiceEffect> effects(
+      SearchSpace space, Map<Architecture, Double> scores, DoubleUnaryOperator scale) {
+    List<Map<Integer, Tally>> tallies =
+        Stream.<Map<Integer, Tally>>generate(TreeMap::new).limit(space.size()).toList();
+    // scores near zero keep the sums of squares exact
+    double origin = scores.values().stream().findFirst().orElse(0.0);
+    scores.forEach(
+        (cell, score) -> {
+          boolean[] active = space.active(cell.decisions());
+          for (int step = 0; step < active.length; step++) {
+            if (active[step]) {
+              tallies.get(step).merge(cell.decision(step), Tally.of(score - origin), Tally::plus);
+            }
+          }
+        });
+    List<Tested> tested = new ArrayList<>();
+    for (int step = 0; step < space.size(); step++) {
+      Tally all = tallies.get(step).values().stream().reduce(new Tally(0, 0, 0), Tally::plus);
+      for (Map.Entry<Integer, Tally> choice : tallies.get(step).entrySet()) {
+        Tally with = choice.getValue();
+        if (with.count >= ENOUGH && all.count - with.count >= 2) {
+          tested.add(test(step, choice.getKey(), with, all.minus(with), scale));
+        }
       }
     }
-    return effects;
+    return tested.stream()
+        .sorted(
+            Comparator.comparingDouble((Tested one) -> -one.evidence)
+                .thenComparingDouble(one -> -(float) Math.abs(one.effect.effect))
+                .thenComparingDouble(one -> -one.effect.effect))
+        .map(Tested::effect)
+        .toList();
   }
 
-  /** Running totals for the cells that share a choice. */
-  private static final class Tally {
-    private int count;
-    private double sum;
-    private double squares;
+  /**
+   * Compares the architectures with a choice and those without it by Welch's test. The distance to
+   * the mean of both is a fixed share of their difference, and so is its interval.
+   */
+  private static Tested test(
+      int decision, int choice, Tally with, Tally without, DoubleUnaryOperator scale) {
+    double share = (double) without.count / (with.count + without.count);
+    double effect = share * (with.mean() - without.mean());
+    double variance = with.varianceOfMean() + without.varianceOfMean();
+    double margin = 0;
+    if (variance > 0) {
+      double part = with.varianceOfMean() / variance;
+      double freedom =
+          1 / (part * part / (with.count - 1) + (1 - part) * (1 - part) / (without.count - 1));
+      margin =
+          share
+              * Math.sqrt(variance)
+              * new TDistribution(freedom).inverseCumulativeProbability(UPPER_QUANTILE);
+    }
+    return new Tested(
+        new ChoiceEffect(
+            decision,
+            choice,
+            with.count,
+            scale.applyAsDouble(effect),
+            scale.applyAsDouble(effect - margin),
+            scale.applyAsDouble(effect + margin)),
+        effect == 0 ? 0 : (float) (Math.abs(effect) / margin));
+  }
 
-    void add(double difference) {
-      count++;
-      sum += difference;
-      squares += difference * difference;
+  /** The totals of some scores. */
+  private record Tally(int count, double sum, double squares) {
+    static Tally of(double score) {
+      return new Tally(1, score, score * score);
     }
 
-    ChoiceEffect effect(int decision, int choice, DoubleUnaryOperator scale) {
-      double mean = sum / count;
-      double variance = Math.max(0, (squares - count * mean * mean) / (count - 1));
-      double margin =
-          new TDistribution(count - 1).inverseCumulativeProbability(UPPER_QUANTILE)
-              * Math.sqrt(variance / count);
-      return new ChoiceEffect(
-          decision,
-          choice,
-          count,
-          scale.applyAsDouble(mean),
-          scale.applyAsDouble(mean - margin),
-          scale.applyAsDouble(mean + margin));
+    Tally plus(Tally other) {
+      return new Tally(count + other.count, sum + other.sum, squares + other.squares);
+    }
+
+    Tally minus(Tally other) {
+      return new Tally(count - other.count, sum - other.sum, squares - other.squares);
+    }
+
+    double mean() {
+      return sum / count;
+    }
+
+    double varianceOfMean() {
+      return Math.max(0, squares - sum * mean()) / (count - 1) / count;
     }
   }
 
   /** A cell's log perplexity minus the mean log perplexity of its group. */
   private record Difference(Architecture cell, double value) {}
 
+  /**
+   * Each cell counts once in the mean of its group, as it does in an effect. A controller repeats
+   * good cells, so the typical cell is worse than the mean of all evaluations.
+   */
   private static Stream<Difference> differences(List<Candidate> group) {
-    List<Difference> logarithms =
+    Map<Architecture, Double> logarithms =
         group.stream()
             .filter(cell -> Double.isFinite(cell.perplexity()))
-            .map(cell -> new Difference(cell.architecture(), Math.log(cell.perplexity())))
-            .toList();
-    double mean = StatUtils.mean(logarithms.stream().mapToDouble(Difference::value).toArray());
-    return logarithms.stream().map(cell -> new Difference(cell.cell(), cell.value() - mean));
+            .collect(
+                groupingBy(
+                    Candidate::architecture,
+                    LinkedHashMap::new,
+                    averagingDouble(cell -> Math.log(cell.perplexity()))));
+    double mean = logarithms.values().stream().collect(averagingDouble(value -> value));
+    return logarithms.entrySet().stream()
+        .map(cell -> new Difference(cell.getKey(), cell.getValue() - mean));
   }
 }

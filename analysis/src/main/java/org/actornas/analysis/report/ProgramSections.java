@@ -1,6 +1,5 @@
 package org.actornas.analysis.report;
 
-import static java.util.stream.Collectors.averagingDouble;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -36,6 +35,7 @@ import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.work.Ranking;
 
 /** Builds the report sections for runs in which a program evaluated the architectures. */
 final class ProgramSections {
@@ -195,15 +195,10 @@ final class ProgramSections {
   }
 
   private Section effects() {
-    Map<Architecture, Double> rewards =
-        succeeded()
-            .collect(
-                groupingBy(
-                    Evaluation::architecture,
-                    LinkedHashMap::new,
-                    averagingDouble(one -> one.report().reward())));
+    Ranking ranking = new Ranking();
+    evaluations.forEach(one -> ranking.add(0, one.architecture(), one.report()));
     List<List<String>> rows =
-        ChoiceEffect.onRewards(space, rewards).stream()
+        ChoiceEffect.onRewards(space, ranking.all()).stream()
             .map(
                 effect ->
                     List.of(
@@ -219,7 +214,7 @@ final class ProgramSections {
             ? new Absent("Too few architectures have been evaluated to tell.")
             : new Table(
                 "effects",
-                "Mean reward of the architectures with this choice, minus the mean of all in which the decision is active, with a 95 % interval. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones.",
+                "Mean reward of the architectures with this choice, minus the mean of all in which the decision is active, with a 95 % interval. The strongest evidence comes first. An architecture that was stopped early counts as the worst complete one. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones.",
                 List.of("Decision", "Choice", "Effect", "Low", "High", "Architectures"),
                 rows);
     return new Section("effects", "Which choices go with high rewards?", List.of(part));

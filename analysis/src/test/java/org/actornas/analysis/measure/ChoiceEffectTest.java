@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,11 @@ import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChoiceEffectTest {
   private final Random random = new Random(1);
@@ -89,7 +95,7 @@ class ChoiceEffectTest {
       rewards.put(Architecture.of(1, 1, seed), 0.9);
     }
 
-    List<ChoiceEffect> effects = ChoiceEffect.onRewards(space, rewards);
+    List<ChoiceEffect> effects = ChoiceEffect.onRewards(space, complete(rewards));
 
     // architectures without layers have no choice of units, so their low rewards do not count for
     // that decision
@@ -112,10 +118,104 @@ class ChoiceEffectTest {
       rewards.put(Architecture.of(1, seed), 0.7);
     }
 
-    assertThat(ChoiceEffect.onRewards(space, rewards))
+    assertThat(ChoiceEffect.onRewards(space, complete(rewards)))
         .extracting(
             ChoiceEffect::choice, effect -> effect.effect() > 0, effect -> effect.high() < 1)
         .containsExactly(tuple(1, true, true), tuple(0, false, true));
+  }
+
+  private static List<Ranking.Entry> complete(Map<Architecture, Double> rewards) {
+    Ranking ranking = new Ranking();
+    rewards.forEach((cell, reward) -> ranking.add(0, cell, Report.of(reward, List.of())));
+    return ranking.all();
+  }
+
+  @Test
+  void a_good_cell_that_the_controller_repeats_does_not_make_all_choices_look_bad() {
+    Architecture favourite = Architecture.of(0, 0, 1, 1, 1, 1, 1);
+    List<List<Candidate>> epochs = new ArrayList<>();
+    for (double level : new double[] {100, 70, 50}) {
+      List<Candidate> cells = new ArrayList<>(epoch(level));
+      cells.addAll(Collections.nCopies(300, new Candidate(favourite, 0.8 * level)));
+      epochs.add(cells);
+    }
+
+    List<ChoiceEffect> effects = ChoiceEffect.of(SPACE, epochs);
+
+    for (int step = 0; step < SPACE.size(); step++) {
+      int decision = step;
+      assertThat(
+              effects.stream()
+                  .filter(effect -> effect.decision() == decision)
+                  .mapToDouble(effect -> effect.cells() * Math.log1p(effect.effect()))
+                  .sum())
+          .isCloseTo(0, within(1e-9));
+    }
+    assertThat(effects)
+        .filteredOn(effect -> effect.decision() > 0)
+        .allMatch(effect -> Math.abs(effect.effect()) < 0.01);
+  }
+
+  @Test
+  void a_sure_harm_comes_before_a_larger_gain_that_may_be_chance() {
+    SearchSpace space = space(3, 3, 100);
+    Map<Architecture, Double> rewards = new HashMap<>();
+    for (int seed = 0; seed < 100; seed++) {
+      for (int first = 0; first < 3; first++) {
+        rewards.put(Architecture.of(first, 0, seed), (first == 2 ? -0.5 : 0) + seed % 2);
+      }
+    }
+    for (int seed = 0; seed < 5; seed++) {
+      rewards.put(Architecture.of(0, 1, seed), seed == 0 ? 8.0 : 0.0);
+    }
+
+    List<ChoiceEffect> effects = ChoiceEffect.onRewards(space, complete(rewards));
+
+    assertThat(effects.get(0)).extracting("decision", "choice").containsExactly(0, 2);
+    assertThat(effects.get(0).high()).isNegative();
+    assertThat(effects.subList(3, effects.size())).anyMatch(effect -> effect.effect() > 1);
+  }
+
+  @Test
+  void the_interval_is_that_of_welchs_test() {
+    Map<Architecture, Double> rewards = new HashMap<>();
+    for (int seed = 0; seed < 5; seed++) {
+      rewards.put(Architecture.of(0, seed), 1e9 + seed);
+      rewards.put(Architecture.of(1, seed), 1e9 + seed + 4);
+    }
+
+    ChoiceEffect effect = ChoiceEffect.onRewards(space(2, 5), complete(rewards)).get(0);
+
+    // the means differ by 4 with a standard error of 1, and t(0.975, 8) is 2.306
+    assertThat(effect.effect()).isEqualTo(2);
+    assertThat(effect.high()).isCloseTo(2 + 2.306 / 2, within(1e-3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {-1000, 0.6, 1000})
+  void a_stopped_architecture_counts_as_the_worst_complete_one(double early) {
+    Ranking ranking = new Ranking();
+    for (int seed = 0; seed < 6; seed++) {
+      ranking.add(0, Architecture.of(0, seed), Report.of(seed % 2 == 0 ? 0.5 : 0.9, List.of()));
+      ranking.add(0, Architecture.of(0, seed), Report.of(early, List.of()).asLast());
+      ranking.add(0, Architecture.of(1, seed), Report.of(early, List.of()).asLast());
+      ranking.add(0, Architecture.of(2, seed), Report.failed("no"));
+    }
+
+    assertThat(ChoiceEffect.onRewards(space(3, 6), ranking.all()))
+        .extracting(ChoiceEffect::choice, effect -> Math.round(1000 * effect.effect()))
+        .containsExactly(tuple(0, 100L), tuple(1, -100L));
+  }
+
+  private static SearchSpace space(int... choices) {
+    return new SearchSpace(
+        IntStream.range(0, choices.length)
+            .mapToObj(
+                step ->
+                    new Decision(
+                        "d" + step,
+                        IntStream.range(0, choices[step]).<Object>mapToObj(i -> i).toList()))
+            .toList());
   }
 
   @Test

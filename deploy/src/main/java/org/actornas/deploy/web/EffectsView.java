@@ -1,16 +1,14 @@
 package org.actornas.deploy.web;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.analysis.measure.ChoiceEffect;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
+import org.actornas.controller.search.ProgramResults;
 import org.actornas.deploy.evidence.RunRecord;
-import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
@@ -33,7 +31,7 @@ record EffectsView(long cells, List<Effect> effects) {
     SearchSpace space = record.config().space();
     List<ChoiceEffect> effects =
         record.isByProgram()
-            ? ChoiceEffect.onRewards(space, rewards(record))
+            ? ChoiceEffect.onRewards(space, ProgramResults.of(record.history()).ranking().all())
             : ChoiceEffect.of(space, perplexities(record));
     return new EffectsView(
         record.history().stream().map(EvaluatedArchitecture::architecture).distinct().count(),
@@ -41,21 +39,10 @@ record EffectsView(long cells, List<Effect> effects) {
             .map(
                 effect ->
                     new Effect(
-                        space.name(effect.decision()),
+                        space.label(effect.decision()),
                         space.choice(effect.decision(), effect.choice()),
                         effect))
             .toList());
-  }
-
-  /** Returns the mean reward of each architecture over the evaluations that succeeded. */
-  private static Map<Architecture, Double> rewards(RunRecord record) {
-    return record.history().stream()
-        .filter(EvaluatedArchitecture::succeeded)
-        .collect(
-            Collectors.groupingBy(
-                EvaluatedArchitecture::architecture,
-                LinkedHashMap::new,
-                Collectors.averagingDouble(EvaluatedArchitecture::reward)));
   }
 
   private static List<List<Candidate>> perplexities(RunRecord record) {
