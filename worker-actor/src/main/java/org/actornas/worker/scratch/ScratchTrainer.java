@@ -163,6 +163,11 @@ public final class ScratchTrainer implements AutoCloseable {
 
   private @Nullable EndReason reachedLimit(long spentNanos) {
     ScratchSettings.Limits limits = settings.limits();
+    // an epoch that the budget cut short counts as done, so it can also reach the other limits
+    long wholeEpochs = progress.steps().taken() / training.minibatchCount(settings.sizes().steps());
+    if (wholeEpochs < progress.epochsDone() && outOfTime(spentNanos)) {
+      return EndReason.TIME_BUDGET;
+    }
     if (progress.epochsDone() >= limits.maxEpochs()) {
       return EndReason.MAX_EPOCHS;
     }

@@ -117,6 +117,39 @@ class ScratchTrainerTest {
   }
 
   @Test
+  void a_time_budget_that_cuts_the_last_epoch_short_is_the_reason_also_after_a_resume() {
+    ScratchSettings settings = limited(1, 10);
+    Checkpoint last;
+    try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
+      assertThat(trainer.train(TrainingListener.NONE, null, () -> false))
+          .isEqualTo(EndReason.TIME_BUDGET);
+      last = trainer.checkpoint();
+    }
+    try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
+      trainer.resume(last);
+      assertThat(trainer.train(TrainingListener.NONE, null, () -> false))
+          .isEqualTo(EndReason.TIME_BUDGET);
+    }
+  }
+
+  @Test
+  void a_time_budget_that_runs_out_after_the_last_step_is_not_the_reason() {
+    // the clock advances by a second in each step
+    int seconds = SmallTraining.stepsOfEpoch(limited(1, 1)) + 3;
+
+    try (ScratchTrainer trainer = SmallTraining.trainer(limited(1, seconds))) {
+      assertThat(trainer.train(TrainingListener.NONE, null, () -> false))
+          .isEqualTo(EndReason.MAX_EPOCHS);
+      assertThat(trainer.progress().secondsSpent()).isGreaterThanOrEqualTo(seconds);
+    }
+  }
+
+  private static ScratchSettings limited(int epochs, int seconds) {
+    return SmallTraining.settings(epochs, 5, 0)
+        .within(new ScratchSettings.Limits(epochs, 0, Optional.of(Duration.ofSeconds(seconds))));
+  }
+
+  @Test
   void a_time_budget_cuts_an_epoch_short_and_validates_it() {
     Notes notes = new Notes();
     ScratchSettings settings =
