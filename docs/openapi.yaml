@@ -133,6 +133,11 @@ paths:
   /api/runs:
     get:
       summary: All runs, the latest first
+      parameters:
+        - name: run
+          in: query
+          description: only these runs, in this order; a name that no run has is left out
+          schema: {type: array, items: {type: string}}
       responses:
         "200":
           description: OK
@@ -170,7 +175,10 @@ paths:
           in: query
           description: "number of a decision, a colon and its value: 3:1"
           schema: {type: array, items: {type: string}}
-        - {name: sort, in: query, schema: {enum: [line, epoch, perplexity, reward, entropy], default: line}}
+        - name: sort
+          in: query
+          description: rank begins with the run's best architecture; perplexity and reward sort single rows by value
+          schema: {enum: [line, epoch, perplexity, reward, entropy, rank], default: line}
         - {name: order, in: query, schema: {enum: [asc, desc], default: asc}}
         - {name: offset, in: query, schema: {type: integer, default: 0}}
         - {name: limit, in: query, schema: {type: integer, default: 100, maximum: 1000}}
@@ -283,7 +291,8 @@ paths:
       summary: How the results of architectures with each choice differ from the mean
       description: >-
         Cells are compared with the mean perplexity of their epoch. If a program evaluates the architectures, they are
-        compared with the mean reward of all architectures in which the decision is active.
+        compared with the mean reward of all architectures in which the decision is active, and an architecture that
+        was stopped early counts as the worst complete one. The effect with the strongest evidence comes first.
       parameters: [{$ref: "#/components/parameters/run"}]
       responses:
         "200":
@@ -415,6 +424,8 @@ components:
         - policy_version
         - weights_version
         - report
+        - mean_reward
+        - repeats
       properties:
         line: {type: integer, description: "line of history.jsonl, from 1. docs/files.md describes the other keys"}
         stage: {enum: [controller, derivation, retraining]}
@@ -428,6 +439,10 @@ components:
         policy_version: {type: integer}
         weights_version: {type: integer}
         report: {$ref: "#/components/schemas/Report"}
+        mean_reward:
+          $ref: "#/components/schemas/Number"
+          description: by which the architecture of a program is ranked; null unless this row counts in it
+        repeats: {type: integer, description: number of rows that count in mean_reward; 0 unless this row does}
     RunSummary:
       type: object
       required:
@@ -475,7 +490,7 @@ components:
         mean_reward:
           $ref: "#/components/schemas/Number"
           description: of the last finished epoch; null if no program evaluates the architectures
-        best_reward: {$ref: "#/components/schemas/Number", description: of all architectures, like mean_reward}
+        best_reward: {$ref: "#/components/schemas/Number", description: "of the best architecture, the mean of its repeats"}
         by_program: {type: boolean, description: whether a program evaluates the architectures}
     Run:
       allOf: [{$ref: "#/components/schemas/RunSummary"}]
@@ -494,7 +509,9 @@ components:
         - notes
         - facts
         - decisions
+        - texts
         - numbers
+        - has_repeats
       properties:
         phase: {type: string, description: phase that the last result belongs to; empty between epochs}
         done: {type: integer, description: controller steps or candidates of the phase}
@@ -502,20 +519,21 @@ components:
         fraction: {$ref: "#/components/schemas/Number", description: "share of the estimated time, 0 to 1"}
         columns:
           type: object
-          description: the columns of epochs.csv
+          description: the columns of epochs.csv; best_reward is that of the best architecture at the end of each epoch
           additionalProperties: {type: array, items: {$ref: "#/components/schemas/Number"}}
         unigram_perplexity: {$ref: "#/components/schemas/Number", description: that word frequencies alone reach}
         max_entropy: {type: number, description: of random choices}
         best:
           type: [object, "null"]
           additionalProperties: false
-          required: [decisions, text, perplexity, measured_on, report]
+          required: [decisions, text, perplexity, measured_on, report, repeats]
           properties:
             decisions: {$ref: "#/components/schemas/Decisions"}
             text: {type: string}
             perplexity: {$ref: "#/components/schemas/Number"}
             measured_on: {enum: [whole-split, minibatch, program]}
             report: {$ref: "#/components/schemas/Report"}
+            repeats: {type: integer, description: number of evaluations whose means the report has}
         trained:
           type: [object, "null"]
           description: the best cell after training from scratch
@@ -540,7 +558,7 @@ components:
             required: [name, choices, conditions]
             properties:
               name: {type: string}
-              choices: {type: array, items: {type: [string, number, boolean]}}
+              choices: {type: array, items: {description: any JSON value}}
               conditions:
                 type: array
                 description: the decision is active only if all hold
@@ -551,6 +569,18 @@ components:
                   properties:
                     step: {type: integer, description: "an earlier decision, from 0, which must be made"}
                     values: {type: array, items: {type: integer}, description: allowed numbers of its choices}
+        texts:
+          type: array
+          description: each of the decisions as text
+          items:
+            type: object
+            additionalProperties: false
+            required: [label, choices, json]
+            properties:
+              label: {type: string, description: a name that no other decision has}
+              choices: {type: array, items: {type: string}, description: in words}
+              json: {type: array, items: {type: string}, description: as the program receives them}
+        has_repeats: {type: boolean, description: whether the program has evaluated an architecture more than once}
         numbers:
           {type: array, items: {type: string}, description: names of the numbers that the program reports}
     SearchName: {type: string, description: name of the search; needed if several are open}

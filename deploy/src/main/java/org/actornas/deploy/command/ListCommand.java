@@ -8,10 +8,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunRecord;
+import org.actornas.deploy.evidence.RunOutline;
 import org.actornas.deploy.evidence.RunsFolder;
 import org.actornas.deploy.evidence.UnreadableRunException;
 import org.actornas.deploy.terminal.Numbers;
@@ -62,29 +60,26 @@ final class ListCommand implements Callable<Integer> {
   private static List<String> row(RecordedRun run) {
     String age = Numbers.duration(Duration.between(run.changed(), Instant.now()));
     try {
-      RunRecord record = run.read();
-      SearchConfig config = record.config();
+      RunOutline outline = run.outline(Instant.now());
       return List.of(
           run.name(),
-          record.state().label(),
-          config.run().strategy().label(),
-          Long.toString(config.run().seed()),
-          record.epochs().size() + "/" + config.search().epochs(),
-          result(record, record.latest(record.quality())),
-          record.isByProgram()
-              ? result(record, record.best().map(EvaluatedArchitecture::reward).orElse(Double.NaN))
-              : result(record, record.bestPerplexity()),
+          outline.state().label(),
+          outline.strategy(),
+          Long.toString(outline.seed()),
+          outline.epochs().size() + "/" + outline.epochsPlanned(),
+          result(outline, outline.mean()),
+          result(outline, outline.best()),
           age);
     } catch (UnreadableRunException e) {
       return List.of(run.name(), "unreadable", UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, age);
     }
   }
 
-  private static String result(RunRecord record, double value) {
+  private static String result(RunOutline outline, double value) {
     if (Double.isNaN(value)) {
       return UNKNOWN;
     }
-    return record.isByProgram()
+    return outline.isByProgram()
         ? "reward " + NumberText.fourDigits(value)
         : "perplexity " + NumberText.perplexity(value);
   }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -14,10 +15,12 @@ import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
+import org.actornas.controller.search.ProgramResults;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.deploy.evidence.Note;
 import org.actornas.deploy.evidence.RecordedRun;
+import org.actornas.deploy.evidence.RunOutline;
 import org.actornas.deploy.evidence.RunRecord;
 import org.actornas.deploy.evidence.UnreadableRunException;
 import org.actornas.deploy.run.RunDirectory;
@@ -27,15 +30,18 @@ import org.actornas.deploy.terminal.Sparkline;
 import org.actornas.deploy.terminal.Style;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
+import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.work.Ranking;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(description = "Show a search: progress, epochs, best architectures and doubts.")
+@Command(
+    description =
+        "Show a search: progress, epochs, best architectures and doubts. Or show a training run.")
 final class ShowCommand implements Callable<Integer> {
   private static final int LISTED = 10;
 
@@ -45,27 +51,41 @@ final class ShowCommand implements Callable<Integer> {
   private Path folder = Path.of("");
 
   @Override
-  public Integer call() throws SearchFailedException, UnreadableRunException {
-    RunRecord record = RecordedRun.in(RunDirectory.config(folder).resolveSibling("")).read();
+  public Integer call() throws SearchFailedException, UnreadableRunException, CommandException {
+    Path run = RunDirectory.config(folder).resolveSibling("");
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
+    if (RecordedRun.isTraining(run)) {
+      TrainingRun.lines(run, probe).forEach(console::println);
+    } else {
+      showSearch(RecordedRun.in(run).read(), probe, console);
+      Optional<TrainingSummary> trained = TrainingRun.summary(run);
+      if (trained.isPresent()) {
+        console.println();
+        trained.get().lines(probe).forEach(console::println);
+      }
+    }
+    console.flush();
+    return ExitCode.OK.code();
+  }
+
+  private static void showSearch(RunRecord record, TerminalProbe probe, PrintWriter console) {
     TextTable.lines(facts(record, probe.style())).forEach(console::println);
     if (!record.epochs().isEmpty()) {
       console.println();
       TextTable.lines(epochs(record)).forEach(console::println);
     }
-    if (record.isByProgram()) {
+    if (record.isByProgram() && record.best().isPresent()) {
       console.println();
       TextTable.lines(architectures(record)).forEach(console::println);
     }
     console.println();
     probe.wrapped(Note.about(record).stream().map(Note::text).toList()).forEach(console::println);
-    console.flush();
-    return ExitCode.OK.code();
   }
 
   private static List<List<String>> facts(RunRecord record, Style style) {
     SearchConfig config = record.config();
+    RunOutline outline = RunOutline.of(record, Instant.now());
     List<List<String>> facts = new ArrayList<>();
     facts.add(List.of("state", record.state().label()));
     facts.add(
@@ -85,10 +105,7 @@ final class ShowCommand implements Callable<Integer> {
                                 text.vocabulary(),
                                 NumberText.perplexity(text.unigramPerplexity())))));
     String left =
-        record
-            .remaining(Instant.now())
-            .map(time -> ", about " + Numbers.duration(time) + " left")
-            .orElse("");
+        outline.remaining().map(time -> ", about " + Numbers.duration(time) + " left").orElse("");
     facts.add(
         List.of(
             "epochs",
@@ -96,15 +113,13 @@ final class ShowCommand implements Callable<Integer> {
                 .formatted(
                     record.epochs().size(),
                     config.search().epochs(),
-                    Numbers.duration(record.elapsed()),
+                    Numbers.duration(outline.elapsed()),
                     left)));
     if (record.epochs().size() > 1) {
       facts.add(
           List.of(
               record.isByProgram() ? "mean reward" : "mean perplexity",
-              Sparkline.of(
-                  record.epochs().stream().map(epoch -> epoch.value(record.quality())).toList(),
-                  style)));
+              Sparkline.of(outline.curve(), style)));
     }
     if (!record.isByProgram()) {
       record
@@ -132,26 +147,30 @@ final class ShowCommand implements Callable<Integer> {
    */
   private static List<List<String>> architectures(RunRecord record) {
     SearchSpace space = record.config().space();
-    List<String> names = space.decisions().stream().map(Decision::name).toList();
+    List<String> names = space.names();
     List<List<String>> rows = new ArrayList<>();
     rows.add(row(names, "best reward", name -> name, "output"));
-    for (EvaluatedArchitecture line : EvaluatedArchitecture.best(record.history(), LISTED)) {
-      Map<String, Object> choices = space.choicesOf(line.architecture());
+    for (Ranking.Entry entry : ProgramResults.of(record.history()).ranking().best(LISTED)) {
+      Map<String, Object> choices = space.choicesOf(entry.architecture());
       rows.add(
           row(
               names,
-              NumberText.fourDigits(line.reward()),
+              reward(entry),
               name -> choices.getOrDefault(name, "-").toString(),
-              output(record, line)));
+              output(record, entry.step())));
     }
     return rows;
   }
 
+  private static String reward(Ranking.Entry entry) {
+    return NumberText.fourDigits(entry.report().reward())
+        + (entry.counted() > 1 ? " (mean of %d)".formatted(entry.counted()) : "")
+        + (entry.report().stopped() ? " (stopped)" : "");
+  }
+
   /** Returns the evaluation program's output folder. Java evaluators have none. */
-  private static String output(RunRecord record, EvaluatedArchitecture line) {
-    return record.config().evaluation().kind() == EvaluationKind.JAVA
-        ? "-"
-        : "evaluations/" + line.step();
+  private static String output(RunRecord record, long step) {
+    return record.config().evaluation().kind() == EvaluationKind.JAVA ? "-" : "evaluations/" + step;
   }
 
   /** Returns a row for each epoch, with the columns that {@code nas run} shows. */
@@ -159,7 +178,7 @@ final class ShowCommand implements Callable<Integer> {
     List<List<String>> rows = new ArrayList<>();
     List<Metric> columns = Metric.ofStatus(record.config().evaluation().isByProgram());
     rows.add(row(columns, "epoch", Metric::heading, "time"));
-    for (EpochsFile.Epoch epoch : record.epochs()) {
+    for (EpochsFile.Epoch epoch : record.rankedEpochs()) {
       rows.add(
           row(
               columns,

@@ -6,18 +6,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.evidence.RecordedRun;
+import org.actornas.deploy.evidence.TrainedResult;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.ConfiguredCorpus;
@@ -31,16 +31,14 @@ import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TrainingJson;
 import org.actornas.deploy.terminal.TrainingScreen;
+import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.deploy.training.CellTraining;
 import org.actornas.deploy.training.TrainingPlan;
 import org.actornas.protocol.architecture.ArchitectureJson;
-import org.actornas.protocol.status.NumberText;
-import org.actornas.protocol.status.Remedy;
 import org.actornas.worker.corpus.Corpus;
-import org.actornas.worker.scratch.EndReason;
-import org.actornas.worker.scratch.ScratchSettings;
 import org.actornas.worker.scratch.TrainedCell;
 import org.actornas.worker.scratch.TrainingListener;
+import org.actornas.worker.scratch.export.TrainingResult;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -114,6 +112,9 @@ final class TrainCommand implements Callable<Integer> {
     if (strategy != null) {
       err.println("note: --strategy has no effect, because nas train does not search");
     }
+    if (isBest() && run != null && showsEarlierResult(run)) {
+      return ExitCode.OK.code();
+    }
     Assignment assignment = assignment();
     try (FolderLock lock = lock(assignment.directory());
         Interruption interruption =
@@ -127,9 +128,32 @@ final class TrainCommand implements Callable<Integer> {
                 Style.PLAIN,
                 Set.of("training-epoch"),
                 this::log)) {
+      ConfiguredCorpus.log(assignment.corpus());
       train(assignment, () -> interruption.cause().isPresent());
       return interruption.exitCode();
     }
+  }
+
+  private boolean isBest() {
+    return architecture == null || architecture.equals(BEST);
+  }
+
+  /**
+   * Shows the result if the best cell of a run is already trained. This needs no text and writes
+   * nothing.
+   */
+  private boolean showsEarlierResult(Path folder)
+      throws InvalidConfigException, CommandException, SearchFailedException {
+    var unused = config.sourcesOver(RunDirectory.config(folder)).resolve(); // rejects wrong options
+    Optional<TrainingSummary> earlier = TrainingRun.summary(folder);
+    if (earlier.isPresent()) {
+      err.printf(
+          "note: the cell is already trained, so this command only shows the result. To continue"
+              + " with higher limits, remove %s. To start again, also remove %s.%n",
+          TrainedResult.file(folder), CellTraining.checkpoints(folder));
+      print(earlier.get());
+    }
+    return earlier.isPresent();
   }
 
   /**
@@ -158,7 +182,7 @@ final class TrainCommand implements Callable<Integer> {
    */
   private Assignment assignment()
       throws InvalidConfigException, CommandException, SearchFailedException {
-    boolean best = architecture == null || architecture.equals(BEST);
+    boolean best = isBest();
     if (best && run == null) {
       throw new CommandException(
           ExitCode.USAGE,
@@ -177,8 +201,8 @@ final class TrainCommand implements Callable<Integer> {
             ? GivenArchitecture.best(run)
             : GivenArchitecture.read(String.valueOf(architecture));
     ArchitectureJson cell = given.or(settings.model());
-    if (best && run != null) {
-      requireUntrained(run);
+    if (best && run != null && !RecordedRun.isTraining(run)) {
+      noteOtherSize(run, resolved);
     }
     Corpus corpus = ConfiguredCorpus.load(settings.corpus());
     ConfiguredCorpus.requireForTraining(settings, corpus);
@@ -201,13 +225,26 @@ final class TrainCommand implements Callable<Integer> {
     return new Assignment(created.path(), created.id(), cell, settings, corpus);
   }
 
-  private static void requireUntrained(Path run) throws CommandException {
-    Path result = run.resolve(BEST).resolve("result.json");
-    if (Files.exists(result)) {
-      throw new CommandException(
-          ExitCode.USAGE,
-          "the cell is already trained: %s. To train it again, remove that file and %s."
-              .formatted(result, CellTraining.checkpoints(run)));
+  /**
+   * Says so if a search's best cell gets another size than it had in the search. The configuration
+   * of a stored run, or a file that replaces it, can have this effect unnoticed.
+   */
+  private void noteOtherSize(Path search, ResolvedConfig training) throws SearchFailedException {
+    int trained = training.settings().scratch().sizes().hidden();
+    SearchConfig stored;
+    try {
+      stored = new ConfigSources().run(RunDirectory.config(search)).resolve().settings();
+    } catch (InvalidConfigException e) {
+      return; // the options repair or replace the stored configuration
+    }
+    if (!stored.evaluation().isByProgram() && stored.model().hidden() != trained) {
+      err.printf(
+          Locale.ROOT,
+          "note: the search used model.hidden-size = %d, but the training uses"
+              + " from-scratch.hidden-size = %d (%s)%n",
+          stored.model().hidden(),
+          trained,
+          training.source("nas.from-scratch.hidden-size"));
     }
   }
 
@@ -260,18 +297,18 @@ final class TrainCommand implements Callable<Integer> {
       } finally {
         rows.end();
       }
-      if (json) {
-        trained.map(TrainingJson::summary).ifPresent(out::println);
-        return;
+      if (trained.isPresent()) {
+        print(
+            new TrainingSummary(
+                plan.cell(),
+                TrainingResult.of(trained.get()),
+                Optional.of(config.scratch().limits()),
+                plan.directory()));
+      } else if (!json) {
+        out.println(
+            "stopped; %s continues"
+                .formatted(SuggestedCommand.of("train", "--run", plan.directory().toString())));
       }
-      trained.ifPresentOrElse(
-          cell -> summary(cell, config.scratch().limits(), assignment.directory()),
-          () ->
-              out.println(
-                  "stopped; %s continues"
-                      .formatted(
-                          SuggestedCommand.of(
-                              "train", "--run", assignment.directory().toString()))));
     } catch (UnfitFilesException e) {
       throw new CommandException(
           ExitCode.UNREADABLE_RUN,
@@ -294,53 +331,13 @@ final class TrainCommand implements Callable<Integer> {
     return json ? new TrainingJson(out) : rows;
   }
 
-  private void summary(TrainedCell cell, ScratchSettings.Limits limits, Path directory) {
-    out.println();
-    probe.wrapped(List.of("trained from scratch   " + cell.shape().cell())).forEach(out::println);
-    out.printf(
-        Locale.ROOT,
-        "  validation           %10s%n  test                 %10s%n"
-            + "  epochs               %10d%s%n  files                %s%n",
-        NumberText.perplexity(cell.scores().valid().perplexity()),
-        NumberText.perplexity(cell.scores().test().perplexity()),
-        cell.epochs(),
-        ended(cell.ended(), limits),
-        directory.resolve(BEST));
-    probe.wrapped(doubts(cell)).forEach(out::println);
+  private void print(TrainingSummary summary) {
+    if (json) {
+      out.println(TrainingJson.summary(summary.result()));
+    } else {
+      out.println();
+      summary.lines(probe).forEach(out::println);
+    }
     out.flush();
-  }
-
-  /** Names the limit that ended a training run before its last epoch. */
-  private static String ended(EndReason reason, ScratchSettings.Limits limits) {
-    return switch (reason) {
-      case TIME_BUDGET ->
-          " of %d, cut short by from-scratch.time-budget = %d s"
-              .formatted(limits.maxEpochs(), limits.timeBudget().orElse(Duration.ZERO).toSeconds());
-      case NO_GAIN ->
-          " of %d, because the last %d (from-scratch.patience) were no better"
-              .formatted(limits.maxEpochs(), limits.patience());
-      case MAX_EPOCHS, STOPPED -> "";
-    };
-  }
-
-  private static List<String> doubts(TrainedCell cell) {
-    Optional<String> quality =
-        switch (cell.quality()) {
-          case USEFUL -> Optional.empty();
-          case WORSE_THAN_FREQUENCIES ->
-              Optional.of(
-                  "Word frequencies alone reach a perplexity of %s, so the model has learned too little. %s"
-                      .formatted(
-                          NumberText.perplexity(cell.scores().unigramPerplexity()),
-                          Remedy.SHORT_TRAINING.sentence()));
-          case GUESSING ->
-              Optional.of(
-                  "The model is no better than guessing, so the training diverged or was too short. %s Or %s."
-                      .formatted(
-                          Remedy.DIVERGED_TRAINING.sentence(), Remedy.SHORT_TRAINING.text()));
-        };
-    return Stream.of(quality, cell.scores().unknownWords().warning())
-        .flatMap(Optional::stream)
-        .toList();
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.ProgramResults;
 import org.actornas.controller.search.SearchHealth;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.run.CorpusFacts;
@@ -29,16 +30,18 @@ public record Note(String kind, String text) {
     }
     if (record.isByProgram()) {
       failures(record.history()).ifPresent(notes::add);
-      long stopped =
-          record.history().stream()
-              .flatMap(line -> line.report().stream())
-              .filter(Report::stopped)
-              .count();
+      if (record.state() == RunState.FINISHED
+          && ProgramResults.of(record.history()).covers(record.config().space())) {
+        notes.add(
+            new Note(
+                "info", "The search space is exhausted: each of its architectures was evaluated."));
+      }
+      long stopped = record.stopped();
       if (stopped > 0) {
         notes.add(
             new Note(
                 "info",
-                "%d of %d evaluations were stopped early."
+                "%d of %d evaluations were stopped early. They rank below the complete ones."
                     .formatted(stopped, record.history().size())));
       }
     }

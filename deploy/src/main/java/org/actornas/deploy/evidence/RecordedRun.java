@@ -16,6 +16,7 @@ import org.actornas.controller.recorder.GrowingLines;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
@@ -51,6 +52,12 @@ public final class RecordedRun {
     return new RecordedRun(String.valueOf(folder.getFileName()), folder);
   }
 
+  /** Whether {@code nas train --architecture} made the folder, so that it has no search. */
+  public static boolean isTraining(Path folder) {
+    return Files.exists(folder.resolve("best").resolve("architecture.json"))
+        && Stream.of(HISTORY, EPOCHS, "run.json").map(folder::resolve).noneMatch(Files::exists);
+  }
+
   public RunState state() throws IOException {
     return RunState.of(folder);
   }
@@ -70,22 +77,73 @@ public final class RecordedRun {
    * @throws UnreadableRunException if a file is missing or damaged
    */
   public synchronized RunRecord read() throws UnreadableRunException {
+    return reading(
+        () -> {
+          RunState state = state(); // first, so that a finished run has all its lines
+          List<EvaluatedArchitecture> evaluated = history();
+          return record(state, epochs(), evaluated);
+        });
+  }
+
+  /**
+   * Reads only as much as a list of runs shows. In a search for cells, it skips the controller
+   * steps of the finished epochs, so the length of the search costs no time.
+   *
+   * @throws UnreadableRunException if a file that it needs is missing or damaged
+   */
+  public synchronized RunOutline outline(Instant now) throws UnreadableRunException {
+    return reading(
+        () -> {
+          RunState state = state();
+          List<EpochsFile.Epoch> epochs = epochs();
+          if (state == RunState.FINISHED && RunFacts.exist(folder)) {
+            return RunOutline.finished(
+                RunFacts.read(folder), epochs, ranked(epochs.size()), changed());
+          }
+          boolean isByProgram = config().evaluation().isByProgram();
+          return RunOutline.of(
+              record(state, epochs, isByProgram ? history() : ranked(epochs.size())), now);
+        });
+  }
+
+  private List<EpochsFile.Epoch> epochs() throws IOException {
+    return EpochsFile.read(folder.resolve(EPOCHS)).lines();
+  }
+
+  /** The end of the history: all lines of a program, or the cells after the finished epochs. */
+  private List<EvaluatedArchitecture> ranked(int epochs) throws IOException {
+    return HistoryFile.end(
+        folder.resolve(HISTORY),
+        line ->
+            line.report().isPresent() || line.stage() != Phase.CONTROLLER || line.epoch() > epochs);
+  }
+
+  private RunRecord record(
+      RunState state, List<EpochsFile.Epoch> epochs, List<EvaluatedArchitecture> evaluated)
+      throws IOException, InvalidConfigException {
+    boolean hasFailed =
+        config().evaluation().isByProgram()
+            && !evaluated.isEmpty()
+            && evaluated.stream().noneMatch(EvaluatedArchitecture::succeeded);
+    return new RunRecord(
+        state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state,
+        config(),
+        corpus(),
+        epochs,
+        evaluated,
+        time(EPOCHS).toInstant(),
+        changed());
+  }
+
+  @FunctionalInterface
+  private interface Reading<T> {
+    T read() throws IOException, InvalidConfigException;
+  }
+
+  private <T> T reading(Reading<T> reading) throws UnreadableRunException {
     try {
       RunStorage.requireOnlyFiles(folder); // an untrusted folder may contain links
-      RunState state = RunState.of(folder);
-      List<EvaluatedArchitecture> evaluated = history(config().space());
-      boolean hasFailed =
-          config().evaluation().isByProgram()
-              && !evaluated.isEmpty()
-              && evaluated.stream().noneMatch(EvaluatedArchitecture::succeeded);
-      return new RunRecord(
-          state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state,
-          config(),
-          corpus(),
-          EpochsFile.read(folder.resolve(EPOCHS)).lines(),
-          evaluated,
-          time(EPOCHS).toInstant(),
-          changed());
+      return reading.read();
     } catch (NoSuchFileException e) {
       throw new UnreadableRunException(folder, e.getMessage() + " is missing", e);
     } catch (IOException | InvalidConfigException e) {
@@ -139,7 +197,8 @@ public final class RecordedRun {
     return config;
   }
 
-  private List<EvaluatedArchitecture> history(SearchSpace space) throws IOException {
+  private List<EvaluatedArchitecture> history() throws IOException, InvalidConfigException {
+    SearchSpace space = config().space();
     GrowingLines<EvaluatedArchitecture> lines =
         Optional.ofNullable(history.get())
             .orElseGet(() -> HistoryFile.growing(folder.resolve(HISTORY), space));

@@ -2,9 +2,13 @@ package org.actornas.deploy.evidence;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.EvaluatedArchitecture;
@@ -13,6 +17,8 @@ import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.CorpusFacts;
+import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.work.Report;
 
 /**
  * A snapshot of a run's files.
@@ -99,36 +105,54 @@ public record RunRecord(
   }
 
   /**
-   * The lowest perplexity of a candidate on the whole validation split; NaN if no candidate has
-   * been scored.
-   */
-  public double bestPerplexity() {
-    return candidates()
-        .mapToDouble(EvaluatedArchitecture::perplexity)
-        .filter(perplexity -> !Double.isNaN(perplexity))
-        .min()
-        .orElse(Double.NaN);
-  }
-
-  /**
    * Returns the best candidate. If there are no candidates yet, returns the best cell of the latest
-   * epoch. If a program evaluates the architectures, this fallback considers all epochs, not just
-   * the latest. Empty before the first evaluation.
+   * epoch. If a program evaluates the architectures, returns the first of the {@link Ranking}, with
+   * the mean of its repeats. Empty before the first evaluation, or if the program always failed.
    */
   public Optional<EvaluatedArchitecture> best() {
+    if (isByProgram()) {
+      return EvaluatedArchitecture.best(history, 1).stream().findFirst();
+    }
     Comparator<EvaluatedArchitecture> order = EvaluatedArchitecture.BEST_FIRST;
     Optional<EvaluatedArchitecture> candidate = candidates().min(order);
     if (candidate.isPresent() || history.isEmpty()) {
       return candidate;
     }
     int epoch = history.get(history.size() - 1).epoch();
-    return history.stream().filter(line -> isByProgram() || line.epoch() == epoch).min(order);
+    return history.stream().filter(line -> line.epoch() == epoch).min(order);
   }
 
-  /** The time that the finished epochs took. */
-  public Duration elapsed() {
-    return Duration.ofMillis(
-        (long) (1000 * epochs.stream().mapToDouble(EpochsFile.Epoch::seconds).sum()));
+  /**
+   * The finished epochs, each with the reward of the architecture that was the {@link #best} at its
+   * end. The epochs.csv of a stored run may have the reward of a stopped trial or a lucky repeat.
+   */
+  public List<EpochsFile.Epoch> rankedEpochs() {
+    if (!isByProgram()) {
+      return epochs;
+    }
+    Ranking ranking = new Ranking();
+    Map<Integer, List<EvaluatedArchitecture>> lines =
+        history.stream().collect(Collectors.groupingBy(EvaluatedArchitecture::epoch));
+    List<EpochsFile.Epoch> ranked = new ArrayList<>();
+    for (EpochsFile.Epoch epoch : epochs) {
+      for (EvaluatedArchitecture line : lines.getOrDefault(epoch.epoch(), List.of())) {
+        line.report().ifPresent(report -> ranking.add(line.step(), line.architecture(), report));
+      }
+      Map<Metric, Double> values = new HashMap<>(epoch.values());
+      values.put(
+          Metric.BEST_REWARD,
+          ranking.best().map(best -> best.report().reward()).orElse(Double.NaN));
+      ranked.add(new EpochsFile.Epoch(epoch.epoch(), values, epoch.seconds()));
+    }
+    return ranked;
+  }
+
+  /** The number of evaluations that were stopped early. */
+  public long stopped() {
+    return history.stream()
+        .flatMap(line -> line.report().stream())
+        .filter(Report::isPartial)
+        .count();
   }
 
   /**

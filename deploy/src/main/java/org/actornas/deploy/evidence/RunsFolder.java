@@ -7,17 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 
 /** Finds the runs in a folder, including those inside studies. Thread-safe. */
 public final class RunsFolder {
+  private static final Set<String> NO_NAMES = Set.of("", ".", "..");
+
   private final Path folder;
   private final ConcurrentMap<Path, RecordedRun> known = new ConcurrentHashMap<>();
 
@@ -27,26 +29,30 @@ public final class RunsFolder {
 
   /** Returns the runs, least recently updated first. Empty if the folder does not exist. */
   public List<RecordedRun> runs() throws IOException {
-    if (Files.notExists(folder)) {
-      return List.of();
-    }
-    Set<Path> found = new HashSet<>();
-    found.add(folder); // the folder may itself be a run
-    for (Path child : Disk.list(folder)) {
-      found.add(child);
-      found.addAll(children(child));
-    }
-    found.removeIf(run -> !Files.isRegularFile(run.resolve(RecordedRun.HISTORY), NOFOLLOW_LINKS));
-    known.keySet().retainAll(found);
     // read the times before sorting, because running searches change them
     Map<RecordedRun, Instant> times = new HashMap<>();
-    for (Path run : found) {
-      RecordedRun recorded = known.computeIfAbsent(run, path -> new RecordedRun(name(path), path));
-      times.put(recorded, recorded.changed());
+    for (Path place : places()) {
+      runsAt(place).forEach(run -> times.put(run, run.changed()));
     }
+    known.values().retainAll(times.keySet());
     return times.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** The paths that may be a run or a study: the folder itself, and its content. */
+  public List<Path> places() throws IOException {
+    return Files.notExists(folder)
+        ? List.of()
+        : Stream.concat(Stream.of(folder), Disk.list(folder).stream()).toList();
+  }
+
+  /** Returns the runs at one of the {@link #places}. */
+  public List<RecordedRun> runsAt(Path place) {
+    List<Path> inner = place.equals(folder) ? List.of() : children(place);
+    return Stream.concat(Stream.of(place), inner.stream())
+        .flatMap(path -> runIn(path).stream())
         .toList();
   }
 
@@ -59,9 +65,23 @@ public final class RunsFolder {
     }
   }
 
-  /** Finds a run by its name. */
-  public Optional<RecordedRun> run(String name) throws IOException {
-    return runs().stream().filter(run -> run.name().equals(name)).findFirst();
+  private Optional<RecordedRun> runIn(Path path) {
+    return Files.isRegularFile(path.resolve(RecordedRun.HISTORY), NOFOLLOW_LINKS)
+        ? Optional.of(known.computeIfAbsent(path, run -> new RecordedRun(name(run), run)))
+        : Optional.empty();
+  }
+
+  /** Finds one of the {@link #runs} by its name, without looking at the others. */
+  public Optional<RecordedRun> run(String name) {
+    List<String> parts = List.of(name.split("/", -1));
+    boolean isInside =
+        name.indexOf(0) < 0
+            && parts.stream().noneMatch(NO_NAMES::contains)
+            && (parts.size() == 1
+                || (parts.size() == 2
+                    && Files.isDirectory(folder.resolve(parts.get(0)), NOFOLLOW_LINKS)));
+    return (isInside ? runIn(folder.resolve(name)) : Optional.<RecordedRun>empty())
+        .or(() -> runIn(folder).filter(run -> run.name().equals(name)));
   }
 
   private String name(Path run) {

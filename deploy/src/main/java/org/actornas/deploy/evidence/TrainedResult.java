@@ -10,39 +10,45 @@ import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.worker.scratch.EndReason;
-import org.jspecify.annotations.Nullable;
+import org.actornas.worker.scratch.export.TrainingResult;
 
 /** Reads {@code best/result.json}: the perplexities of the best cell, trained from scratch. */
-final class TrainedResult {
-  private record Keys(
-      @Nullable Double validPerplexity,
-      @Nullable Double testPerplexity,
-      int epochs,
-      String ended) {}
-
+public final class TrainedResult {
   private TrainedResult() {}
 
+  public static Path file(Path directory) {
+    return directory.resolve("best").resolve(TrainingResult.FILE);
+  }
+
   /** Reads a run's result file. Empty if the best cell was not trained from scratch. */
-  static Optional<TrainedBest> read(Path directory) throws IOException {
-    Path file = directory.resolve("best").resolve("result.json");
+  public static Optional<TrainingResult> whole(Path directory) throws IOException {
+    Path file = file(directory);
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     try {
-      Keys keys =
-          JsonText.read(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), Keys.class);
-      if (keys.validPerplexity == null || keys.testPerplexity == null) {
+      TrainingResult result =
+          JsonText.read(
+              new String(Files.readAllBytes(file), StandardCharsets.UTF_8), TrainingResult.class);
+      if (Double.isNaN(result.validPerplexity()) || Double.isNaN(result.testPerplexity())) {
         throw new DamagedFileException(
             file, "it should have the numbers 'valid_perplexity' and 'test_perplexity'");
       }
-      return Optional.of(
-          new TrainedBest(
-              keys.validPerplexity,
-              keys.testPerplexity,
-              keys.epochs,
-              keys.ended.equals(EndReason.TIME_BUDGET.label())));
+      return Optional.of(result);
     } catch (JsonProcessingException e) {
       throw new DamagedFileException(file, e.getOriginalMessage(), e);
     }
+  }
+
+  /** Reads the part of the result that the report and the page show. */
+  static Optional<TrainedBest> read(Path directory) throws IOException {
+    return whole(directory)
+        .map(
+            result ->
+                new TrainedBest(
+                    result.validPerplexity(),
+                    result.testPerplexity(),
+                    result.epochs(),
+                    result.ended().equals(EndReason.TIME_BUDGET.label())));
   }
 }

@@ -5,8 +5,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.actornas.deploy.json.JsonText;
-import org.actornas.worker.scratch.TrainedCell;
 import org.actornas.worker.scratch.TrainingListener;
+import org.actornas.worker.scratch.export.TrainingResult;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the epochs of a training run as JSON lines, in the format that a search expects from an
@@ -20,7 +21,11 @@ public final class TrainingJson implements TrainingListener {
       int step, double loss, double perplexity, double trainPerplexity, double seconds) {}
 
   private record LastLine(
-      double loss, double perplexity, double testPerplexity, int epochs, long parameters) {}
+      double loss,
+      double perplexity,
+      double testPerplexity,
+      int epochs,
+      @Nullable Long parameters) {}
 
   public TrainingJson(PrintStream out) {
     this.out = out;
@@ -55,14 +60,10 @@ public final class TrainingJson implements TrainingListener {
   }
 
   /** Returns the last line, which has the result of the training. */
-  public static String summary(TrainedCell cell) {
-    double valid = cell.scores().valid().perplexity();
+  public static String summary(TrainingResult result) {
+    double valid = result.validPerplexity();
     return JsonText.write(
         new LastLine(
-            Math.log(valid),
-            valid,
-            cell.scores().test().perplexity(),
-            cell.epochs(),
-            cell.shape().parameters()));
+            Math.log(valid), valid, result.testPerplexity(), result.epochs(), result.parameters()));
   }
 }

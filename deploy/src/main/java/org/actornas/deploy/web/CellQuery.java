@@ -7,24 +7,25 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
+import org.actornas.deploy.evidence.RunRecord;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * Selects and sorts rows of a run's history, and returns one page of them.
  *
  * @param selected whether a row is wanted
- * @param order the sort key; empty for file order. The sort is stable. Rows with a missing key come
- *     last.
+ * @param sort the name of the order. The sort is stable. Rows with a missing key come last.
  * @param descending whether the order is reversed
  * @param offset the number of rows to skip
  * @param limit the maximum number of rows to return
  */
 record CellQuery(
     Predicate<EvaluatedArchitecture> selected,
-    Optional<ToDoubleFunction<EvaluatedArchitecture>> order,
+    String sort,
     boolean descending,
     int offset,
     int limit) {
@@ -32,6 +33,7 @@ record CellQuery(
   private static final int USUAL_ROWS = 100;
 
   private static final String LINE = "line";
+  private static final String RANK = "rank";
 
   private static final Map<String, ToDoubleFunction<EvaluatedArchitecture>> ORDERS =
       Map.of(
@@ -60,14 +62,15 @@ record CellQuery(
    */
   static CellQuery of(Parameters parameters, SearchSpace space) {
     String sort = parameters.text("sort").orElse(LINE);
-    if (!sort.equals(LINE) && !ORDERS.containsKey(sort)) {
+    if (!sort.equals(LINE) && !sort.equals(RANK) && !ORDERS.containsKey(sort)) {
       throw new IllegalArgumentException(
           "sort is '%s'; expected %s or one of %s"
-              .formatted(sort, LINE, String.join(", ", new TreeSet<>(ORDERS.keySet()))));
+              .formatted(
+                  sort, LINE, String.join(", ", new TreeSet<>(ORDERS.keySet())) + ", " + RANK));
     }
     return new CellQuery(
         selected(parameters, space),
-        Optional.ofNullable(ORDERS.get(sort)),
+        sort,
         parameters.text("order").filter("desc"::equals).isPresent(),
         Math.max(0, parameters.integer("offset").orElse(0)),
         Math.min(MOST_ROWS, Math.max(0, parameters.integer("limit").orElse(USUAL_ROWS))));
@@ -127,17 +130,15 @@ record CellQuery(
             && (highest.isEmpty() || value.applyAsDouble(row) <= highest.get());
   }
 
-  Result on(List<EvaluatedArchitecture> history) {
+  Result on(RunRecord record) {
+    List<EvaluatedArchitecture> history = record.history();
+    Standings standings = new Standings(record);
     int[] rows =
         IntStream.range(0, history.size()).filter(i -> selected.test(history.get(i))).toArray();
     // each key is computed only once, because the sort reads it many times. NaN comes last in both
     // orders.
     double[] keys =
-        IntStream.range(0, history.size())
-            .mapToDouble(
-                i -> order.map(key -> key.applyAsDouble(history.get(i))).orElse((double) i))
-            .map(key -> descending ? -key : key)
-            .toArray();
+        DoubleStream.of(keys(history, standings)).map(key -> descending ? -key : key).toArray();
     return new Result(
         rows.length,
         history.size(),
@@ -146,7 +147,16 @@ record CellQuery(
             .sorted(Comparator.comparingDouble(row -> keys[row]))
             .skip(offset)
             .limit(limit)
-            .map(i -> CellRow.of(i + 1, history.get(i)))
+            .map(i -> CellRow.of(i + 1, history.get(i), standings))
             .toList());
+  }
+
+  private double[] keys(List<EvaluatedArchitecture> history, Standings standings) {
+    if (sort.equals(RANK)) {
+      return standings.ranks();
+    }
+    return ORDERS.containsKey(sort)
+        ? history.stream().mapToDouble(ORDERS.get(sort)).toArray()
+        : IntStream.range(0, history.size()).asDoubleStream().toArray();
   }
 }

@@ -1,8 +1,10 @@
 package org.actornas.deploy.web;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param line the line number in history.jsonl, from 1
  * @param report the evaluation program's report; null if the architecture was evaluated with shared
  *     weights
+ * @param meanReward the mean reward of the architecture's repeats; NaN unless this row counts in it
+ * @param repeats the number of rows that count in {@code meanReward}; 0 unless this row does
  */
 record CellRow(
     int line,
@@ -25,8 +29,11 @@ record CellRow(
     String worker,
     long policyVersion,
     long weightsVersion,
-    @Nullable Report report) {
-  static CellRow of(int line, EvaluatedArchitecture cell) {
+    @Nullable Report report,
+    double meanReward,
+    int repeats) {
+  static CellRow of(int line, EvaluatedArchitecture cell, Standings standings) {
+    Optional<Ranking.Entry> result = standings.result(cell);
     return new CellRow(
         line,
         cell.stage().label(),
@@ -39,6 +46,8 @@ record CellRow(
         cell.origin().worker(),
         cell.origin().policyVersion(),
         cell.origin().weightsVersion(),
-        cell.report().orElse(null));
+        cell.report().orElse(null),
+        result.map(entry -> entry.report().reward()).orElse(Double.NaN),
+        result.map(Ranking.Entry::counted).orElse(0));
   }
 }

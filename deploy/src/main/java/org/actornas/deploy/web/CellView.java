@@ -43,13 +43,14 @@ record CellView(
 
   static CellView of(Architecture architecture, RunRecord record) {
     List<EvaluatedArchitecture> history = record.history();
+    Standings standings = new Standings(record);
     return new CellView(
         record.isByProgram() ? null : Cell.of(record.config().model().cell(architecture), record),
         IntStream.of(architecture.decisions()).boxed().toList(),
         record.config().space().decisions().stream().map(Decision::name).toList(),
         IntStream.range(0, history.size())
             .filter(i -> history.get(i).architecture().equals(architecture))
-            .mapToObj(i -> CellRow.of(i + 1, history.get(i)))
+            .mapToObj(i -> CellRow.of(i + 1, history.get(i), standings))
             .toList());
   }
 }

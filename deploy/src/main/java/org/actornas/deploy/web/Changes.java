@@ -2,10 +2,11 @@ package org.actornas.deploy.web;
 
 import akka.NotUsed;
 import akka.http.javadsl.model.sse.ServerSentEvent;
-import akka.japi.Pair;
 import akka.stream.javadsl.Source;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.actornas.deploy.evidence.RecordedRun;
+import org.actornas.deploy.evidence.RunState;
 import org.actornas.deploy.evidence.RunsFolder;
 import org.actornas.deploy.json.JsonText;
 
@@ -28,7 +30,32 @@ final class Changes {
    */
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
-  private Changes() {}
+  /**
+   * The features of a run that change with its content.
+   *
+   * @param state empty if the files that hold the state can't be read
+   * @param changed the time of the last result
+   */
+  private record Sign(Optional<RunState> state, Instant changed) {
+    static Sign of(RecordedRun run) {
+      try {
+        return new Sign(Optional.of(run.state()), run.changed());
+      } catch (IOException e) {
+        return new Sign(Optional.empty(), run.changed());
+      }
+    }
+  }
+
+  private final RunsFolder folder;
+  private final Rota<Path, List<RecordedRun>> places;
+  private final Rota<RecordedRun, Sign> runs =
+      new Rota<>(Sign::of, sign -> sign.state.equals(Optional.of(RunState.RUNNING)));
+  private Map<String, Sign> signs = Map.of();
+
+  Changes(RunsFolder folder) {
+    this.folder = folder;
+    this.places = new Rota<>(folder::runsAt, found -> false);
+  }
 
   /**
    * Returns a stream of server-sent events named {@code runs}. Each event contains the names of the
@@ -36,36 +63,34 @@ final class Changes {
    * reads the folder.
    */
   static Source<ServerSentEvent, NotUsed> of(RunsFolder runs, Executor blocking) {
-    Map<String, String> first = states(runs);
+    Changes changes = new Changes(runs);
+    var unused = changes.next();
     return Source.tick(Duration.ZERO, INTERVAL, NotUsed.getInstance())
-        .mapAsync(1, tick -> CompletableFuture.supplyAsync(() -> states(runs), blocking))
-        .statefulMap(
-            () -> first,
-            (before, now) -> Pair.create(now, changed(before, now)),
-            last -> Optional.empty())
+        .mapAsync(1, tick -> CompletableFuture.supplyAsync(changes::next, blocking))
         .filter(names -> !names.isEmpty())
         .map(names -> ServerSentEvent.create(JsonText.write(names), "runs"))
         .keepAlive(HEARTBEAT, ServerSentEvent::heartbeat)
         .mapMaterializedValue(timer -> NotUsed.getInstance());
   }
 
-  /** Returns the state of each run and the time of its last result, by the name of the run. */
-  private static Map<String, String> states(RunsFolder runs) {
-    Map<String, String> states = new HashMap<>();
+  /** Polls the folder, and returns the names of the runs that differ from the last poll. */
+  synchronized List<String> next() {
+    Map<String, Sign> now = new HashMap<>();
     try {
-      for (RecordedRun run : runs.runs()) {
-        states.put(run.name(), run.state() + " " + run.changed());
-      }
+      runs.poll(places.poll(folder.places()).values().stream().flatMap(List::stream).toList())
+          .forEach((run, sign) -> now.put(run.name(), sign));
     } catch (IOException e) {
-      // a file is being replaced or deleted; the next poll picks up the remaining runs
+      return List.of(); // the next poll tries again
     }
-    return states;
+    Map<String, Sign> before = signs;
+    signs = now;
+    return changed(before, now);
   }
 
-  static List<String> changed(Map<String, String> before, Map<String, String> now) {
+  private static List<String> changed(Map<String, Sign> before, Map<String, Sign> now) {
     return Stream.concat(before.keySet().stream(), now.keySet().stream())
-        .distinct()
         .filter(name -> !Objects.equals(before.get(name), now.get(name)))
+        .distinct()
         .sorted()
         .toList();
   }

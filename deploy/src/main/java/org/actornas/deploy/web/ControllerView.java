@@ -21,7 +21,7 @@ record ControllerView(List<String> names, List<Integer> choices, List<Epoch> epo
   static ControllerView of(RunRecord record) {
     SearchSpace space = record.config().space();
     return new ControllerView(
-        IntStream.range(0, space.size()).mapToObj(space::name).toList(),
+        IntStream.range(0, space.size()).mapToObj(space::label).toList(),
         IntStream.range(0, space.size()).mapToObj(space::choices).toList(),
         SampledDecisions.byEpoch(space, record.history()).entrySet().stream()
             .map(epoch -> new Epoch(epoch.getKey(), epoch.getValue()))

@@ -18,11 +18,13 @@ import org.actornas.controller.search.SearchSettings;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.evidence.Note;
 import org.actornas.deploy.evidence.RecordedRun;
+import org.actornas.deploy.evidence.RunOutline;
 import org.actornas.deploy.evidence.RunRecord;
 import org.actornas.deploy.evidence.RunState;
 import org.actornas.deploy.evidence.UnreadableRunException;
 import org.actornas.deploy.run.CorpusFacts;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * @param trained the best cell after training from scratch; null if it has not been trained
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
+ * @param texts the words for each of the {@code decisions}
+ * @param hasRepeats whether the program has evaluated an architecture more than once
  */
 record RunDetails(
     @JsonUnwrapped RunSummary summary,
@@ -51,7 +55,9 @@ record RunDetails(
     List<Note> notes,
     List<List<String>> facts,
     List<SearchSpace.Decision> decisions,
-    List<String> numbers) {
+    List<Texts> texts,
+    List<String> numbers,
+    boolean hasRepeats) {
 
   /**
    * The progress of a search.
@@ -91,19 +97,41 @@ record RunDetails(
   }
 
   /**
+   * A decision and its choices as text. A browser that parses the values would turn 1.0 into 1.
+   *
+   * @param label a name that no other decision has
+   * @param choices each choice as a person reads it
+   * @param json each choice as the program receives it
+   */
+  record Texts(String label, List<String> choices, List<String> json) {
+    static List<Texts> of(SearchSpace space) {
+      return IntStream.range(0, space.size()).mapToObj(step -> of(space, step)).toList();
+    }
+
+    private static Texts of(SearchSpace space, int step) {
+      return new Texts(
+          space.label(step),
+          IntStream.range(0, space.choices(step)).mapToObj(i -> space.choice(step, i)).toList(),
+          IntStream.range(0, space.choices(step)).mapToObj(i -> space.json(step, i)).toList());
+    }
+  }
+
+  /**
    * The best architecture.
    *
    * @param measuredOn {@code whole-split}, {@code minibatch} or {@code program}
    * @param report the evaluation program's report; null if the architecture was evaluated with
-   *     shared weights
+   *     shared weights. For repeats, it has their means
+   * @param repeats the number of evaluations that count in the result
    */
   record Best(
       List<Integer> decisions,
       String text,
       double perplexity,
       String measuredOn,
-      @Nullable Report report) {
-    static Best of(EvaluatedArchitecture cell) {
+      @Nullable Report report,
+      int repeats) {
+    static Best of(EvaluatedArchitecture cell, RunRecord record) {
       return new Best(
           IntStream.of(cell.architecture().decisions()).boxed().toList(),
           cell.architecture().text(),
@@ -111,29 +139,34 @@ record RunDetails(
           cell.report().isPresent()
               ? "program"
               : cell.stage() == Phase.DERIVATION ? "whole-split" : "minibatch",
-          cell.report().orElse(null));
+          cell.report().orElse(null),
+          new Standings(record).result(cell).map(Ranking.Entry::counted).orElse(1));
     }
   }
 
   static RunDetails of(RecordedRun run, Instant now) throws UnreadableRunException {
     RunRecord record = run.read();
-    RunSummary summary = RunSummary.of(run.name(), record, now);
+    RunSummary summary = RunSummary.of(run.name(), RunOutline.of(record, now));
     return new RunDetails(
         summary,
         Progress.of(record, summary),
-        columns(record.epochs()),
+        columns(record.rankedEpochs()),
         record.sharedCorpus().map(CorpusFacts::unigramPerplexity).orElse(Double.NaN),
         record.config().space().maxEntropy(),
-        record.best().map(Best::of).orElse(null),
+        record.best().map(best -> Best.of(best, record)).orElse(null),
         run.trained().orElse(null),
         Note.about(record),
         record.isByProgram() ? factsOfProgram(record) : facts(record),
         record.config().space().decisions(),
+        Texts.of(record.config().space()),
         record.history().stream()
             .flatMap(line -> line.report().stream())
             .flatMap(report -> report.numbers().stream().map(NamedNumber::name))
             .distinct()
-            .toList());
+            .toList(),
+        record.isByProgram()
+            && record.history().stream().map(EvaluatedArchitecture::architecture).distinct().count()
+                < record.history().size());
   }
 
   private static Map<String, List<Double>> columns(List<EpochsFile.Epoch> epochs) {
@@ -158,6 +191,7 @@ record RunDetails(
         List.of("program", config.evaluation().programText()),
         List.of("evaluations", String.format(Locale.ROOT, "%,d", record.history().size())),
         List.of("failed evaluations", String.format(Locale.ROOT, "%,d", failed)),
+        List.of("stopped early", String.format(Locale.ROOT, "%,d", record.stopped())),
         List.of("seed", Long.toString(config.run().seed())),
         List.of(
             "controller steps per epoch", Integer.toString(config.search().controller().steps())));

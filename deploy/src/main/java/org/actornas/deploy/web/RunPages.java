@@ -42,8 +42,9 @@ public final class RunPages extends AllDirectives {
    * nothing from other machines.
    */
   private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; "
-          + "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self'"
+          + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors"
+          + " 'none'";
 
   private final Place place;
   private final Path nodeLogs;
@@ -95,13 +96,12 @@ public final class RunPages extends AllDirectives {
   private Route data() {
     return concat(
         requests.json("place", parameters -> place),
-        requests.json("runs", parameters -> Map.of("runs", summaries())),
+        requests.json("runs", parameters -> Map.of("runs", summaries(parameters.all("run")))),
         requests.json(
             "run", parameters -> RunDetails.of(run(parameters.required("run")), clock.instant())),
         ofRun(
             "cells",
-            (record, parameters) ->
-                CellQuery.of(parameters, record.config().space()).on(record.history())),
+            (record, parameters) -> CellQuery.of(parameters, record.config().space()).on(record)),
         ofRun(
             "cell", (record, parameters) -> CellView.of(architecture(parameters, record), record)),
         ofRun("controller", (record, parameters) -> ControllerView.of(record)),
@@ -132,13 +132,19 @@ public final class RunPages extends AllDirectives {
         path, parameters -> answer.of(run(parameters.required("run")).read(), parameters));
   }
 
-  private List<RunSummary> summaries() throws IOException {
-    List<RecordedRun> latestFirst = new ArrayList<>(runs.runs());
-    Collections.reverse(latestFirst);
-    return latestFirst.stream().map(run -> RunSummary.of(run, clock.instant())).toList();
+  /** Summarizes the named runs that exist, or else all runs, the latest first. */
+  private List<RunSummary> summaries(List<String> names) throws IOException {
+    List<RecordedRun> listed = new ArrayList<>();
+    if (names.isEmpty()) {
+      listed.addAll(runs.runs());
+      Collections.reverse(listed);
+    } else {
+      names.stream().distinct().forEach(name -> runs.run(name).ifPresent(listed::add));
+    }
+    return listed.stream().map(run -> RunSummary.of(run, clock.instant())).toList();
   }
 
-  private RecordedRun run(String name) throws IOException, MissingException {
+  private RecordedRun run(String name) throws MissingException {
     return runs.run(name)
         .orElseThrow(() -> new MissingException("%s has no run '%s'".formatted(folder, name)));
   }

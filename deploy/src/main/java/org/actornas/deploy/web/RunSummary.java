@@ -3,13 +3,9 @@ package org.actornas.deploy.web;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Metric;
-import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunRecord;
+import org.actornas.deploy.evidence.RunOutline;
 import org.actornas.deploy.evidence.UnreadableRunException;
-import org.actornas.deploy.run.CorpusFacts;
 
 /**
  * A run in the page's list.
@@ -24,7 +20,7 @@ import org.actornas.deploy.run.CorpusFacts;
  *     architectures
  * @param meanReward the mean reward of the last finished epoch; NaN unless {@code byProgram} is
  *     true
- * @param bestReward the highest reward so far; NaN unless {@code byProgram} is true
+ * @param bestReward the reward of the best architecture; NaN unless {@code byProgram} is true
  * @param byProgram whether a program evaluates the architectures
  */
 record RunSummary(
@@ -48,7 +44,7 @@ record RunSummary(
 
   static RunSummary of(RecordedRun run, Instant now) {
     try {
-      return of(run.name(), run.read(), now);
+      return of(run.name(), run.outline(now));
     } catch (UnreadableRunException e) {
       double unknown = Double.NaN;
       return new RunSummary(
@@ -72,29 +68,25 @@ record RunSummary(
     }
   }
 
-  static RunSummary of(String name, RunRecord record, Instant now) {
-    SearchConfig config = record.config();
+  static RunSummary of(String name, RunOutline run) {
+    boolean byProgram = run.isByProgram();
     return new RunSummary(
         name,
-        record.state().label(),
+        run.state().label(),
         "",
-        config.run().strategy().label(),
-        config.run().seed(),
-        record.isByProgram()
-            ? ""
-            : record.corpus().map(CorpusFacts::name).orElse(config.corpus().path()),
-        record.epochs().size(),
-        config.search().epochs(),
-        record.latest(Metric.MEAN_PERPLEXITY),
-        record.bestPerplexity(),
-        record.elapsed().toMillis() / 1000.0,
-        record.remaining(now).map(Duration::toMillis).map(ms -> ms / 1000.0).orElse(Double.NaN),
-        record.changed().toString(),
-        record.epochs().stream().map(epoch -> epoch.value(record.quality())).toList(),
-        record.isByProgram() ? record.latest(Metric.MEAN_REWARD) : Double.NaN,
-        record.isByProgram()
-            ? record.best().map(EvaluatedArchitecture::reward).orElse(Double.NaN)
-            : Double.NaN,
-        record.isByProgram());
+        run.strategy(),
+        run.seed(),
+        run.corpus(),
+        run.epochs().size(),
+        run.epochsPlanned(),
+        byProgram ? Double.NaN : run.mean(),
+        byProgram ? Double.NaN : run.best(),
+        run.elapsed().toMillis() / 1000.0,
+        run.remaining().map(Duration::toMillis).map(ms -> ms / 1000.0).orElse(Double.NaN),
+        run.changed().toString(),
+        run.curve(),
+        byProgram ? run.mean() : Double.NaN,
+        byProgram ? run.best() : Double.NaN,
+        byProgram);
   }
 }

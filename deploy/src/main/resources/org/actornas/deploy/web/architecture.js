@@ -13,6 +13,9 @@ const FORMS = [
 const PERPLEXITY = { name: 'perplexity', label: 'ppl', first: 'asc', format: decimal };
 const REWARD = { name: 'reward', label: 'reward', first: 'desc', format: fourDigits };
 
+/* The order of the run's ranking, best first. A mere sort by value would begin with lucky and early results. */
+export const RANK = { name: 'rank', first: 'asc' };
+
 /* The number by which architectures are compared: {name, label, first, format}. first: the sort
    order that begins with the best architecture */
 export function quality(detail) {
@@ -25,14 +28,16 @@ export function isActive(detail, decision, decisions) {
     values.includes(decisions[step]) && isActive(detail, step, decisions));
 }
 
-/* The decisions that are active in an architecture, as [[name, choice]]. */
-function choices(detail, decisions) {
-  return detail.decisions.flatMap(({ name, choices }, i) =>
-    isActive(detail, i, decisions) ? [[name, choices[decisions[i]]]] : []);
+/* The decisions that are active in an architecture, as [[name, choice]]. form: "choices" for the choices in
+   words, or "json" */
+function choices(detail, decisions, form = 'choices') {
+  return detail.decisions.flatMap(({ name }, i) =>
+    isActive(detail, i, decisions) ? [[name, detail.texts[i][form][decisions[i]]]] : []);
 }
 
-/* The columns of a table of evaluations: [{name, label, first, text, value}]. name: the server's name for
-   sorting by this column; first: the sort order of the first click; text: whether the column is aligned as text;
+/* The columns of a table of evaluations: [{name, label, first, falling, text, value}]. name: the server's name
+   for sorting by this column; first: the sort order of the first click; falling: whether the values fall in the
+   order "asc"; text: whether the column is aligned as text;
    value: a function that returns what the column shows for an evaluation */
 export function resultColumns(detail) {
   const epoch = { name: 'epoch', label: 'epoch', first: 'desc', value: one => one.epoch };
@@ -42,7 +47,7 @@ export function resultColumns(detail) {
   ];
   if (!detail.by_program) {
     return [
-      { ...PERPLEXITY, value: one => html`<strong>${decimal(one.perplexity)}</strong>` }, epoch,
+      { ...RANK, label: PERPLEXITY.label, value: one => html`<strong>${decimal(one.perplexity)}</strong>` }, epoch,
       { label: 'stage', text: true, value: one => one.stage },
       {
         name: 'reward', label: 'reward', first: 'desc',
@@ -52,10 +57,11 @@ export function resultColumns(detail) {
     ];
   }
   return [
-    {
-      ...REWARD, value: one => one.reward === null
-        ? html`<span class="bad" title=${one.report.failure}>failed</span>` : html`<strong>${REWARD.format(one.reward)}</strong>`
-    },
+    { ...RANK, falling: true, label: detail.has_repeats ? 'mean reward' : REWARD.label, value: result },
+    ...(detail.has_repeats ? [
+      { label: 'repeats', value: one => one.repeats || '' },
+      { label: REWARD.label, value: one => REWARD.format(one.reward) }
+    ] : []),
     ...detail.numbers.map(name => ({
       label: name, value: one => short(one.report.numbers.find(number => number.name === name)?.value)
     })),
@@ -64,12 +70,19 @@ export function resultColumns(detail) {
   ];
 }
 
+/* What an evaluation by a program contributes to the ranking. */
+function result(one) {
+  if (one.reward === null) return html`<span class="bad" title=${one.report.failure}>failed</span>`;
+  const reward = REWARD.format(one.mean_reward ?? one.reward);
+  return one.report.stopped ? html`<span class="soft">stopped at ${reward}</span>` : html`<strong>${reward}</strong>`;
+}
+
 export function Choices({ detail, decisions }) {
   return html`
     <table class="fit">
       <${Headings} labels=${['decision', 'choice']} />
       <tbody>${choices(detail, decisions).map(([name, choice]) => html`
-        <tr><th scope="row" class="text">${name}</th><td class="text">${String(choice)}</td></tr>`)}
+        <tr><th scope="row" class="text">${name}</th><td class="text">${choice}</td></tr>`)}
       </tbody>
     </table>`;
 }
@@ -88,7 +101,7 @@ export function Picture({ detail, decisions }) {
 export function Text({ detail, decisions }) {
   const [copied, setCopied] = useState(false);
   const text = detail.by_program
-    ? JSON.stringify(Object.fromEntries(choices(detail, decisions)), null, 1).replaceAll(/\n */g, ' ')
+    ? `{ ${choices(detail, decisions, 'json').map(([name, json]) => `${JSON.stringify(name)}: ${json}`).join(', ')} }`
     : decisions.join(' ');
   const file = form => url('api/export', { run: detail.run, decisions: decisions.join(','), form });
   async function copy() {

@@ -3,7 +3,7 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { changed, choose } from './route.js';
 import { count } from './format.js';
-import { isActive, quality, resultColumns } from './architecture.js';
+import { isActive, quality, RANK, resultColumns } from './architecture.js';
 import { ArchitectureDialog } from './architecture-dialog.js';
 import { Choice, Empty, Filter, Heading, Waiting } from './parts.js';
 
@@ -12,11 +12,11 @@ const BLOCK = 100; // rows are requested in blocks: those in view, one before an
 const NUMBER = { type: 'number', step: 'any' };
 
 export function Architectures({ run, query, detail }) {
-  const { name, first } = quality(detail);
+  const { name } = quality(detail);
   const filters = Object.fromEntries(['stage', 'epoch_from', 'epoch_to', name + '_from', name + '_to']
     .map(filter => [filter, query.get(filter)]));
   const chosen = query.getAll('choice');
-  const [sort, order] = [query.get('sort') ?? name, query.get('order') ?? first];
+  const [sort, order] = [query.get('sort') ?? RANK.name, query.get('order') ?? RANK.first];
   const selection = url('api/cells', { run, ...filters, choice: chosen, sort, order });
   const architecture = query.get('architecture');
   return html`
@@ -26,13 +26,16 @@ export function Architectures({ run, query, detail }) {
           ['retraining', 'retraining']]} />`}
       <${Range} name="epoch" label="Epoch" filters=${filters} />
       <${Range} name=${name} label=${name[0].toUpperCase() + name.slice(1)} filters=${filters} />
-      <${Decisions} chosen=${chosen} space=${detail.decisions} />
+      <${Decisions} chosen=${chosen} space=${detail.texts} />
     </div>
     <${Table} ...${{ detail, selection, sort, order }} />
-    ${!detail.by_program && html`
+    ${detail.by_program ? html`
+      <p class="soft hint">Repeats of an architecture count by their mean. An evaluation that was stopped early ranks
+        below all complete ones.</p>` : html`
       <p class="soft hint">Cells of the stage controller were evaluated on one minibatch each, candidates of the stage
         derivation on the whole validation split, and those of the stage retraining after training from
-        scratch. Compare perplexities only within a stage.</p>`}
+        scratch. Perplexities are comparable only within a stage and an epoch, so the final candidates rank first,
+        and then the cells of each epoch, the latest first.</p>`}
     ${architecture && html`<${ArchitectureDialog} detail=${detail} decisions=${architecture} />`}`;
 }
 
@@ -52,18 +55,18 @@ function Decisions({ chosen, space }) {
   return html`
     <label>Decision
       <select value=${index} onChange=${event => setIndex(Number(event.target.value))}>
-        ${space.map(({ name }, i) => html`<option value=${i}>${name}</option>`)}
+        ${space.map(({ label }, i) => html`<option value=${i}>${label}</option>`)}
       </select>
     </label>
     <label>is
-      <select value="" aria-label=${space[index].name + ' is'} onChange=${add}>
+      <select value="" aria-label=${space[index].label + ' is'} onChange=${add}>
         <option value="">any</option>
-        ${space[index].choices.map((choice, value) => html`<option value=${value}>${String(choice)}</option>`)}
+        ${space[index].choices.map((choice, value) => html`<option value=${value}>${choice}</option>`)}
       </select>
     </label>
     ${chosen.map(choice => {
       const [i, value] = choice.split(':').map(Number);
-      const text = `${space[i]?.name} is ${space[i]?.choices[value]}`;
+      const text = `${space[i]?.label} is ${space[i]?.choices[value]}`;
       return html`<button class="chip" aria-label=${'Remove the filter: ' + text}
         onClick=${() => choose({ choice: without(i) })}>${text} ×</button>`;
     })}`;
@@ -72,9 +75,9 @@ function Decisions({ chosen, space }) {
 /* The columns of the table. A cell has many choices, so they share one column. */
 function columns(detail) {
   const decisions = detail.by_program
-    ? detail.decisions.map(({ name, choices }, i) => ({
-      label: name, text: choices.some(choice => typeof choice !== 'number'),
-      value: one => isActive(detail, i, one.decisions) ? String(choices[one.decisions[i]]) : ''
+    ? detail.texts.map(({ label, choices }, i) => ({
+      label, text: detail.decisions[i].choices.some(choice => typeof choice !== 'number'),
+      value: one => isActive(detail, i, one.decisions) ? choices[one.decisions[i]] : ''
     }))
     : [{ label: 'decisions', text: true, value: one => html`<code>${one.decisions.join(' ')}</code>` }];
   const [best, ...others] = resultColumns(detail);
@@ -118,8 +121,8 @@ function Table({ detail, selection, sort, order }) {
       <table class="architectures" aria-rowcount=${answer.total + 1}>
         <thead><tr>
           <${Heading} ...${{ name: 'line', label: 'line', first: 'desc', sort, order }} />
-          ${shown.map(({ name, label, first, text }) => name
-            ? html`<${Heading} ...${{ name, label, first, sort, order }} />`
+          ${shown.map(({ name, label, first, falling, text }) => name
+            ? html`<${Heading} ...${{ name, label, first, falling, sort, order }} />`
             : html`<th scope="col" class=${text ? 'text' : ''}>${label}</th>`)}
         </tr></thead>
         <tbody>

@@ -13,7 +13,7 @@ const SYMBOLS = ['circle', 'rect', 'triangle', 'diamond', 'emptyCircle', 'emptyR
 /* The charts, as [column, title, note]. */
 const CHARTS = [
   ['mean_reward', 'Mean reward', 'Of the architectures of each epoch. Higher is better.'],
-  ['best_reward', 'Best reward', 'The highest reward so far.'],
+  ['best_reward', 'Best reward', 'Of the best architecture so far.'],
   ['mean_perplexity', 'Mean perplexity of sampled cells', 'Each cell was evaluated on one minibatch. Lower is better.'],
   ['best_perplexity', 'Best sampled cell of each epoch',
     'The best cell may have had an easy minibatch, so compare the trend, not single points.'],

@@ -34,7 +34,8 @@ function Effects({ detail }) {
         ? 'Mean reward with this choice minus the mean reward with any choice, with a 95 % interval. Right'
         : 'Cells with this choice, compared with the mean of their epoch, with a 95 % interval. Left'} of the line is
         better. An interval that crosses the line shows no effect, and about one interval in twenty misses the line by chance.
-        Counted over ${counted(answer.cells, 'distinct architecture')}.`}>
+        Counted over ${counted(answer.cells, 'distinct architecture')}.${byProgram
+        ? ' An architecture that was stopped early counts as the worst complete one.' : ''}`}>
       <div class="scroll"><table class="effects">
         <${Headings}
           labels=${['decision', 'choice', `lower ← ${quality(detail).name} → higher`, 'effect', 'architectures']}
@@ -48,7 +49,7 @@ function Effects({ detail }) {
           </tr>`)}
         </tbody>
       </table></div>
-      <p><span class="soft">${shown.length} of ${effects.length} choices, best first.</span>${' '}
+      <p><span class="soft">${shown.length} of ${effects.length} choices, the strongest evidence first.</span>${' '}
         ${effects.length > FIRST && html`
           <button class="quiet" onClick=${() => setAll(!all)}>${all ? 'Show fewer' : 'Show all'}</button>`}</p>
     <//>`;
@@ -60,7 +61,7 @@ function signed(value) {
 }
 
 function Interval({ effect, low, high, least, most, byProgram }) {
-  const place = value => `${2 + 96 * (value - least) / (most - least)}%`;
+  const place = value => `${2 + 96 * (value - least) / (most - least || 1)}%`;
   const kind = low <= 0 && high >= 0 ? '' : (effect > 0) === byProgram ? 'better' : 'worse';
   return html`
     <svg class=${kind} height="20" width="100%" aria-hidden="true">
@@ -68,6 +69,12 @@ function Interval({ effect, low, high, least, most, byProgram }) {
       <line x1=${place(low)} x2=${place(high)} y1="10" y2="10" />
       <circle cx=${place(effect)} cy="10" r="4" />
     </svg>`;
+}
+
+/* One row for each architecture that has a complete evaluation, with the mean reward of its repeats. */
+function completeMeans(rows) {
+  const complete = rows.filter(one => one.repeats > 0 && !one.report.stopped);
+  return [...new Map(complete.map(one => [one.decisions.join(), { ...one, reward: one.mean_reward }])).values()];
 }
 
 /* A chart in which each line is an architecture and each axis a decision. A line crosses an axis at the
@@ -82,7 +89,9 @@ function Parallel({ detail }) {
   // leaves out the candidates from before the search was extended
   const candidates = scored.answer.cells.filter(one => one.epoch === detail.columns.epoch.length);
   const final = candidates.length > 1;
-  const lines = (final ? candidates : latest.answer.cells).filter(one => one[name] !== null);
+  const lines = detail.by_program
+    ? completeMeans(latest.answer.cells)
+    : (final ? candidates : latest.answer.cells).filter(one => one[name] !== null);
   if (lines.length < 2) return null;
   const sign = first === 'asc' ? 1 : -1;
   lines.sort((a, b) => sign * (b[name] - a[name])); // so that the best lines are on top
@@ -95,13 +104,15 @@ function Parallel({ detail }) {
   const labels = formatter => ({
     color: colour('ink'), textBorderColor: colour('paper'), textBorderWidth: 3, fontSize: 11, margin: 4, formatter
   });
+  const prefix = detail.by_program ? '' : 'node ';
   const draw = () => ({
     parallel: { left: 24, right: 44, top: 34, bottom: 54 },
     parallelAxis: [
-      ...space.map(({ name, choices, conditions }, i) => axis({
-        dim: i, name, type: 'value', min: -1, max: choices.length, interval: 1,
-        axisLabel: labels(value => value === -1 && conditions.length > 0
-          ? 'none' : String(choices[value] ?? '').replace('node ', ''))
+      ...detail.texts.map(({ label, choices }, i) => axis({
+        dim: i, name: label, type: 'value', min: -1, max: choices.length, interval: 1,
+        nameTextStyle: { color: colour('soft'), align: i === 0 ? 'left' : 'center' }, // a long first name would be cut
+        axisLabel: labels(value => value === -1 && space[i].conditions.length > 0
+          ? 'none' : (choices[value] ?? '').replace(prefix, ''))
       })),
       axis({ dim: space.length, name: label, type: 'value', scale: true, axisLabel: labels() })
     ],
@@ -116,12 +127,15 @@ function Parallel({ detail }) {
       data: lines.map((one, line) => [...space.map((_, i) => place(one, i, line)), one[name]])
     }]
   });
-  const rows = () => [[...space.map(decision => decision.name), name],
+  const rows = () => [[...detail.texts.map(decision => decision.label), name],
     ...lines.map(one => [...space.map((_, i) => isActive(detail, i, one.decisions) ? one.decisions[i] : ''), one[name]])];
+  const subject = detail.by_program
+    ? 'The newest architectures whose evaluation was complete'
+    : final ? 'The final candidates' : 'The newest evaluations';
   return html`
     <${Chart} title="Architectures as lines" wide canvas height=${380} draw=${draw} rows=${rows}
       minWidth=${Math.min(1100, 90 * (space.length + 1))}
       description=${`${lines.length} lines. The ${name} goes from ${format(fromBest(0))} to ${format(fromBest(1))}.`}
-      note=${`${final ? 'The final candidates' : 'The newest evaluations'}, ${count(lines.length)} in all. Each line
+      note=${`${subject}, ${count(lines.length)} in all. Each line
         crosses an axis at its choice. Drag along an axis to see only the architectures that pass there.`} />`;
 }

@@ -88,14 +88,15 @@ function Curves({ run }) {
 function Best({ run }) {
   const { best } = run;
   if (!best) {
-    return html`<section><h2>Best architecture</h2><p class="soft">None has been evaluated yet.</p></section>`;
+    return html`<section><h2>Best architecture</h2><p class="soft">No evaluation has given a result.</p></section>`;
   }
   const shown = { detail: run, decisions: best.decisions };
   return html`
     <section><h2>Best architecture</h2>
       <p>${run.by_program ? 'Reward' : 'Perplexity'}${' '}
         <strong>${quality(run).format(best.report?.reward ?? best.perplexity)}</strong>
-        ${best.report?.numbers.map(({ name, value }) => `, ${name} ${short(value)}`)}${MEASURED[best.measured_on]}</p>
+        ${best.report?.numbers.map(({ name, value }) => `, ${name} ${short(value)}`)}${MEASURED[best.measured_on]}${
+        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.report?.stopped && ', stopped early'}</p>
       <${Picture} ...${shown} />
       <${Text} ...${shown} />
     </section>`;

@@ -26,13 +26,14 @@ export function Headings({ labels, numbers = [] }) {
       : html`<td></td>`)}</tr></thead>`;
 }
 
-/* A column heading that sorts the table on a click. The address contains the order: ?sort=NAME&order=asc */
-export function Heading({ name, label, sort, order, first = 'asc', text }) {
+/* A column heading that sorts the table on a click. The address contains the order: ?sort=NAME&order=asc
+   falling: whether the column's values fall in the order "asc" */
+export function Heading({ name, label, sort, order, first = 'asc', falling = false, text }) {
   const sorted = sort === name;
   const next = sorted ? (order === 'asc' ? 'desc' : 'asc') : first;
   return html`
     <th scope="col" class=${text ? 'text' : ''}
-      aria-sort=${sorted ? (order === 'asc' ? 'ascending' : 'descending') : 'none'}>
+      aria-sort=${sorted ? ((order === 'asc') !== falling ? 'ascending' : 'descending') : 'none'}>
       <button onClick=${() => choose({ sort: name, order: next })}>${label}</button>
     </th>`;
 }

@@ -1,6 +1,6 @@
 /* All runs of the folder. Selected ones can be compared. */
-import { html, useEffect, useState } from './preact.js';
-import { useAnswer } from './server.js';
+import { html, useEffect, useMemo, useState } from './preact.js';
+import { useRuns } from './server.js';
 import { address, choose } from './route.js';
 import { age, count, decimal, duration, fourDigits } from './format.js';
 import { Empty, Filter, Heading, Spark, State, Waiting } from './parts.js';
@@ -56,26 +56,26 @@ function sorted(runs, sort, order) {
 }
 
 export function Runs({ query, place }) {
-  const { answer, error } = useAnswer('api/runs');
-  const [, setTick] = useState(0);
+  const { runs, error } = useRuns();
+  const [tick, setTick] = useState(0);
   useEffect(() => {
-    const timer = setInterval(() => setTick(tick => tick + 1), AGE_MS); // shows the new ages
+    const timer = setInterval(() => setTick(old => old + 1), AGE_MS); // shows the new ages
     return () => clearInterval(timer);
   }, []);
-  if (!answer) return html`<h1 tabindex="-1">Runs</h1><${Waiting} error=${error} />`;
+  if (!runs) return html`<h1 tabindex="-1">Runs</h1><${Waiting} error=${error} />`;
   const [sort, order] = [query.get('sort') ?? 'changed', query.get('order') ?? 'desc'];
   const filter = query.get('filter') ?? '';
   const words = filter.toLowerCase().split(/\s+/);
-  const selected = query.getAll('run').filter(name => answer.runs.some(run => run.run === name));
+  const selected = query.getAll('run').filter(name => runs.some(run => run.run === name));
   const matches = run => {
     const text = [run.run, run.state, run.strategy, run.corpus].join(' ').toLowerCase();
     return words.every(word => text.includes(word));
   };
-  const rows = sorted(answer.runs.filter(matches), sort, order);
-  const shown = columns(answer.runs);
+  const rows = sorted(runs.filter(matches), sort, order);
+  const shown = columns(runs);
   const heading = column => html`<${Heading} ...${column} sort=${sort} order=${order} />`;
   const select = (name, on) => choose({ run: on ? [...selected, name] : selected.filter(one => one !== name) });
-  if (answer.runs.length === 0) {
+  if (runs.length === 0) {
     return html`<h1 tabindex="-1">Runs</h1>
       <${Empty}><p>There is no run in <code>${place.folder}</code> yet. Start one, and it appears here:</p>
         <pre>nas run --out ${place.folder}</pre><//>`;
@@ -84,7 +84,7 @@ export function Runs({ query, place }) {
     <h1 tabindex="-1">Runs</h1>
     <div class="controls">
       <${Filter} name="filter" label="Filter" type="search" value=${filter} placeholder="name, state, strategy, text" />
-      <span class="soft" role="status">${count(rows.length)} of ${count(answer.runs.length)}</span>
+      <span class="soft" role="status">${count(rows.length)} of ${count(runs.length)}</span>
       ${selected.length > 0
         ? html`<a class="button" href=${address(['compare'], { run: selected })}>Compare ${selected.length}</a>
             <button class="quiet" onClick=${() => choose({ run: [] })}>Clear</button>`
@@ -98,7 +98,7 @@ export function Runs({ query, place }) {
             ? heading(column) : html`<th scope="col" class="text">${column.label}</th>`)}
         </tr></thead>
         <tbody>${rows.map(run => html`
-          <${Row} key=${run.run} ...${{ run, select }} columns=${shown} selected=${selected.includes(run.run)} />`)}
+          <${Row} key=${run.run} ...${{ run, select, tick }} columns=${shown} selected=${selected.includes(run.run)} />`)}
         </tbody>
       </table>
     </div>
@@ -106,11 +106,15 @@ export function Runs({ query, place }) {
       <p class="soft hint">mean ppl: mean perplexity of the last epoch's cells, each on one minibatch.
         best ppl: the best candidate on the whole validation split.</p>`}
     ${shown.includes(REWARDS[0]) && html`
-      <p class="soft hint">mean reward: of the last epoch's architectures. best reward: of all architectures of the run.
+      <p class="soft hint">mean reward: of the last epoch's architectures. best reward: of the run's best architecture.
         Compare rewards only between runs of the same program.</p>`}`;
 }
 
-function Row({ run, columns, selected, select }) {
+function Row({ run, columns, selected, select, tick }) {
+  // a running search draws the table every second, so the cells of the other runs are reused
+  const cells = useMemo(
+    () => columns.map(({ text, value }) => html`<td class=${text ? 'text' : ''}>${value(run)}</td>`),
+    [run, tick, columns.map(column => column.label).join()]);
   return html`
     <tr class=${selected ? 'selected' : ''}>
       <th scope="row" class="text">
@@ -122,6 +126,6 @@ function Row({ run, columns, selected, select }) {
         <span class="soft left"> ${duration(run.remaining_seconds)} left</span>`}</td>
       ${run.problem ? html`
         <td class="text soft clipped" title=${run.problem} colspan=${columns.length}>${run.problem}</td>`
-        : columns.map(({ text, value }) => html`<td class=${text ? 'text' : ''}>${value(run)}</td>`)}
+        : cells}
     </tr>`;
 }

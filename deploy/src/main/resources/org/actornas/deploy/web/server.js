@@ -2,6 +2,7 @@
 import { useEffect, useState } from './preact.js';
 
 const RETRY_MS = 2000;
+const LONGEST_URL = 2000; // the server rejects longer ones
 
 /* Adds parameters to a path. Empty parameters are left out. A list becomes one parameter for each value. */
 export function url(path, parameters) {
@@ -71,11 +72,11 @@ document.addEventListener('visibilitychange', () => {
   tell();
 });
 
-/* Calls an action after each change of a run or, if no run is given, of any run. Returns a function that
-   ends this. */
+/* Calls an action after each change of a run or, if no run is given, of any run. The action gets the names of
+   the changed runs, if they are known. Returns a function that ends this. */
 export function onChange(run, action) {
   const listener = changed => {
-    if (!changed || (run ? changed.includes(run) : changed.length > 0)) action();
+    if (!changed || (run ? changed.includes(run) : changed.length > 0)) action(changed);
   };
   listeners.add(listener);
   return () => listeners.delete(listener);
@@ -137,4 +138,45 @@ export function useAnswers(paths, { run, interval } = {}) {
 export function useAnswer(path, options) {
   const { answers, paths, error } = useAnswers([path], options);
   return { answer: answers?.[0], path: paths?.[0], error };
+}
+
+/* Loads the list of runs, and from then on only the runs that change. Returns {runs, error}. An unchanged run
+   remains the same object. */
+export function useRuns() {
+  const [state, setState] = useState({});
+  useEffect(() => {
+    let shown = true;
+    let busy = false;
+    let all = true;
+    const stale = new Set();
+    async function load(changed) {
+      if (changed) changed.forEach(name => stale.add(name));
+      else all = true;
+      if (busy) return; // the running loop loads them
+      busy = true;
+      while (shown && (all || stale.size > 0)) {
+        const names = [...stale];
+        const some = url('api/runs', { run: names });
+        const whole = all || some.length > LONGEST_URL;
+        stale.clear();
+        all = false;
+        try {
+          const { runs } = JSON.parse(await text(whole ? 'api/runs' : some));
+          if (shown) setState(old => ({ runs: whole ? runs : [...runs, ...old.runs.filter(one => !names.includes(one.run))] }));
+        } catch (error) {
+          if (shown) setState(old => ({ ...old, error }));
+          all = true; // at the next change
+          break;
+        }
+      }
+      busy = false;
+    }
+    load();
+    const stop = onChange(undefined, load);
+    return () => {
+      shown = false;
+      stop();
+    };
+  }, []);
+  return state;
 }

@@ -150,7 +150,8 @@ class StudyCommandTest {
 
     Ended again = SmallSearch.plain("train", "--run", run.toString());
 
-    assertThat(again.code()).isEqualTo(ExitCode.USAGE.code());
+    assertThat(again.code()).isZero();
+    assertThat(again.out()).contains("trained from scratch");
     assertThat(again.err()).contains("is already trained");
   }
 

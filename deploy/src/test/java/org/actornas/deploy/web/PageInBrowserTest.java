@@ -154,6 +154,31 @@ class PageInBrowserTest {
     browser.awaitTexts(epochs, "3/2");
   }
 
+  @Test
+  void a_new_run_is_listed_and_shows_its_winner_first_and_its_choices_as_text() throws IOException {
+    show("");
+    browser.awaitRows(".runs tbody th", 4);
+    Path run =
+        WrittenRuns.byProgram(
+            folder.resolve("new"),
+            "[{ name = x, choices = [\"%s\", 1.0, [null, 3.10]] }]".formatted(MARKUP),
+            List.of("2 99 stopped", "0 9", "1 6", "0 1"));
+    try {
+      browser.awaitRows(".runs tbody th", 5);
+      show("#/run/new/architectures");
+      browser.awaitTexts(
+          ".architectures td:nth-child(2)", "6.000", "5.000", "5.000", "stopped at 99.00");
+      browser.awaitTexts(".architectures td:nth-child(3)", "1.0", MARKUP, MARKUP, "[null,3.10]");
+      show("#/run/new/overview");
+      browser.awaitTexts(".architecture-text code", "{ \"x\": 1.0 }");
+      show("");
+      browser.awaitRows(".runs tbody th", 5);
+    } finally {
+      Files.delete(run.resolve("history.jsonl"));
+    }
+    browser.awaitRows(".runs tbody th", 4);
+  }
+
   private static void show(String address) {
     browser.show(server.address() + "/" + address);
   }

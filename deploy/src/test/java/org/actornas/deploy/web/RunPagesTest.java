@@ -79,6 +79,18 @@ class RunPagesTest {
   }
 
   @Test
+  void the_list_can_be_limited_to_some_runs_and_agrees_with_their_overviews() throws Exception {
+    for (String name : List.of("run-enas", "run-program")) {
+      JsonNode listed = json("/api/runs?run=gone&run=" + name).path("runs");
+      JsonNode overview = json("/api/run?run=" + name);
+
+      assertThat(listed).hasSize(1);
+      assertThat(listed.path(0).properties())
+          .allSatisfy(key -> assertThat(key.getValue()).isEqualTo(overview.path(key.getKey())));
+    }
+  }
+
+  @Test
   void the_overview_has_curves_best_cell_and_verdict() throws Exception {
     JsonNode search = json("/api/run?run=run-enas");
 

@@ -1,7 +1,5 @@
 package org.actornas.worker.scratch.export;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -11,10 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.protocol.architecture.ArchitectureJson;
-import org.actornas.protocol.status.UnknownWords;
 import org.actornas.worker.corpus.Vocabulary;
 import org.actornas.worker.scratch.TrainedCell;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Exports a trained cell to {@code architecture.json}, {@code vocabulary.txt}, {@code weights.npz},
@@ -22,26 +18,10 @@ import org.jspecify.annotations.Nullable;
  * perplexity from these files. The vocabulary has one word per line, ordered by token id.
  */
 public final class BestCellFolder {
-  private static final String RESULT = "result.json";
+  private static final String RESULT = TrainingResult.FILE;
   private static final JsonMapper MAPPER = new JsonMapper();
 
   private BestCellFolder() {}
-
-  /** The keys of result.json. */
-  @JsonNaming(SnakeCaseStrategy.class)
-  private record ResultFile(
-      double validPerplexity,
-      double testPerplexity,
-      long tokensScored,
-      int tokensLeftOut,
-      int testStreams,
-      @Nullable Float maxHiddenNorm,
-      long seed,
-      int epochs,
-      String ended,
-      double unigramValidPerplexity,
-      String quality,
-      UnknownWords unknownWords) {}
 
   /**
    * Writes the files, replacing existing ones. If {@code result.json} exists, all files are
@@ -68,21 +48,7 @@ public final class BestCellFolder {
   }
 
   private static String result(TrainedCell trained) throws IOException {
-    TrainedCell.Scores scores = trained.scores();
-    ResultFile file =
-        new ResultFile(
-            scores.valid().perplexity(),
-            scores.test().perplexity(),
-            scores.test().tokensScored(),
-            scores.test().tokensLeftOut(),
-            scores.streams(),
-            Float.isInfinite(trained.maxHiddenNorm()) ? null : trained.maxHiddenNorm(),
-            trained.seed(),
-            trained.epochs(),
-            trained.ended().label(),
-            scores.unigramPerplexity(),
-            trained.quality().label(),
-            scores.unknownWords());
-    return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(file) + "\n";
+    return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(TrainingResult.of(trained))
+        + "\n";
   }
 }

@@ -1,0 +1,109 @@
+package org.actornas.deploy.evidence;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.Phase;
+import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.run.CorpusFacts;
+import org.actornas.deploy.run.RunFacts;
+
+/**
+ * The facts about a run that a list of runs shows.
+ *
+ * @param corpus the name of the text; empty if a program evaluates the architectures
+ * @param epochs the finished epochs
+ * @param best the reward of a program's best architecture, or the lowest perplexity of a candidate
+ *     on the whole validation split; NaN if there is none
+ * @param remaining the estimated time until a running search ends
+ * @param changed when the search wrote its last result
+ */
+public record RunOutline(
+    RunState state,
+    String strategy,
+    long seed,
+    boolean isByProgram,
+    String corpus,
+    List<EpochsFile.Epoch> epochs,
+    int epochsPlanned,
+    double best,
+    Optional<Duration> remaining,
+    Instant changed) {
+
+  public static RunOutline of(RunRecord record, Instant now) {
+    SearchConfig config = record.config();
+    return new RunOutline(
+        record.state(),
+        config.run().strategy().label(),
+        config.run().seed(),
+        record.isByProgram(),
+        record.isByProgram()
+            ? ""
+            : record.corpus().map(CorpusFacts::name).orElse(config.corpus().path()),
+        record.epochs(),
+        config.search().epochs(),
+        best(record.isByProgram(), record.history(), record.epochs().size()),
+        record.remaining(now),
+        record.changed());
+  }
+
+  /**
+   * Outlines a finished search without its configuration, which takes longer to read than all its
+   * other files.
+   *
+   * @param history all evaluations of a program, or at least the final candidates of cells
+   */
+  static RunOutline finished(
+      RunFacts facts,
+      List<EpochsFile.Epoch> epochs,
+      List<EvaluatedArchitecture> history,
+      Instant changed) {
+    boolean isByProgram =
+        facts.corpus().isEmpty() || history.stream().anyMatch(line -> line.report().isPresent());
+    return new RunOutline(
+        RunState.FINISHED,
+        facts.strategy(),
+        facts.seed(),
+        isByProgram,
+        isByProgram ? "" : facts.corpus().orElseThrow().name(),
+        epochs,
+        facts.epochs(),
+        best(isByProgram, history, epochs.size()),
+        Optional.empty(),
+        changed);
+  }
+
+  private static double best(boolean isByProgram, List<EvaluatedArchitecture> history, int epochs) {
+    List<EvaluatedArchitecture> ranked =
+        isByProgram
+            ? history
+            : history.stream()
+                .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == epochs)
+                .toList();
+    return EvaluatedArchitecture.best(ranked, 1).stream()
+        .mapToDouble(line -> isByProgram ? line.reward() : line.perplexity())
+        .findFirst()
+        .orElse(Double.NaN);
+  }
+
+  /** The mean reward or the mean perplexity of each epoch. */
+  public List<Double> curve() {
+    Metric quality = isByProgram ? Metric.MEAN_REWARD : Metric.MEAN_PERPLEXITY;
+    return epochs.stream().map(epoch -> epoch.value(quality)).toList();
+  }
+
+  /** The last value of the {@link #curve}; NaN if no epoch has finished. */
+  public double mean() {
+    return epochs.isEmpty() ? Double.NaN : curve().get(epochs.size() - 1);
+  }
+
+  /** The time that the finished epochs took. */
+  public Duration elapsed() {
+    return Duration.ofMillis(
+        (long) (1000 * epochs.stream().mapToDouble(EpochsFile.Epoch::seconds).sum()));
+  }
+}

@@ -1,0 +1,90 @@
+package org.actornas.deploy.terminal;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.status.Quality;
+import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.status.UnknownWords;
+import org.actornas.worker.scratch.EndReason;
+import org.actornas.worker.scratch.ScratchSettings.Limits;
+import org.actornas.worker.scratch.export.TrainingResult;
+
+/**
+ * The result of a training run, as text.
+ *
+ * @param limits the limits of the training; empty for a stored result, because the options of
+ *     {@code nas train} may have overridden those of the run
+ * @param run the folder of the run
+ */
+public record TrainingSummary(
+    RecurrentCell cell, TrainingResult result, Optional<Limits> limits, Path run) {
+
+  public List<String> lines(TerminalProbe probe) {
+    List<String> lines = new ArrayList<>(probe.wrapped(List.of("trained from scratch   " + cell)));
+    lines.add(number("validation", NumberText.perplexity(result.validPerplexity())));
+    lines.add(number("test", NumberText.perplexity(result.testPerplexity())));
+    lines.add(number("epochs", Integer.toString(result.epochs())) + ended());
+    lines.add("  files                " + run.resolve("best"));
+    lines.addAll(probe.wrapped(doubts()));
+    return lines;
+  }
+
+  private static String number(String name, String value) {
+    return String.format(Locale.ROOT, "  %-21s%10s", name, value);
+  }
+
+  /** Names the limit that ended a training run before the end of its last epoch. */
+  private String ended() {
+    if (result.ended().equals(EndReason.TIME_BUDGET.label())) {
+      return limits
+          .map(
+              known ->
+                  " of %d, cut short by from-scratch.time-budget = %s"
+                      .formatted(known.maxEpochs(), text(known.timeBudget().orElse(Duration.ZERO))))
+          .orElse(", cut short by from-scratch.time-budget");
+    }
+    if (result.ended().equals(EndReason.NO_GAIN.label())) {
+      return limits
+          .map(
+              known ->
+                  " of %d, because the last %d (from-scratch.patience) were no better"
+                      .formatted(known.maxEpochs(), known.patience()))
+          .orElse(", because the last ones (from-scratch.patience) were no better");
+    }
+    return "";
+  }
+
+  private static String text(Duration budget) {
+    return budget.toMillisPart() == 0 ? budget.toSeconds() + " s" : budget.toMillis() + " ms";
+  }
+
+  private List<String> doubts() {
+    return Stream.of(
+            quality(), Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<String> quality() {
+    if (result.quality().equals(Quality.WORSE_THAN_FREQUENCIES.label())) {
+      return Optional.of(
+          "Word frequencies alone reach a perplexity of %s, so the model has learned too little. %s"
+              .formatted(
+                  NumberText.perplexity(result.unigramValidPerplexity()),
+                  Remedy.SHORT_TRAINING.sentence()));
+    }
+    if (result.quality().equals(Quality.GUESSING.label())) {
+      return Optional.of(
+          "The model is no better than guessing, so the training diverged or was too short. %s Or %s."
+              .formatted(Remedy.DIVERGED_TRAINING.sentence(), Remedy.SHORT_TRAINING.text()));
+    }
+    return Optional.empty();
+  }
+}
