@@ -1,18 +1,23 @@
 package org.actornas.deploy.run;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.EntropyUse;
 import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.LeaseDesk;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
@@ -37,10 +42,12 @@ import org.actornas.worker.engine.EngineSettings;
 import org.actornas.worker.engine.WorkerEngine;
 import org.actornas.worker.lease.WorkerSettings;
 import org.actornas.worker.model.ModelSettings;
+import org.actornas.worker.program.CheckedProgram;
 import org.actornas.worker.program.EvaluationMethod;
 import org.actornas.worker.program.PortableProgram;
 import org.actornas.worker.program.Program;
 import org.actornas.worker.program.ProgramEngine;
+import org.actornas.worker.program.StepWatch;
 
 /**
  * Creates the parts of a search from its configuration and corpus. If a program evaluates the
@@ -55,6 +62,8 @@ public final class SearchParts {
   private final Map<Integer, AtomicLong> progress = new ConcurrentHashMap<>();
   private final Map<Integer, BusyTime> busy = new ConcurrentHashMap<>();
   private final AtomicLong actors = new AtomicLong();
+  private final AtomicBoolean programWorks = new AtomicBoolean();
+  private final StepWatch steps;
 
   /** Creates an in-process {@link EvaluationMethod} for each worker. */
   @FunctionalInterface
@@ -103,6 +112,7 @@ public final class SearchParts {
     this.corpus = corpus;
     this.java = java;
     this.copier = copier;
+    this.steps = new StepWatch(config.evaluation().compareFromStep());
   }
 
   /**
@@ -264,7 +274,7 @@ public final class SearchParts {
           java.map(parts -> parts.evaluators().open(progress::incrementAndGet))
               .orElseGet(() -> program(device, progress)),
           config::json,
-          config.evaluation().compareFromStep());
+          steps);
     }
     return new WorkerEngine(
         new EngineSettings(
@@ -294,6 +304,9 @@ public final class SearchParts {
             folder.resolve(RunStorage.EVALUATIONS),
             environment,
             progress::incrementAndGet);
+    if (copier.isEmpty() && Files.notExists(folder.resolve(RunDirectory.CLUSTER_SEARCH))) {
+      return new CheckedProgram(program, this::succeeded, programWorks, System::nanoTime);
+    }
     return copier.isEmpty()
         ? program
         : new PortableProgram(
@@ -302,6 +315,19 @@ public final class SearchParts {
             config.checkpoints().interval(),
             progress::incrementAndGet,
             System::nanoTime);
+  }
+
+  /** Returns the JSON of the best architecture in the run's history. */
+  private Optional<String> succeeded() {
+    try {
+      List<EvaluatedArchitecture> history =
+          HistoryFile.read(folder.resolve("history.jsonl"), config.space()).lines();
+      return EvaluatedArchitecture.best(history, 1).stream()
+          .findFirst()
+          .map(line -> config.json(line.architecture()));
+    } catch (IOException e) {
+      return Optional.empty(); // the recorder reports what is wrong with the file
+    }
   }
 
   /**

@@ -36,14 +36,7 @@ final class CommandLine {
     List<String> resolved = new ArrayList<>();
     find("setsid").ifPresent(setsid -> resolved.add(setsid.toString()));
     resolved.add(program(command.get(0)).toString());
-    for (String argument : command.subList(1, command.size())) {
-      File file = new File(folder.toFile(), argument);
-      boolean relative =
-          !argument.isEmpty()
-              && !argument.equals(Program.ARCHITECTURE)
-              && !new File(argument).isAbsolute();
-      resolved.add(relative && file.isFile() ? file.toPath().normalize().toString() : argument);
-    }
+    resolved.addAll(new CommandPaths(command, folder, false).arguments());
     return resolved;
   }
 

@@ -14,6 +14,9 @@ public interface EvaluationMethod extends AutoCloseable {
      * failed if the loss or reward is not finite.
      */
     void reached(long step, Report result);
+
+    /** Receives a result that has no step. */
+    default void printed(Report result) {}
   }
 
   /**

@@ -107,6 +107,11 @@ public final class PortableProgram implements EvaluationMethod {
     }
 
     @Override
+    public void printed(Report result) {
+      listener.printed(result);
+    }
+
+    @Override
     public synchronized void reached(long step, Report result) {
       listener.reached(step, result);
       long now = nanoTime.getAsLong();

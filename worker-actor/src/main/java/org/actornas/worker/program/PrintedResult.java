@@ -54,7 +54,9 @@ final class PrintedResult {
         .fields()
         .map(fields -> fields.path(STEP))
         .filter(JsonNode::isNumber)
-        .ifPresent(step -> steps.reached(step.longValue(), result(object)));
+        .ifPresentOrElse(
+            step -> steps.reached(step.longValue(), result(object)),
+            () -> steps.printed(result(object)));
   }
 
   /**

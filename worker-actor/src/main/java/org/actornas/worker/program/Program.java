@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -27,14 +29,23 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The program finds the architecture in the file {@code architecture.json} of its working
  * folder, and in the environment variable {@code NAS_ARCHITECTURE}. {@code NAS_ARCHITECTURE_FILE}
- * is the path of the file. The program prints a line such as {@code {"reward": 0.9}} or {@code
- * {"loss": 0.3, "accuracy": 0.9}} and ends with exit code 0. All attempts to evaluate an
- * architecture use the same folder, so that a program can resume from files that it saved earlier.
- * When a program ends, so do the processes that it has started.
+ * is the path of the file, and {@code NAS_TRIAL_DIRECTORY} that of the evaluation's folder. The
+ * program prints a line such as {@code {"reward": 0.9}} or {@code {"loss": 0.3, "accuracy": 0.9}}
+ * and ends with exit code 0. All attempts to evaluate an architecture use the same folder, so that
+ * a program can resume from files that it saved earlier. When a program ends, so do the processes
+ * that it has started.
  */
 public final class Program implements EvaluationMethod {
   /** The file with the architecture that a program evaluates. */
   public static final String ARCHITECTURE = "architecture.json";
+
+  static final String STDOUT = "stdout.txt";
+  static final String STDERR = "stderr.txt";
+
+  private static final String TIMED_OUT = "The program was killed because it ran longer than";
+
+  /** How far from the end of stderr a message can be the cause of a failure, in lines. */
+  private static final int TRACEBACK = 30;
 
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
@@ -45,9 +56,8 @@ public final class Program implements EvaluationMethod {
   private static final Pattern CONTROL = Pattern.compile("\u001B\\[[\\d;]*[A-Za-z]|\\p{Cntrl}");
 
   private final ProgramSettings settings;
-  private final List<String> command;
+  private final Launch launch;
   private final Path folder;
-  private final Map<String, String> environment;
   private final Runnable progress;
   private final Watchdog watchdog;
   private boolean hasRun;
@@ -55,7 +65,7 @@ public final class Program implements EvaluationMethod {
   private @Nullable Runnable killRunning;
 
   /**
-   * Finds the program. The command may name files relative to the current folder.
+   * Finds the program. The command may name files relative to the start folder.
    *
    * @param folder the parent of the evaluations' working folders
    * @param environment the environment variables for the program, in addition to those of this
@@ -68,12 +78,13 @@ public final class Program implements EvaluationMethod {
       ProgramSettings settings, Path folder, Map<String, String> environment, Runnable progress) {
     this.settings = settings;
     this.folder = folder.toAbsolutePath().normalize();
-    this.environment = Map.copyOf(environment);
     this.progress = progress;
     String inherited = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
     CommandLine commands =
-        new CommandLine(Path.of("").toAbsolutePath(), environment.getOrDefault("PATH", inherited));
-    this.command = commands.resolve(settings.command());
+        new CommandLine(
+            settings.folders().start().toAbsolutePath(),
+            environment.getOrDefault("PATH", inherited));
+    this.launch = new Launch(settings, commands, environment);
     this.watchdog = new Watchdog(commands.resolve(Watchdog.COMMAND));
   }
 
@@ -93,14 +104,46 @@ public final class Program implements EvaluationMethod {
    */
   @Override
   public Report run(String name, String architectureJson, StepListener steps) {
+    return run(name, architectureJson, steps, settings);
+  }
+
+  /** Runs the program once in an empty folder, which remains only if the program fails in time. */
+  Report runBriefly(String name, String architectureJson, Duration limit) {
+    Duration timeout = Collections.min(List.of(limit, settings.timeout()));
+    ProgramSettings once =
+        new ProgramSettings(
+            settings.command(), timeout, 1, settings.maxOutput(), settings.folders());
+    delete(folder(name));
+    Report result = run(name, architectureJson, (step, report) -> {}, once);
+    if (!result.hasFailed() || hasTimedOut(result)) {
+      delete(folder(name));
+    }
+    return result;
+  }
+
+  private static void delete(Path own) {
+    try {
+      if (Files.exists(own)) {
+        Disk.deleteAll(own);
+      }
+    } catch (IOException e) {
+      throw unwritable(own, e);
+    }
+  }
+
+  private static UncheckedIOException unwritable(Path own, IOException e) {
+    return new UncheckedIOException("%s can't be written: %s".formatted(own, e.getMessage()), e);
+  }
+
+  static boolean hasTimedOut(Report result) {
+    return result.failure().startsWith(TIMED_OUT);
+  }
+
+  private Report run(
+      String name, String architectureJson, StepListener steps, ProgramSettings limits) {
     Path own = folder(name);
     Path file = own.resolve(ARCHITECTURE);
-    ProcessBuilder builder = new ProcessBuilder(command).directory(own.toFile());
-    // Turn off Python's output buffering, so that intermediate results arrive immediately.
-    builder.environment().putIfAbsent("PYTHONUNBUFFERED", "1");
-    builder.environment().putAll(environment);
-    builder.environment().put("NAS_ARCHITECTURE", architectureJson);
-    builder.environment().put("NAS_ARCHITECTURE_FILE", file.toString());
+    ProcessBuilder builder = launch.builder(own, architectureJson);
     if (!hasRun) {
       hasRun = true;
       ProcessFamily.killOrphans();
@@ -111,34 +154,41 @@ public final class Program implements EvaluationMethod {
       }
       Files.createDirectories(own);
       Files.writeString(file, architectureJson);
-      Report result = attempt(builder, own, steps);
-      for (int i = 1; i < settings.attempts() && result.hasFailed(); i++) {
-        LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
-        result = attempt(builder, own, steps);
+      launch.link(own);
+      try {
+        Report result = attempt(builder, own, steps, limits);
+        for (int i = 1; i < limits.attempts() && result.hasFailed(); i++) {
+          LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
+          result = attempt(builder, own, steps, limits);
+        }
+        return result;
+      } finally {
+        launch.unlink(own);
       }
-      return result;
     } catch (IOException e) {
-      throw new UncheckedIOException("%s can't be written: %s".formatted(own, e.getMessage()), e);
+      throw unwritable(own, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw cancelled();
     }
   }
 
-  private Report attempt(ProcessBuilder builder, Path own, StepListener steps)
+  private Report attempt(
+      ProcessBuilder builder, Path own, StepListener steps, ProgramSettings limits)
       throws IOException, InterruptedException {
     ProcessFamily family = ProcessFamily.create(builder.environment());
-    Path errorFile = own.resolve("stderr.txt");
+    Path errorFile = own.resolve(STDERR);
     PrintedResult printed = new PrintedResult(steps);
     // The order between the two streams is unknown, so only stdout reports steps.
     PrintedResult logged = new PrintedResult((step, result) -> {});
     AtomicReference<String> lastError = new AtomicReference<>();
+    AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
     List<Thread> readers = new ArrayList<>();
     boolean ended;
     Process process = start(builder, family);
     try {
       process.getOutputStream().close();
-      Path outputFile = own.resolve("stdout.txt");
+      Path outputFile = own.resolve(STDOUT);
       readers.add(read(process.getInputStream(), outputFile, printed::readLine));
       readers.add(
           read(
@@ -146,9 +196,10 @@ public final class Program implements EvaluationMethod {
               errorFile,
               line -> {
                 lastError.set(line);
+                sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
                 logged.readLine(line);
               }));
-      ended = waitFor(process);
+      ended = waitFor(process, limits.timeout());
     } finally {
       family.end(process, progress);
       forget();
@@ -159,10 +210,14 @@ public final class Program implements EvaluationMethod {
     }
     requireOpen();
     Report result =
-        result(process, ended, !printed.hasResult() && logged.hasResult() ? logged : printed);
+        ended
+            ? result(process, !printed.hasResult() && logged.hasResult() ? logged : printed)
+            : Report.failed("%s %s s".formatted(TIMED_OUT, limits.timeoutSeconds()));
     return result.hasFailed()
         ? Report.failed(
-            result.failure() + quote(errorFile, Objects.requireNonNullElse(lastError.get(), "")))
+            result.failure()
+                + quote(errorFile, Objects.requireNonNullElse(lastError.get(), ""))
+                + (ended && sinceNotFound.get() < TRACEBACK ? launch.adviceOnMissingFile() : ""))
         : result;
   }
 
@@ -202,8 +257,8 @@ public final class Program implements EvaluationMethod {
   }
 
   /** Returns false if the time is up. */
-  private boolean waitFor(Process process) throws InterruptedException {
-    Duration left = settings.timeout();
+  private boolean waitFor(Process process, Duration timeout) throws InterruptedException {
+    Duration left = timeout;
     while (left.compareTo(SIGN_OF_LIFE) > 0) {
       if (process.waitFor(SIGN_OF_LIFE.toMillis(), TimeUnit.MILLISECONDS)) {
         return true;
@@ -214,12 +269,7 @@ public final class Program implements EvaluationMethod {
     return process.waitFor(left.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private Report result(Process process, boolean ended, PrintedResult printed) {
-    if (!ended) {
-      return Report.failed(
-          "The program was killed because it ran longer than %s s"
-              .formatted(settings.timeoutSeconds()));
-    }
+  private static Report result(Process process, PrintedResult printed) {
     int code = process.exitValue();
     return code == 0 ? printed.result() : Report.failed(ProgramExit.explain(code));
   }

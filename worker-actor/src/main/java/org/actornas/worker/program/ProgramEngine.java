@@ -23,18 +23,17 @@ public final class ProgramEngine implements Engine {
 
   private final EvaluationMethod program;
   private final Function<Architecture, String> json;
-  private final long firstRung;
+  private final StepWatch watch;
 
   /**
    * @param json a function that converts an architecture to the JSON that the program reads
-   * @param firstRung the first step at which a bad architecture can be stopped early; 0 disables
-   *     early stopping
+   * @param watch knows the first step at which an architecture can be stopped early
    */
   public ProgramEngine(
-      EvaluationMethod program, Function<Architecture, String> json, long firstRung) {
+      EvaluationMethod program, Function<Architecture, String> json, StepWatch watch) {
     this.program = program;
     this.json = json;
-    this.firstRung = firstRung;
+    this.watch = watch;
   }
 
   @Override
@@ -43,11 +42,17 @@ public final class ProgramEngine implements Engine {
     for (Architecture architecture : work.architectures()) {
       boolean isOnly = work.architectures().size() == 1;
       String evaluation = work.minibatch() + (isOnly ? "" : "/" + reports.size());
-      RungListener rungs = new RungListener(reports.isEmpty() ? firstRung : 0, listener);
+      RungListener rungs = new RungListener(reports.isEmpty() ? watch.firstRung() : 0, listener);
       String choices = json.apply(architecture);
       Report result = program.run(evaluation, choices, rungs);
       if (result.hasFailed()) {
         LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure(), choices);
+      } else {
+        watch
+            .succeeded(result)
+            .ifPresent(
+                reason ->
+                    LogEvent.SETTING_DOUBTFUL.log(LOG, "evaluation.compare-from-step", reason));
       }
       reports.add(result.promoted(rungs.passed));
     }
@@ -55,7 +60,7 @@ public final class ProgramEngine implements Engine {
   }
 
   /** Notifies the engine's listener whenever the program reaches a new {@linkplain Rungs rung}. */
-  private static final class RungListener implements EvaluationMethod.StepListener {
+  private final class RungListener implements EvaluationMethod.StepListener {
     private final long first;
     private final Listener listener;
     private int last = -1;
@@ -69,7 +74,13 @@ public final class ProgramEngine implements Engine {
     }
 
     @Override
+    public void printed(Report result) {
+      watch.printed(result);
+    }
+
+    @Override
     public void reached(long step, Report result) {
+      watch.reached(step);
       passed = last + 1;
       int rung = Rungs.reached(first, step);
       if (rung > last) {

@@ -46,6 +46,12 @@ public record ProgramSettings(
         new Folders(Path.of(""), WorkingDirectory.TRIAL, false));
   }
 
+  /** Returns a copy with another start folder. */
+  public ProgramSettings startedIn(Path start) {
+    Folders there = new Folders(start, folders.working(), folders.linksPaths());
+    return new ProgramSettings(command, timeout, attempts, maxOutput, there);
+  }
+
   /** The timeout in seconds, such as {@code 0.5}. */
   public String timeoutSeconds() {
     return BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString();

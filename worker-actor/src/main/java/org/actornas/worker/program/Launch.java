@@ -1,0 +1,119 @@
+package org.actornas.worker.program;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
+
+/** Gives the program of an evaluation its arguments, its working folder and its variables. */
+final class Launch {
+  /** Linux starts no program with a variable of 128 KiB, including its name. */
+  private static final int LONGEST_VARIABLE = (128 << 10) - 64;
+
+  private static final Pattern NOT_FOUND =
+      Pattern.compile(
+          "(?i)no ?such ?(file|dir)|not ?found|(does ?n.t|does not) exist|no module"
+              + " named|ENOENT|(can.?t|cannot|could ?n.?t|could not|unable to)"
+              + " (open|find|access)|no rule to make");
+
+  private final ProgramSettings settings;
+  private final Path start;
+  private final boolean runsInStart;
+  private final CommandPaths paths;
+  private final List<String> program;
+  private final Map<String, String> environment;
+
+  /**
+   * @param environment the variables for the program, in addition to those of this process
+   * @throws ProgramMissingException if the program does not exist or is not executable
+   */
+  Launch(ProgramSettings settings, CommandLine commands, Map<String, String> environment) {
+    this.settings = settings;
+    this.start = settings.folders().start().toAbsolutePath().normalize();
+    this.runsInStart = settings.folders().working() == WorkingDirectory.START;
+    this.paths =
+        new CommandPaths(
+            settings.command(), start, !runsInStart && settings.folders().linksPaths());
+    this.program = commands.resolve(settings.command().subList(0, 1));
+    this.environment = Map.copyOf(environment);
+  }
+
+  /** Describes the process that evaluates the architecture in the folder {@code own}. */
+  ProcessBuilder builder(Path own, String architectureJson) {
+    String file = own.resolve(Program.ARCHITECTURE).toString();
+    List<String> command = new ArrayList<>(program);
+    if (runsInStart) {
+      settings.command().stream().skip(1).map(word -> withFile(word, file)).forEach(command::add);
+    } else {
+      command.addAll(paths.arguments());
+    }
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory((runsInStart ? start : own).toFile());
+    Map<String, String> variables = builder.environment();
+    // Turn off Python's output buffering, so that intermediate results arrive immediately.
+    variables.putIfAbsent("PYTHONUNBUFFERED", "1");
+    variables.putAll(environment);
+    if (architectureJson.getBytes(StandardCharsets.UTF_8).length <= LONGEST_VARIABLE) {
+      variables.put("NAS_ARCHITECTURE", architectureJson);
+    }
+    variables.put("NAS_ARCHITECTURE_FILE", file);
+    variables.put("NAS_TRIAL_DIRECTORY", own.toString());
+    if (runsInStart) {
+      variables.put("PWD", start.toString());
+    } else if (paths.hasModule()) {
+      variables.merge(
+          "PYTHONPATH", start.toString(), (others, first) -> first + File.pathSeparator + others);
+    }
+    return builder;
+  }
+
+  /** Lets an argument that names {@code architecture.json} name the evaluation's copy. */
+  private static String withFile(String argument, String file) {
+    int value = argument.indexOf('=') + 1;
+    return List.of(Program.ARCHITECTURE, "./" + Program.ARCHITECTURE)
+            .contains(argument.substring(value))
+        ? argument.substring(0, value) + file
+        : argument;
+  }
+
+  /** Links the paths that the command names into an evaluation's folder. */
+  void link(Path own) throws IOException {
+    unlink(own);
+    for (String name : paths.links()) {
+      try {
+        Files.createSymbolicLink(own.resolve(name), start.resolve(name));
+      } catch (FileSystemException e) {
+        // The evaluation has its own file of this name, or the file system has no links.
+      }
+    }
+  }
+
+  /** Removes the links, because a copy of the run could otherwise hold the data many times. */
+  void unlink(Path own) throws IOException {
+    for (String name : paths.links()) {
+      if (Files.isSymbolicLink(own.resolve(name))) {
+        Files.delete(own.resolve(name));
+      }
+    }
+  }
+
+  /** Whether a line of a program's stderr says that a file or a module is missing. */
+  static boolean saysNotFound(String line) {
+    return NOT_FOUND.matcher(line).find();
+  }
+
+  /** Returns the advice for a program that did not find a file; empty if there is none. */
+  String adviceOnMissingFile() {
+    return runsInStart || settings.folders().start().toString().isEmpty()
+        ? ""
+        : " The program runs in a folder of its own. To run it in %s, set evaluation.working-directory = start."
+            .formatted(start);
+  }
+}

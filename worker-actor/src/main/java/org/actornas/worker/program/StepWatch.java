@@ -1,0 +1,75 @@
+package org.actornas.worker.program;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.actornas.protocol.work.Report;
+
+/**
+ * Finds out whether early stopping is on although no program reaches a step at which it could be
+ * stopped. The workers of a process share one instance, so that the user is told once.
+ */
+public final class StepWatch {
+  private static final String STEP = "step";
+  private static final int MOST_NAMES = 10;
+  private static final Pattern COUNTER =
+      Pattern.compile("(?i).*(step|epoch|iter|round|generation|episode).*");
+
+  private final long firstRung;
+  private final Set<String> names = new LinkedHashSet<>();
+  private long highest = Long.MIN_VALUE;
+  private boolean isSettled;
+
+  /**
+   * @param firstRung the first step at which a bad architecture can be stopped early; 0 disables
+   *     early stopping
+   */
+  public StepWatch(long firstRung) {
+    this.firstRung = firstRung;
+    this.isSettled = firstRung == 0;
+  }
+
+  long firstRung() {
+    return firstRung;
+  }
+
+  synchronized void reached(long step) {
+    highest = Math.max(highest, step);
+    isSettled |= step >= firstRung;
+  }
+
+  /** Notes the names of the numbers in a result, one of which may count the steps. */
+  synchronized void printed(Report result) {
+    for (Report.NamedNumber number : result.numbers()) {
+      if (names.size() < MOST_NAMES && COUNTER.matcher(number.name()).matches()) {
+        names.add(number.name());
+      }
+    }
+  }
+
+  /**
+   * Returns a warning after the first successful evaluation, if nothing could be stopped so far.
+   */
+  synchronized Optional<String> succeeded(Report result) {
+    if (isSettled) {
+      return Optional.empty();
+    }
+    isSettled = true;
+    printed(result);
+    if (highest != Long.MIN_VALUE) {
+      return Optional.of(
+          "early stopping begins at step %d, but the program ended at step %d, so nothing is stopped. Lower this setting"
+              .formatted(firstRung, highest));
+    }
+    List<String> quoted = names.stream().map(name -> '"' + name + '"').toList();
+    String found =
+        names.contains(STEP)
+            ? " Its \"step\" is on stderr."
+            : names.isEmpty() ? "" : " It has %s instead.".formatted(String.join(", ", quoted));
+    return Optional.of(
+        "early stopping is on, but no result of the program has a number \"step\", so nothing is stopped.%s Print lines like {\"step\": 1, \"loss\": 0.5} on stdout"
+            .formatted(found));
+  }
+}
