@@ -1,6 +1,7 @@
 package org.actornas.controller.recorder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -46,6 +47,8 @@ public final class HistoryFile {
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
+  private static final String CHOICES = "choices";
+
   private HistoryFile() {}
 
   /** The JSON keys, in order, for an evaluated cell. */
@@ -66,6 +69,7 @@ public final class HistoryFile {
   /**
    * The JSON keys, in order, for an architecture that a program evaluated.
    *
+   * @param choices the names and values of the choices, as a JSON object
    * @param failure the reason why the program failed; omitted if it succeeded
    * @param stopped whether the program was stopped early; omitted if false
    * @param promotions the number of rungs that the program has passed; omitted if 0
@@ -75,6 +79,7 @@ public final class HistoryFile {
       int epoch,
       long step,
       List<@Nullable Integer> decisions,
+      @JsonRawValue String choices,
       double reward,
       Map<String, Double> numbers,
       double entropy,
@@ -95,6 +100,7 @@ public final class HistoryFile {
                 evaluated.epoch(),
                 evaluated.step(),
                 active(evaluated.architecture(), space),
+                space.json(evaluated.architecture()),
                 evaluated.reward(),
                 evaluated.report().get().numbersByName(),
                 evaluated.origin().entropy(),
@@ -152,6 +158,32 @@ public final class HistoryFile {
     return RecordedLines.read(file, "", line -> parse(line, space));
   }
 
+  /**
+   * Reads the results of the controller steps, with the names and values of their choices.
+   *
+   * @param space the search space that names the choices of lines that have only indices
+   * @throws DamagedFileException if a line is invalid
+   */
+  public static List<NamedResult> readNamed(Path file, SearchSpace space) throws IOException {
+    return RecordedLines.read(file, "", line -> named(line, space)).lines().stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<NamedResult> named(String text, SearchSpace space) {
+    if (NamedResult.parse(text).path(CHOICES) instanceof ObjectNode choices) {
+      return Optional.of(new NamedResult(choices, true, report(read(text, ProgramLine.class))));
+    }
+    return Optional.of(parse(text, space))
+        .filter(line -> line.stage() == Phase.CONTROLLER)
+        .map(
+            line ->
+                new NamedResult(
+                    NamedResult.parse(space.json(line.architecture())),
+                    false,
+                    line.report().orElseGet(() -> Report.of(line.reward(), List.of()))));
+  }
+
   /** Returns a reader that follows the file while a search appends to it. */
   public static GrowingLines<EvaluatedArchitecture> growing(Path file, SearchSpace space) {
     return new GrowingLines<>(file, line -> parse(line, space));
@@ -177,6 +209,7 @@ public final class HistoryFile {
       if (!(JSON.readTree(text) instanceof ObjectNode line)) {
         throw new IllegalArgumentException("is no JSON object");
       }
+      line.put(CHOICES, ""); // only readNamed needs them, and older files lack them
       line.putIfAbsent("failure", TextNode.valueOf("")); // most lines omit these keys
       line.putIfAbsent("stopped", BooleanNode.FALSE);
       line.putIfAbsent("promotions", IntNode.valueOf(0));

@@ -13,11 +13,6 @@ final class ConfigOptions extends SearchOptions {
   private @Nullable String directory;
 
   @Override
-  boolean changeMoreThanEpochs() {
-    return super.changeMoreThanEpochs() || workers != null || directory != null;
-  }
-
-  @Override
   ConfigSources over(ConfigSources sources) {
     super.over(sources);
     set(sources, "--workers", "workers.count", workers);

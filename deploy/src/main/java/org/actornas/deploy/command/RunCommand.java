@@ -2,11 +2,13 @@ package org.actornas.deploy.command;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import org.actornas.deploy.config.ConfigSources;
+import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.logging.LogOrigin;
@@ -16,9 +18,13 @@ import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.Preloading;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.RunningSearch;
+import org.actornas.deploy.run.SearchCore;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.SearchRunner;
+import org.actornas.deploy.run.SettingNote;
+import org.actornas.deploy.run.SettingNotes;
+import org.actornas.deploy.run.StartFolder;
 import org.actornas.deploy.terminal.LineScreen;
 import org.actornas.deploy.terminal.LiveScreen;
 import org.actornas.deploy.terminal.Screen;
@@ -68,7 +74,8 @@ final class RunCommand implements Callable<Integer> {
       names = "--resume",
       paramLabel = "RUN",
       description =
-          "Continue the run in this folder with its own configuration. --epochs extends it.")
+          "Continue the run in this folder with its own configuration. --epochs extends it."
+              + " Settings that change no existing result, such as evaluation.timeout, may change.")
   private @Nullable Path resumed;
 
   @Option(
@@ -99,10 +106,13 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private int begin(Preloading libraries) throws Exception {
-    ResolvedConfig resolved = CorpusChecks.resolve(config.sources());
+    ResolvedConfig written = StartFolder.record(config.sources()).resolve();
+    written.notes().forEach(err::println);
+    ResolvedConfig resolved = CorpusChecks.here(written);
     long started = System.nanoTime();
     Optional<Corpus> corpus = SearchChecks.ofNew(resolved.settings(), devices(libraries));
-    Prepared prepared = new Prepared(resolved, false, corpus, started);
+    List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
+    Prepared prepared = new Prepared(resolved, false, corpus, started, notes);
     RunDirectory run = RunDirectory.create(resolved, resolved.settings().run().strategy().label());
     try (FolderLock lock = FolderLock.take(run.path())) {
       return run(run, prepared);
@@ -117,31 +127,36 @@ final class RunCommand implements Callable<Integer> {
   /** Continues a run with the configuration that it was started with. */
   private int resume(Path directory, Preloading libraries) throws Exception {
     RunDirectory run = RunDirectory.existing(directory);
-    if (config.changeMoreThanEpochs()) {
-      throw new CommandException(
-          ExitCode.USAGE,
-          "--resume takes no other configuration than --epochs: the run continues with its own, "
-              + RunDirectory.config(run.path()));
+    if (config.hasPresetOrFile()) {
+      throw ResumedConfig.rejected(
+          "--preset and --config cannot be used", RunDirectory.config(run.path()));
     }
     try (FolderLock lock = FolderLock.take(run.path())) {
-      Path file = RunDirectory.config(run.path());
-      ResolvedConfig resolved = CorpusChecks.resolve(config.over(new ConfigSources().run(file)));
+      ResumedConfig stored = ResumedConfig.read(run.path(), config);
+      ResolvedConfig resolved = stored.resolved();
+      resolved.notes().forEach(err::println);
+      stored.notes().forEach(err::println);
       run.requireUnfinished(resolved.settings().search().epochs());
       long started = System.nanoTime();
       Optional<Corpus> corpus = SearchChecks.ofResumed(resolved.settings(), devices(libraries));
-      return run(run, new Prepared(resolved, config.hasEpochs(), corpus, started));
+      List<SettingNote> notes = inStudy ? List.of() : SettingNotes.ofDevices(resolved);
+      return run(run, new Prepared(resolved, stored.isChanged(), corpus, started, notes));
     }
   }
 
   /**
    * A search that can start.
    *
-   * @param isChanged whether {@code --epochs} replaces the number of epochs in the run's
-   *     config.conf
+   * @param isChanged whether the configuration replaces the run's config.conf
    * @param started the value of {@link System#nanoTime} when the preparation of the search began
+   * @param notes the warnings to log at the start
    */
   private record Prepared(
-      ResolvedConfig config, boolean isChanged, Optional<Corpus> corpus, long started) {}
+      ResolvedConfig config,
+      boolean isChanged,
+      Optional<Corpus> corpus,
+      long started,
+      List<SettingNote> notes) {}
 
   private static SearchChecks.DeviceCheck devices(Preloading libraries) {
     return settings -> {
@@ -152,7 +167,6 @@ final class RunCommand implements Callable<Integer> {
 
   private int run(RunDirectory run, Prepared prepared)
       throws SearchFailedException, InterruptedException, CommandException {
-    prepared.config().notes().forEach(err::println);
     ResolvedConfig resolved = prepared.config();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     Style style = probe.style();
@@ -190,6 +204,12 @@ final class RunCommand implements Callable<Integer> {
             prepared.started(),
             resolved.akka(),
             screen);
+    prepared.notes().forEach(SettingNote::log);
+    if (resumed != null
+        && Files.notExists(run.path().resolve("history.jsonl"))
+        && !RunStorage.exists(run.path())) {
+      SearchCore.logRestart(); // it had written no file of the search yet
+    }
     try {
       RunningSearch search = runner.start(request);
       if (prepared.isChanged()) {

@@ -1,7 +1,5 @@
 package org.actornas.deploy.command;
 
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.actornas.deploy.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -18,8 +16,8 @@ class SearchOptions extends SourceOptions {
       names = "--strategy",
       paramLabel = "NAME",
       description =
-          "Strategy: enas-memory, enas, enas-multitask, evolution, differential-evolution, predictor,"
-              + " progressive, nao, darts or random.")
+          "Strategy: enas-memory, enas, enas-multitask, evolution, differential-evolution,"
+              + " predictor, progressive, nao, darts or random.")
   private @Nullable String strategy;
 
   @Option(
@@ -35,12 +33,6 @@ class SearchOptions extends SourceOptions {
   private @Nullable String warmStart;
 
   @Override
-  boolean changeMoreThanEpochs() {
-    return super.changeMoreThanEpochs()
-        || Stream.of(seed, strategy, id, warmStart).anyMatch(Objects::nonNull);
-  }
-
-  @Override
   ConfigSources over(ConfigSources sources) {
     super.over(sources);
     set(sources, "--epochs", "search.epochs", epochs);
@@ -49,9 +41,5 @@ class SearchOptions extends SourceOptions {
     set(sources, "--run-id", "run.id", id);
     set(sources, "--warm-start", "run.warm-start", warmStart);
     return sources;
-  }
-
-  boolean hasEpochs() {
-    return epochs != null;
   }
 }

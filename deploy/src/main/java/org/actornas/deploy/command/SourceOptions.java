@@ -3,8 +3,6 @@ package org.actornas.deploy.command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.actornas.deploy.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -42,9 +40,9 @@ class SourceOptions {
       description = "Text file, or folder with train.txt, valid.txt and test.txt; or glosses.")
   private @Nullable String data;
 
-  /** Whether any option other than {@code --epochs} was given. */
-  boolean changeMoreThanEpochs() {
-    return !assignments.isEmpty() || Stream.of(preset, file, data).anyMatch(Objects::nonNull);
+  /** Whether an option replaces the whole configuration. */
+  final boolean hasPresetOrFile() {
+    return preset != null || file != null;
   }
 
   /** The sources of the configuration: preset, file and options. */

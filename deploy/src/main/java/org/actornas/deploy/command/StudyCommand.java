@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,8 @@ import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.SearchRunner;
+import org.actornas.deploy.run.SettingNotes;
+import org.actornas.deploy.run.StartFolder;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.Countdown;
 import org.actornas.worker.corpus.Corpus;
@@ -49,6 +52,12 @@ final class StudyCommand implements Callable<Integer> {
   private final PrintStream out;
   private final PrintStream err;
 
+  /** The options that pass this command's limits of the program on to the searches. */
+  private final List<String> conditions = new ArrayList<>();
+
+  /** The folder that has the files of the program. */
+  private Path start = Path.of("");
+
   @Mixin private ConfigOptions config = new ConfigOptions();
 
   @Mixin private StudyOptions searches = new StudyOptions();
@@ -66,7 +75,11 @@ final class StudyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ResolvedConfig resolved = CorpusChecks.resolve(config.sources().continuingNamedRun());
+    ResolvedConfig written = StartFolder.record(config.sources().continuingNamedRun()).resolve();
+    written.notes().forEach(err::println);
+    SettingNotes.ofEvaluation(written).forEach(note -> err.println(note.text()));
+    SettingNotes.ofDevices(written).forEach(note -> err.println(note.text()));
+    ResolvedConfig resolved = CorpusChecks.here(written);
     List<StudyRun> plan =
         searches.plan(
             List.of(StrategyName.RANDOM, StrategyName.ENAS, StrategyName.ENAS_MEMORY),
@@ -78,6 +91,11 @@ final class StudyCommand implements Callable<Integer> {
     SearchProgram.require(resolved.settings());
     FoundDevices.require(resolved.settings());
     Path study = open(resolved);
+    for (String key : SearchConfig.PROGRAM_CONDITIONS) {
+      if (!resolved.source(key).startsWith(study.toString())) {
+        conditions.add("--set=%s=%s".formatted(key, resolved.merged().getString(key)));
+      }
+    }
     try (FolderLock lock = FolderLock.take(study)) {
       // the study keeps its original configuration, even if this command has a different --seed
       SearchConfig settings =
@@ -86,6 +104,7 @@ final class StudyCommand implements Callable<Integer> {
               .resolve()
               .on(Runtime.getRuntime().availableProcessors())
               .settings();
+      start = new StartFolder(settings).ofResumed(study);
       return study(plan, study, settings, corpus);
     }
   }
@@ -165,7 +184,7 @@ final class StudyCommand implements Callable<Integer> {
     if (run.id().isEmpty() || !Files.exists(file)) {
       return RunDirectory.create(resolved, "study").path();
     }
-    String changes = Identity.changes(earlier(file, run).values(), resolved.settings().values());
+    String changes = Identity.changes(fixed(earlier(file, run)), fixed(resolved.settings()));
     if (!changes.isEmpty()) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
@@ -173,6 +192,14 @@ final class StudyCommand implements Callable<Integer> {
               .formatted(run.id(), changes, file));
     }
     return known;
+  }
+
+  /** The settings that must not change when a study is continued. */
+  private static Map<String, String> fixed(SearchConfig config) {
+    Map<String, String> values = new HashMap<>(config.values());
+    values.keySet().removeAll(SearchConfig.PROGRAM_CONDITIONS);
+    values.remove("nas." + StartFolder.KEY);
+    return values;
   }
 
   /**
@@ -203,11 +230,17 @@ final class StudyCommand implements Callable<Integer> {
       out.println("already complete");
       return 0;
     }
+    List<String> arguments = new ArrayList<>(List.of("run", RunCommand.IN_STUDY));
+    arguments.addAll(conditions);
     if (RunStorage.exists(directory)) {
-      return nas("run", RunCommand.IN_STUDY, "--resume", directory.toString());
+      arguments.addAll(List.of("--resume", directory.toString()));
+      return nas(arguments.toArray(String[]::new));
+    }
+    if (Files.exists(directory)) {
+      err.println(run.id() + " ended before its first checkpoint, so it starts again");
     }
     setAside(directory);
-    List<String> arguments = new ArrayList<>(List.of("run", RunCommand.IN_STUDY));
+    arguments.add("--set=%s=%s".formatted(StartFolder.KEY, start));
     arguments.add("--config=" + study.resolve("config.conf"));
     arguments.add("--out=" + study);
     arguments.add("--run-id=" + run.id());

@@ -9,6 +9,9 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.run.SettingNotes;
+import org.actornas.deploy.run.StartFolder;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +24,8 @@ import picocli.CommandLine.Spec;
 @Command(
     description = {
       "Submit a search to a running cluster. The search does not need this terminal.",
-      "With --strategies or --seeds, submit a study: a search for each strategy and seed, at whose end"
-          + " some cells are trained from scratch."
+      "With --strategies or --seeds, submit a study: a search for each strategy and seed, at whose"
+          + " end some cells are trained from scratch."
     })
 final class SubmitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -62,11 +65,16 @@ final class SubmitCommand implements Callable<Integer> {
       throw rejected("--out", "the core node sets run.directory");
     }
     ClusterClient client = cluster.client();
+    ResolvedConfig resolved = StartFolder.record(config.sources().forCluster()).resolve();
+    PrintWriter err = spec.commandLine().getErr();
+    resolved.notes().forEach(err::println);
+    SettingNotes.ofEvaluation(resolved).forEach(note -> err.println(note.text()));
     if (!searches.areGiven()) {
+      SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));
       submit(client, config.sources());
       return ExitCode.OK.code();
     }
-    SearchConfig settings = config.sources().forCluster().resolve().settings();
+    SearchConfig settings = resolved.settings();
     SearchConfig.Run usual = settings.run();
     int rejected = 0;
     for (StudyRun run : searches.plan(List.of(usual.strategy()), usual.seed())) {
@@ -81,15 +89,15 @@ final class SubmitCommand implements Callable<Integer> {
           throw e;
         }
         rejected++; // the run may exist already
-        spec.commandLine().getErr().printf("%s is not submitted: %s%n", id, e.getMessage());
+        err.printf("%s is not submitted: %s%n", id, e.getMessage());
       }
     }
     return rejected == 0 ? ExitCode.OK.code() : ExitCode.CLUSTER_REJECTED.code();
   }
 
   private void submit(ClusterClient client, ConfigSources sources)
-      throws InvalidConfigException, ClusterException, InterruptedException {
-    ResolvedConfig resolved = sources.forCluster().resolve();
+      throws InvalidConfigException, ClusterException, InterruptedException, SearchFailedException {
+    ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     String run =
         client.submit(
             resolved.settings().run().id(), resolved.absolute().searchText(), priority, weight);

@@ -2,6 +2,7 @@ package org.actornas.deploy.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.deploy.run.SearchProgram;
+import org.actornas.deploy.run.SettingNote;
+import org.actornas.deploy.run.SettingNotes;
+import org.actornas.deploy.run.StartFolder;
 import org.actornas.deploy.run.WarmStart;
 import org.actornas.deploy.run.WorkerCrew;
 import org.actornas.deploy.terminal.FailureText;
@@ -295,8 +299,8 @@ final class SubmittedRuns {
    */
   WorkerHost.PreparedCrew crew(NodeProtocol.Assigned search, DoubleSupplier transferred)
       throws SearchFailedException {
-    SearchParts own = parts(search.run(), search.config());
-    requireProgram(own.config());
+    SearchParts own = parts(search.run(), withProgram(search.run(), search.config()));
+    SettingNotes.onNode(own.config()).forEach(SettingNote::log);
     own.corpus().ifPresent(ConfiguredCorpus::log);
     TransferSettings transfer = transfer(own);
     boolean isShared = Files.exists(directory(search.run()).resolve(RunDirectory.CLUSTER_SEARCH));
@@ -322,7 +326,12 @@ final class SubmittedRuns {
         natives);
   }
 
-  private void requireProgram(SearchConfig search) throws SearchFailedException {
+  /**
+   * Checks that this node can run the program of a search. Returns the configuration with the
+   * folder in which this node has the program's files.
+   */
+  private String withProgram(String run, String config) throws SearchFailedException {
+    SearchConfig search = settings(run, config);
     if (search.evaluation().kind() == EvaluationKind.COMMAND
         && !node.cluster().access().allowPrograms()) {
       throw new SearchFailedException(
@@ -331,6 +340,11 @@ final class SubmittedRuns {
               .formatted(search.evaluation().program().command()));
     }
     SearchProgram.require(search);
+    StartFolder start = new StartFolder(search);
+    Path folder = start.onNode();
+    start.requireScript(folder, directory(run), "Copy the program's files to this node.");
+    return "%s\nnas.%s = %s\n"
+        .formatted(config, StartFolder.KEY, ConfigUtil.quoteString(folder.toString()));
   }
 
   /** The settings for weight transfers between nodes. */

@@ -76,6 +76,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
      */
     public static Resources open(SearchParts parts, Path run, String host) throws IOException {
       JournalImport.ifNeeded(parts, run, Disk.local());
+      boolean hasBegun = RunStorage.exists(run);
       RunStorage storage =
           RunStorage.open(
               run,
@@ -94,6 +95,9 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
           .forEach(
               damage -> LogEvent.CHECKPOINT_DAMAGED.log(LOG, String.valueOf(damage.getMessage())));
       Optional<SavedSearch> saved = storage.takeSaved();
+      if (hasBegun && saved.isEmpty()) {
+        logRestart();
+      }
       try {
         requireEpochs(parts, saved);
         RunFacts.delete(storage.fence());
@@ -130,6 +134,14 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
                 .formatted(epochs, begun, begun));
       }
     }
+  }
+
+  /** Tells the user that a search that had begun has no checkpoint to continue from. */
+  public static void logRestart() {
+    LogEvent.SEARCH_RESTARTED.log(
+        LOG,
+        "the search ended before its first checkpoint, so it starts again from the beginning and"
+            + " repeats its evaluations");
   }
 
   /**

@@ -97,7 +97,8 @@ public final class SearchProgram {
       return;
     }
     try {
-      new Program(program, Path.of(""), environment(Device.CPU, ""), () -> {}).close();
+      ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
+      new Program(there, Path.of(""), environment(Device.CPU, ""), () -> {}).close();
     } catch (ProgramMissingException e) {
       String key =
           config.evaluation().kind() == EvaluationKind.SCRATCH

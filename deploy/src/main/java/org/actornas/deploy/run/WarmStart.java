@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
@@ -23,17 +23,35 @@ import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.work.Report;
 import org.actornas.tensorflow.SessionSettings;
+import org.slf4j.LoggerFactory;
 
 /**
- * Initializes a new search from an earlier one. A strategy with a policy network inherits the
- * earlier search's policy weights and memory buffer, so both searches must use the same strategy.
- * Other strategies can learn from the results of any search that used the same evaluation program.
+ * Initializes a new search from an earlier one. In the same search space, a strategy with a policy
+ * network inherits the earlier search's policy weights and memory buffer, so both searches must use
+ * the same strategy. Otherwise, a strategy learns from the {@linkplain EarlierResults results that
+ * fit}, of any search that used the same evaluation program.
  */
 public final class WarmStart {
+  private static final String HISTORY = "history.jsonl";
+
+  /** The largest number of updates in which a policy network learns from earlier results. */
+  private static final int MOST_UPDATES = 500;
+
   private WarmStart() {}
+
+  /** What a new search begins with. */
+  private sealed interface Source {}
+
+  private record Policy(PolicySnapshot snapshot) implements Source {}
+
+  private record History(EarlierResults results, List<String> warnings) implements Source {}
 
   /**
    * Checks that the new search can learn from the earlier one.
@@ -42,7 +60,7 @@ public final class WarmStart {
    */
   public static void require(SearchConfig config) throws SearchFailedException {
     try {
-      var unusedPolicy = policy(config);
+      var unusedSource = source(config);
       var unusedBuffer = buffer(config);
     } catch (IOException e) {
       throw new SearchFailedException(
@@ -53,7 +71,21 @@ public final class WarmStart {
   }
 
   /** Returns the strategy's initial state; empty if no warm start is configured. */
-  static Optional<PolicySnapshot> policy(SearchConfig config) throws IOException {
+  static Optional<PolicySnapshot> policy(SearchConfig config) throws UnfitFilesException {
+    try {
+      return source(config)
+          .map(
+              source ->
+                  source instanceof History history
+                      ? learned(history, config)
+                      : ((Policy) source).snapshot());
+    } catch (IOException e) {
+      throw new UnfitFilesException(
+          "nas.run.warm-start = %s: %s".formatted(config.run().warmStart(), e.getMessage()), e);
+    }
+  }
+
+  private static Optional<Source> source(SearchConfig config) throws IOException {
     Path earlier = config.run().warmStart();
     StrategyName strategy = config.run().strategy();
     if (earlier.toString().isEmpty()) {
@@ -69,22 +101,45 @@ public final class WarmStart {
           "the strategy %s needs a program that evaluates the architectures: rewards under the shared weights of two searches cannot be compared"
               .formatted(strategy.label()));
     }
-    if (hasPopulation && Files.isRegularFile(earlier)) {
-      return Optional.of(learned(earlier, config));
+    boolean takesResults =
+        hasPopulation || (strategy.hasPolicy() && config.evaluation().isByProgram());
+    if (takesResults && Files.isRegularFile(earlier)) {
+      return Optional.of(history(earlier, spaceBeside(earlier), config));
     }
     SearchConfig before = settings(earlier);
-    if (!before.space().equals(config.space())) {
+    boolean isSame = EarlierResults.isSame(before.space(), config.space());
+    if (!isSame && !takesResults) {
       throw new IOException("that search had another search space");
     }
-    if (hasPopulation) {
+    if (hasPopulation || !isSame) {
+      History history = history(earlier.resolve(HISTORY), Optional.of(before.space()), config);
       requireSameRewards(earlier, before, config);
-      return Optional.of(learned(earlier.resolve("history.jsonl"), config));
+      return Optional.of(history);
     }
     require("nas.run.strategy", before.run().strategy().label(), strategy.label());
     if (strategy.hasPolicy()) {
       require("nas.policy.hidden-size", before.policy().hidden(), config.policy().hidden());
     }
-    return Optional.of(policyOf(earlier));
+    return Optional.of(new Policy(policyOf(earlier)));
+  }
+
+  private static History history(Path file, Optional<SearchSpace> earlier, SearchConfig config)
+      throws IOException {
+    EarlierResults results =
+        EarlierResults.read(file, earlier.orElse(config.space()), config.space());
+    return new History(results, results.warnings(earlier.isPresent()));
+  }
+
+  /** Returns the search space of a history that is still in the folder of its run. */
+  private static Optional<SearchSpace> spaceBeside(Path history) {
+    try {
+      Path file = history.toRealPath();
+      return file.endsWith(HISTORY)
+          ? Optional.of(settings(file.resolveSibling("")).space())
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // the user gets a warning if the history needs the space
+    }
   }
 
   private static void requireSameRewards(Path earlier, SearchConfig before, SearchConfig now)
@@ -110,6 +165,10 @@ public final class WarmStart {
     Path earlier = config.run().warmStart();
     if (earlier.toString().isEmpty() || !config.run().strategy().usesMemory()) {
       return BufferSnapshot.EMPTY;
+    }
+    if (Files.isRegularFile(earlier)
+        || !EarlierResults.isSame(settings(earlier).space(), config.space())) {
+      return BufferSnapshot.EMPTY; // the buffer has only indices
     }
     List<Architecture> entries;
     try {
@@ -139,15 +198,21 @@ public final class WarmStart {
     }
   }
 
-  /** Trains a new strategy on all rewards in a history file. */
-  private static PolicySnapshot learned(Path history, SearchConfig config) throws IOException {
-    List<EvaluatedArchitecture> results =
-        HistoryFile.read(history, config.space()).lines().stream()
-            .filter(line -> line.stage() == Phase.CONTROLLER)
-            .toList();
-    if (results.isEmpty()) {
-      throw new IOException("that search has no results");
-    }
+  /** Trains a new strategy on earlier results, and tells the user how many it could use. */
+  private static PolicySnapshot learned(History history, SearchConfig config) {
+    EarlierResults results = history.results();
+    history.warnings().forEach(warning -> new SettingNote("run.warm-start", warning).log());
+    LogEvent.WARM_STARTED.log(
+        LoggerFactory.getLogger(WarmStart.class),
+        results.history(),
+        results.used(),
+        results.results());
+    List<Ranking.Entry> entries = new ArrayList<>(results.bestFirst());
+    Map<Report, Double> advantages = advantages(entries);
+    entries.sort(Comparator.comparingLong(Ranking.Entry::step));
+    // A policy network needs as many updates as it would have had in the earlier search.
+    int updates = config.run().strategy().hasPolicy() ? Math.min(results.used(), MOST_UPDATES) : 1;
+    int size = (entries.size() + updates - 1) / updates;
     try (SearchStrategy strategy =
         SearchStrategy.open(
             config.run().strategy(),
@@ -155,16 +220,39 @@ public final class WarmStart {
             config.space(),
             new CounterRandom(config.run().seed()),
             SessionSettings.singleThreaded())) {
-      var unused =
-          strategy.learn(
-              new Results(
-                  results.stream().map(EvaluatedArchitecture::architecture).toList(),
-                  results.stream().map(EvaluatedArchitecture::reward).toList(),
-                  Collections.nCopies(results.size(), 0.0),
-                  Optional.empty()),
-              List.of());
+      for (int update = 0; update < updates; update++) {
+        List<Ranking.Entry> some =
+            IntStream.range(update * size, (update + 1) * size)
+                .mapToObj(i -> entries.get(i % entries.size()))
+                .toList();
+        List<Report> reports = some.stream().map(Ranking.Entry::report).toList();
+        var unused =
+            strategy.learn(
+                new Results(
+                    some.stream().map(Ranking.Entry::architecture).toList(),
+                    reports.stream().map(Report::reward).toList(),
+                    reports.stream().map(advantages::get).toList(),
+                    Optional.empty(),
+                    List.of(),
+                    reports),
+                List.of());
+      }
       return strategy.snapshot().restarted();
     }
+  }
+
+  /** Returns the rank of each report, from -1 to 1. Equal results have the same rank. */
+  private static Map<Report, Double> advantages(List<Ranking.Entry> bestFirst) {
+    Map<Report, Double> ranks = new TreeMap<>(Report.WORST_FIRST);
+    int all = bestFirst.size();
+    int better = 0;
+    for (int i = 0; i < all; i++) {
+      Report report = bestFirst.get(i).report();
+      better = ranks.containsKey(report) ? better : i;
+      int worse = all - 1 - i;
+      ranks.put(report, (double) (worse - better) / all);
+    }
+    return ranks;
   }
 
   private static SearchConfig settings(Path run) throws IOException {

@@ -112,7 +112,8 @@ class ResumeOptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--seed=8", "--preset=demo", "--set=search.epochs=3", "--out=elsewhere"})
+  @ValueSource(
+      strings = {"--seed=8", "--preset=demo", "--set=search.controller-steps=3", "--out=elsewhere"})
   void other_options_of_the_configuration_are_rejected(String option) {
     assertThat(resume(option)).isEqualTo(ExitCode.USAGE.code());
     assertThat(console.err()).contains("--resume takes no other configuration");

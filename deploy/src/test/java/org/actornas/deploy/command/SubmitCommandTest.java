@@ -84,9 +84,11 @@ class SubmitCommandTest {
     assertThat(body.path("run").asText()).isEqualTo("r1");
     String text = body.path("config").asText();
     assertThat(text)
-        .doesNotContain("elsewhere", "directory", "devices", "count =", "log {", "tensorflow {")
+        .doesNotContain("elsewhere", " directory =", "devices", "count =", "log {", "tensorflow {")
         .doesNotContain("cluster {");
     ResolvedConfig read = new ConfigSources().text(text, "what was submitted").resolve();
+    assertThat(read.settings().evaluation().program().folders().start())
+        .isEqualTo(Path.of("").toAbsolutePath());
     assertThat(read.settings().run().seed()).isEqualTo(7);
     assertThat(read.settings().search().epochs()).isEqualTo(3);
     assertThat(read.settings().workers().leaseTimeout()).hasSeconds(30);

@@ -1,0 +1,102 @@
+package org.actornas.deploy.command;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.actornas.deploy.config.ConfigSources;
+import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.deploy.config.ResolvedConfig;
+import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.config.SearchConfig.EvaluationKind;
+import org.actornas.deploy.run.RunDirectory;
+import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.run.StartFolder;
+
+/**
+ * The configuration of a run that is resumed: its own, with the changes of the command line and the
+ * new places of files that have moved.
+ *
+ * @param isChanged whether the run's config.conf must be written again
+ * @param notes a line for the user about each folder that is not the expected one
+ */
+record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> notes) {
+  /** The keys that matter only when a search is created. */
+  private static final Set<String> OF_A_NEW_RUN =
+      Set.of("nas.run.directory", "nas.run.id", "nas.run.warm-start");
+
+  /**
+   * Reads the configuration.
+   *
+   * @throws CommandException if an option changes a setting that determines the results
+   * @throws SearchFailedException if the script of the program is missing
+   */
+  static ResumedConfig read(Path run, ConfigOptions options)
+      throws InvalidConfigException, CommandException, SearchFailedException {
+    Path file = RunDirectory.config(run);
+    SearchConfig stored = new ConfigSources().run(file).resolve().settings();
+    ConfigSources sources = options.over(new ConfigSources().run(file));
+    ResolvedConfig wanted = sources.resolve();
+    SearchConfig settings = wanted.settings();
+    requireSameSearch(stored, settings, file);
+
+    List<String> notes = new ArrayList<>();
+    StartFolder start = new StartFolder(settings);
+    boolean isMoved = false;
+    if (settings.evaluation().kind() == EvaluationKind.COMMAND) {
+      Path folder = start.given(wanted).orElseGet(() -> start.ofResumed(run));
+      start.requireScript(
+          folder,
+          run,
+          "Resume the search in the folder that has the file, or add --set %s=FOLDER."
+              .formatted(StartFolder.KEY));
+      StartFolder.set(sources, folder);
+      Path recorded = stored.evaluation().program().folders().start();
+      isMoved = !recorded.toString().isEmpty() && !folder.equals(recorded);
+      if (isMoved || !folder.equals(Path.of("").toAbsolutePath())) {
+        notes.add("note: the paths in evaluation.command refer to " + folder);
+      }
+    }
+    List<String> paths = new ArrayList<>();
+    if (settings.evaluation().kind().hasCorpus()
+        && !settings.corpus().isGlosses()
+        && settings.corpus().path().equals(stored.corpus().path())) {
+      paths.add("corpus.path");
+    }
+    paths.add("run.warm-start");
+    for (String key : paths) {
+      Optional<Path> moved = start.moved(Path.of(wanted.merged().getString("nas." + key)), run);
+      if (moved.isPresent()) {
+        sources.option("this machine", key, moved.get().toString());
+        notes.add("note: %s has moved to %s".formatted(key, moved.get()));
+        isMoved = true;
+      }
+    }
+    return new ResumedConfig(
+        CorpusChecks.resolve(sources),
+        isMoved || !settings.values().equals(stored.values()),
+        notes);
+  }
+
+  private static void requireSameSearch(SearchConfig stored, SearchConfig now, Path file)
+      throws CommandException {
+    Set<String> fixed = new TreeSet<>(stored.searchOf("").settings().keySet());
+    fixed.addAll(OF_A_NEW_RUN);
+    fixed.removeIf(key -> String.valueOf(stored.values().get(key)).equals(now.values().get(key)));
+    if (!fixed.isEmpty()) {
+      throw rejected(String.join(", ", fixed) + " cannot change", file);
+    }
+  }
+
+  /** Returns the error for an option that {@code --resume} does not take. */
+  static CommandException rejected(String problem, Path file) {
+    return new CommandException(
+        ExitCode.USAGE,
+        ("--resume takes no other configuration than settings that change no existing result, such"
+                + " as --epochs, --workers or --set evaluation.timeout=2h: %s. The run continues"
+                + " with its own, %s")
+            .formatted(problem, file));
+  }
+}
