@@ -142,7 +142,8 @@ class BestCellFolderTest {
             "ended",
             "unigram_valid_perplexity",
             "quality",
-            "unknown_words");
+            "unknown_words",
+            "parameters");
     assertThat(result.get("max_hidden_norm").isNull()).isTrue();
     assertThat(result.get("valid_perplexity").asDouble())
         .isEqualTo(trained.scores().valid().perplexity());
