@@ -158,7 +158,7 @@ final class ProgramSections {
     Map<Architecture, List<Evaluation>> all =
         succeeded().collect(groupingBy(Evaluation::architecture, LinkedHashMap::new, toList()));
     List<String> head = new ArrayList<>(List.of("Reward"));
-    space.decisions().forEach(decision -> head.add(decision.name()));
+    head.addAll(space.names());
     head.add("Evaluations");
     Comparator<Evaluation> order = Comparator.comparingDouble(one -> one.report().reward());
     List<List<String>> rows =
@@ -182,9 +182,8 @@ final class ProgramSections {
     Map<String, Object> choices = space.choicesOf(best.architecture());
     return Stream.of(
             Stream.of(PageNumbers.reward(best.report().reward())),
-            space.decisions().stream()
-                .map(
-                    decision -> choices.getOrDefault(decision.name(), PageNumbers.NONE).toString()),
+            space.names().stream()
+                .map(name -> choices.getOrDefault(name, PageNumbers.NONE).toString()),
             Stream.of(Integer.toString(times)))
         .flatMap(cells -> cells)
         .toList();

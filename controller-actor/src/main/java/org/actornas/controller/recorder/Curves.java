@@ -103,7 +103,7 @@ final class Curves {
     List<Double> entropies = SampledDecisions.of(space, cellsOfEpoch).entropies();
     Map<String, Double> decisions = new LinkedHashMap<>();
     for (int step = 0; step < entropies.size(); step++) {
-      decisions.put("entropy/" + space.name(step), entropies.get(step));
+      decisions.put("entropy/" + space.label(step), entropies.get(step));
     }
     events.scalars(epoch, decisions);
     EvaluatedArchitecture best = Collections.min(cellsOfEpoch, EvaluatedArchitecture.BEST_FIRST);
@@ -112,7 +112,10 @@ final class Curves {
         byProgram ? "epoch/best_architecture" : "epoch/best_cell",
         byProgram
             ? "`%s`, reward %s"
-                .formatted(space.json(best.architecture()), NumberText.fourDigits(best.reward()))
+                .formatted(
+                    // TensorBoard shows Markdown, in which a backtick would end the code
+                    space.json(best.architecture()).replace("`", "\\u0060"),
+                    NumberText.fourDigits(best.reward()))
             : "`%s`, perplexity %s on one minibatch"
                 .formatted(best.architecture().text(), NumberText.perplexity(best.perplexity())));
     drawing

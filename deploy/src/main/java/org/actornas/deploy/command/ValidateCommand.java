@@ -1,6 +1,5 @@
 package org.actornas.deploy.command;
 
-import com.typesafe.config.ConfigRenderOptions;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.config.InvalidConfigException;
@@ -39,7 +38,7 @@ final class ValidateCommand implements Callable<Integer> {
         .ifPresent(corpus -> CorpusChecks.warn(corpus, err));
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
-      out.println(resolved.merged().root().render(ConfigRenderOptions.concise()));
+      out.println(resolved.json());
     } else if (!quiet) {
       out.print(resolved.text());
       err.println("The configuration is correct.");
