@@ -1,13 +1,8 @@
 package org.actornas.analysis.report;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toList;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -16,7 +11,6 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.EpochPoint;
 import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.evidence.ProgramEvidence.EpochDecisions;
-import org.actornas.analysis.evidence.ProgramEvidence.Evaluation;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.analysis.measure.ChoiceEffect;
 import org.actornas.analysis.measure.ProgramFindings;
@@ -33,7 +27,6 @@ import org.actornas.analysis.report.figure.Look;
 import org.actornas.analysis.report.figure.Series;
 import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
-import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.work.Ranking;
 
@@ -51,14 +44,15 @@ final class ProgramSections {
   private final List<ReportedStrategy> strategies;
   private final ProgramFindings findings;
   private final SearchSpace space;
-  private final List<Evaluation> evaluations;
+  private final Ranking ranking;
 
   private ProgramSections(List<ProgramEvidence> runs, ProgramFindings findings) {
     this.groups = StrategyRuns.of(runs);
     this.strategies = ReportedStrategy.of(groups);
     this.findings = findings;
     this.space = runs.get(0).space();
-    this.evaluations = runs.stream().flatMap(run -> run.evaluations().stream()).toList();
+    this.ranking =
+        ProgramEvidence.ranking(runs.stream().flatMap(run -> run.evaluations().stream()).toList());
   }
 
   static List<Section> of(List<ProgramEvidence> runs, ProgramFindings findings) {
@@ -155,47 +149,34 @@ final class ProgramSections {
   }
 
   private Section best() {
-    Map<Architecture, List<Evaluation>> all =
-        succeeded().collect(groupingBy(Evaluation::architecture, LinkedHashMap::new, toList()));
     List<String> head = new ArrayList<>(List.of("Reward"));
     head.addAll(space.names());
     head.add("Evaluations");
-    Comparator<Evaluation> order = Comparator.comparingDouble(one -> one.report().reward());
-    List<List<String>> rows =
-        all.values().stream()
-            .sorted(Comparator.comparing(times -> Collections.max(times, order), order.reversed()))
-            .limit(LISTED)
-            .map(times -> row(Collections.max(times, order), times.size()))
-            .toList();
+    head.add("Stopped early");
+    List<List<String>> rows = ranking.best(LISTED).stream().map(this::row).toList();
     return new Section(
         "best",
         "The best architectures",
         List.of(
             new Table(
                 "best-architectures",
-                "The highest reward of each distinct architecture, and how often it was evaluated. A dash: the decision is inactive.",
+                "The mean reward of each architecture, and how often it was evaluated. One that was always stopped early has only an early reward, and comes last. A dash: the decision is inactive.",
                 head,
                 rows)));
   }
 
-  private List<String> row(Evaluation best, int times) {
+  private List<String> row(Ranking.Entry best) {
     Map<String, Object> choices = space.choicesOf(best.architecture());
     return Stream.of(
             Stream.of(PageNumbers.reward(best.report().reward())),
             space.names().stream()
                 .map(name -> choices.getOrDefault(name, PageNumbers.NONE).toString()),
-            Stream.of(Integer.toString(times)))
+            Stream.of(Integer.toString(best.evaluations()), best.report().stopped() ? "yes" : "no"))
         .flatMap(cells -> cells)
         .toList();
   }
 
-  private Stream<Evaluation> succeeded() {
-    return evaluations.stream().filter(one -> Double.isFinite(one.report().reward()));
-  }
-
   private Section effects() {
-    Ranking ranking = new Ranking();
-    evaluations.forEach(one -> ranking.add(0, one.architecture(), one.report()));
     List<List<String>> rows =
         ChoiceEffect.onRewards(space, ranking.all()).stream()
             .map(

@@ -83,7 +83,7 @@ class ProgramReportTest {
     assertThat(folder.resolve("figures/best-so-far.csv")).content().contains("enas,9,0.9");
     assertThat(Files.readAllLines(folder.resolve("figures/best-architectures.csv")))
         .hasSize(1 + 8)
-        .contains("0.9000,1,8,1", atIndex(1));
+        .contains("0.9000,1,8,1,no", atIndex(1));
     assertThat(folder.resolve("figures/decided-enas.csv")).content().contains("units,1,0.2");
     assertThat(folder.resolve("figures/entropy-enas.csv")).content().contains("layers,1,0.5");
   }

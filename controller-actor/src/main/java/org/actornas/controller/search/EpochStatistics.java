@@ -3,7 +3,9 @@ package org.actornas.controller.search;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.protocol.work.Report;
 
 /**
  * Running totals for the controller steps of an epoch. Immutable.
@@ -36,7 +38,9 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
     RECONSTRUCTIONS,
     RECONSTRUCTION_LOSS,
     DROPPED_UPDATES,
-    STALE_STEPS
+    STALE_STEPS,
+    /** Programs that were stopped early. Their rewards are not part of {@link #REWARD}. */
+    STOPPED
   }
 
   public EpochStatistics {
@@ -55,9 +59,11 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
     if (line.report().isEmpty()) {
       return evaluated(line.perplexity(), line.reward(), line.origin().entropy());
     }
-    return plus(Sum.EVALUATIONS, 1)
-        .plus(line.succeeded() ? Sum.REWARD : Sum.FAILED, line.succeeded() ? line.reward() : 1)
-        .plus(Sum.ENTROPY, line.origin().entropy());
+    Report report = line.report().get();
+    EpochStatistics more = plus(Sum.EVALUATIONS, 1).plus(Sum.ENTROPY, line.origin().entropy());
+    return report.isComplete()
+        ? more.plus(Sum.REWARD, report.reward())
+        : more.plus(report.hasFailed() ? Sum.FAILED : Sum.STOPPED, 1);
   }
 
   /** Adds a cell. A perplexity of NaN counts as infinite, as it does in the reward. */
@@ -107,9 +113,10 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
     return sums.getOrDefault(of, 0.0).intValue();
   }
 
-  /** Divides a sum by a count; NaN if nothing was counted. */
-  double mean(Sum of, Sum counted) {
-    return sums.getOrDefault(of, 0.0) / count(counted);
+  /** Divides a sum by a count, less some other counts; NaN if nothing is left. */
+  double mean(Sum of, Sum counted, Sum... except) {
+    return sums.getOrDefault(of, 0.0)
+        / (count(counted) - Stream.of(except).mapToInt(this::count).sum());
   }
 
   /**
@@ -128,12 +135,7 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
   }
 
   double meanReward() {
-    return mean(Sum.REWARD, Sum.EVALUATIONS, Sum.FAILED);
-  }
-
-  /** Divides a sum by the difference of two counts. */
-  private double mean(Sum of, Sum counted, Sum except) {
-    return sums.getOrDefault(of, 0.0) / (count(counted) - count(except));
+    return mean(Sum.REWARD, Sum.EVALUATIONS, Sum.FAILED, Sum.STOPPED);
   }
 
   OptionalDouble reconstructionLoss() {

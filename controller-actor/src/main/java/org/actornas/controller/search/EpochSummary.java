@@ -33,7 +33,7 @@ public record EpochSummary(
     return best.map(EvaluatedArchitecture::perplexity).orElse(Double.NaN);
   }
 
-  /** The highest reward that a program has reported; NaN if the search uses shared weights. */
+  /** The reward of a program's best architecture; NaN if the search uses shared weights. */
   double bestReward() {
     return best.filter(line -> line.report().isPresent())
         .map(EvaluatedArchitecture::reward)

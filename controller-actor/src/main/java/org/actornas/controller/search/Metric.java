@@ -52,7 +52,7 @@ public enum Metric {
       epoch -> epoch.statistics().bestPerplexity()),
   /** Highest perplexity of an evaluated cell. */
   WORST_PERPLEXITY("worst_perplexity", "", epoch -> epoch.statistics().worstPerplexity()),
-  /** Mean reward of the evaluated cells. */
+  /** Mean reward of the evaluated cells, or of the complete evaluations of a program. */
   MEAN_REWARD("mean_reward", "reward", "reward", 3, epoch -> epoch.statistics().meanReward()),
   /** Moving average of the rewards. */
   BASELINE("baseline", "baseline", "baseline", 3, epoch -> epoch.policy().baseline()),
@@ -93,7 +93,7 @@ public enum Metric {
       epoch -> epoch.statistics().mean(Sum.IMPORTANCE_WEIGHT, Sum.STEPS)),
   /** Evaluated cells without a finite perplexity. The mean perplexity leaves them out. */
   INFINITE_EVALUATIONS("infinite_evaluations", "", epoch -> epoch.statistics().count(Sum.INFINITE)),
-  /** Highest reward that a program has reported so far. */
+  /** The reward of the best architecture of a program so far. */
   BEST_REWARD("best_reward", "best_reward", "best reward", 4, EpochSummary::bestReward),
   /** Architectures whose program failed. The mean reward leaves them out. */
   FAILED_EVALUATIONS("failed_evaluations", "", epoch -> epoch.statistics().count(Sum.FAILED));

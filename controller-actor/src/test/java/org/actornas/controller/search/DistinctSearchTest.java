@@ -172,6 +172,7 @@ class DistinctSearchTest {
     assertThat(reports).hasSize((int) (stopped + 2 * (27 - stopped)));
     assertThat(search.best().reward()).isEqualTo(7);
     assertThat(Metric.BEST_REWARD.of(search.epochs.get(2))).isEqualTo(7.0);
+    assertThat(Metric.MEAN_REWARD.of(search.epochs.get(0)).doubleValue()).isLessThanOrEqualTo(7);
   }
 
   @ParameterizedTest

@@ -313,7 +313,7 @@ public final class ConfigSources {
       settings
           .flatMap(ConfigLimits::exceededBy)
           .ifPresent(excess -> problems.add(new ConfigProblem(DECISIONS, "", place, excess)));
-      problems.addAll(settings.isEmpty() ? List.of() : SampleLimits.exceededBy(merged));
+      problems.addAll(problems.isEmpty() ? SampleLimits.exceededBy(merged) : List.of());
     }
     if (!problems.isEmpty()) {
       throw new InvalidConfigException(problems, reader.warnings());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.analysis.evidence.Candidate;
+import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.ProgramResults;
@@ -25,8 +26,12 @@ public record Note(String kind, String text) {
   public static List<Note> about(RunRecord record) {
     List<Note> notes = new ArrayList<>();
     record.sharedCorpus().ifPresent(text -> quality(record, text).ifPresent(notes::add));
-    if (record.epochs().size() > 1) {
-      notes.add(learning(record));
+    List<EpochsFile.Epoch> measured = // a program's epoch may have no complete evaluation
+        record.epochs().stream()
+            .filter(epoch -> !Double.isNaN(epoch.value(record.quality())))
+            .toList();
+    if (measured.size() > 1) {
+      notes.add(learning(record, measured.get(0), measured.get(measured.size() - 1)));
     }
     if (record.isByProgram()) {
       failures(record.history()).ifPresent(notes::add);
@@ -107,21 +112,22 @@ public record Note(String kind, String text) {
                 .formatted(failed.size(), evaluations.size(), reason)));
   }
 
-  private static Note learning(RunRecord record) {
-    double first = record.epochs().get(0).value(record.quality());
-    double last = record.latest(record.quality());
-    double entropy = record.epochs().get(record.epochs().size() - 1).value(Metric.MEAN_ENTROPY);
+  private static Note learning(RunRecord record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
+    double first = from.value(record.quality());
+    double last = to.value(record.quality());
+    double entropy = record.latest(Metric.MEAN_ENTROPY);
     if (SearchHealth.hasCollapsed(entropy)) {
       return new Note("bad", "The policy has collapsed: it samples almost only one architecture.");
     }
     if (record.isByProgram()) {
       return new Note(
           last > first ? "good" : "bad",
-          "The mean reward went from %s in the first epoch to %s in epoch %d."
+          "The mean reward went from %s in %s to %s in epoch %d."
               .formatted(
                   NumberText.fourDigits(first),
+                  from.epoch() == 1 ? "the first epoch" : "epoch " + from.epoch(),
                   NumberText.fourDigits(last),
-                  record.epochs().size()));
+                  to.epoch()));
     }
     return new Note(
         last < first ? "good" : "bad",
