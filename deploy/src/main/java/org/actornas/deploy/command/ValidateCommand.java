@@ -7,6 +7,8 @@ import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.run.SettingNotes;
+import org.actornas.deploy.run.StartFolder;
 import org.actornas.tensorflow.Device;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,6 +36,8 @@ final class ValidateCommand implements Callable<Integer> {
     resolved.notes().stream()
         .filter(note -> !quiet || note.startsWith("warning:"))
         .forEach(err::println);
+    SettingNotes.of(StartFolder.record(config.sources()).resolve())
+        .forEach(note -> err.println(note.text()));
     SearchChecks.ofNew(CorpusChecks.here(resolved).settings(), ValidateCommand::requireDevices)
         .ifPresent(corpus -> CorpusChecks.warn(corpus, err));
     PrintWriter out = spec.commandLine().getOut();

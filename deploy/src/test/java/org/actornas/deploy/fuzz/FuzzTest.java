@@ -49,6 +49,7 @@ class FuzzTest {
             Targets.wire(kit.system()),
             Targets.text(room("text")),
             Targets.history(room("history")),
+            Targets.namedHistory(room("named-history")),
             Targets.epochs(room("epochs")),
             Targets.weightsLog(room("weights-log")),
             Targets.checkpoint(room("checkpoint")));

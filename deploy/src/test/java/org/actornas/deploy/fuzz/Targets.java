@@ -57,6 +57,7 @@ import org.actornas.protocol.weights.InitialWeights;
 import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.weights.block.StalenessScaling;
 import org.actornas.worker.corpus.CorpusException;
@@ -110,6 +111,18 @@ final class Targets {
       storage.files().history(List.of(LINE, LINE));
     }
     return file("history.jsonl", folder, file -> HistoryFile.read(file, RecurrentCell.space(2)));
+  }
+
+  /** Returns the target that reads {@code history.jsonl} for a warm start. */
+  static Target namedHistory(Path folder) throws IOException {
+    Optional<Report> report = Optional.of(Report.of(1.6, List.of()));
+    EvaluatedArchitecture named =
+        new EvaluatedArchitecture(LINE.position(), CELL, Double.NaN, 1.6, LINE.origin(), report);
+    try (RunStorage storage = open(folder)) {
+      storage.files().history(List.of(LINE, named));
+    }
+    return file(
+        "history.jsonl", folder, file -> HistoryFile.readNamed(file, RecurrentCell.space(2)));
   }
 
   /** Returns the target that reads {@code epochs.csv}. */
