@@ -167,6 +167,10 @@ public final class SettingNotes {
 
   private boolean isSetByUser(String key) {
     String source = resolved.source(key);
+    if (key.equals("nas.from-scratch.hidden-size")
+        && source.equals(resolved.source("nas.model.hidden-size"))) {
+      return false; // its default is the value of the other key
+    }
     return Stream.of("reference.conf", "added-keys.conf", "preset/").noneMatch(source::startsWith);
   }
 
