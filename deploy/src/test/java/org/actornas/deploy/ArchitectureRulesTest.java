@@ -206,7 +206,7 @@ class ArchitectureRulesTest {
    */
   private static final Set<String> FORMATS =
       Set.of(
-          "BestCellFolder",
+          "TrainingResult",
           "CellRow",
           "ClusterStatus",
           "CorpusFacts",

@@ -64,9 +64,9 @@ final class ListCommand implements Callable<Integer> {
       return List.of(
           run.name(),
           outline.state().label(),
-          outline.strategy(),
-          Long.toString(outline.seed()),
-          outline.epochs().size() + "/" + outline.epochsPlanned(),
+          outline.plan().strategy(),
+          Long.toString(outline.plan().seed()),
+          outline.epochs().size() + "/" + outline.plan().epochs(),
           result(outline, outline.mean()),
           result(outline, outline.best()),
           age);

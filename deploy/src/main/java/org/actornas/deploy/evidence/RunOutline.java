@@ -15,7 +15,6 @@ import org.actornas.deploy.run.RunFacts;
 /**
  * The facts about a run that a list of runs shows.
  *
- * @param corpus the name of the text; empty if a program evaluates the architectures
  * @param epochs the finished epochs
  * @param best the reward of a program's best architecture, or the lowest perplexity of a candidate
  *     on the whole validation split; NaN if there is none
@@ -24,28 +23,33 @@ import org.actornas.deploy.run.RunFacts;
  */
 public record RunOutline(
     RunState state,
-    String strategy,
-    long seed,
+    Plan plan,
     boolean isByProgram,
-    String corpus,
     List<EpochsFile.Epoch> epochs,
-    int epochsPlanned,
     double best,
     Optional<Duration> remaining,
     Instant changed) {
+
+  /**
+   * What the search was asked to do.
+   *
+   * @param corpus the name of the text; empty if a program evaluates the architectures
+   */
+  public record Plan(String strategy, long seed, String corpus, int epochs) {}
 
   public static RunOutline of(RunRecord record, Instant now) {
     SearchConfig config = record.config();
     return new RunOutline(
         record.state(),
-        config.run().strategy().label(),
-        config.run().seed(),
+        new Plan(
+            config.run().strategy().label(),
+            config.run().seed(),
+            record.isByProgram()
+                ? ""
+                : record.corpus().map(CorpusFacts::name).orElse(config.corpus().path()),
+            config.search().epochs()),
         record.isByProgram(),
-        record.isByProgram()
-            ? ""
-            : record.corpus().map(CorpusFacts::name).orElse(config.corpus().path()),
         record.epochs(),
-        config.search().epochs(),
         best(record.isByProgram(), record.history(), record.epochs().size()),
         record.remaining(now),
         record.changed());
@@ -66,12 +70,13 @@ public record RunOutline(
         facts.corpus().isEmpty() || history.stream().anyMatch(line -> line.report().isPresent());
     return new RunOutline(
         RunState.FINISHED,
-        facts.strategy(),
-        facts.seed(),
+        new Plan(
+            facts.strategy(),
+            facts.seed(),
+            isByProgram ? "" : facts.corpus().orElseThrow().name(),
+            facts.epochs()),
         isByProgram,
-        isByProgram ? "" : facts.corpus().orElseThrow().name(),
         epochs,
-        facts.epochs(),
         best(isByProgram, history, epochs.size()),
         Optional.empty(),
         changed);

@@ -155,6 +155,7 @@ class DocumentationTest {
   void each_key_in_the_text_exists() throws IOException {
     Config reference =
         ConfigFactory.parseFile(Path.of("src", "main", "resources", "reference.conf").toFile())
+            .resolve()
             .getConfig("nas");
     for (Path document : Manual.pages(ROOT)) {
       List<String> unknown =
