@@ -124,6 +124,9 @@ public final class ConfigSources {
     } else {
       try {
         file = reader.file(path);
+        if (file.root().isEmpty()) {
+          notes.add("warning: %s sets no key: it is empty or has only comments".formatted(path));
+        }
         rejectOtherRoots();
         if (AddedKeys.areAllThatIsMissing(file)) {
           file = file.withFallback(AddedKeys.VALUES);

@@ -110,16 +110,20 @@ final class DecisionList {
   /** Splits the conditions of an entry into one or more cases that exclude each other. */
   private List<List<Condition>> cases(WrittenDecision entry, When when) {
     List<List<Condition>> cases = new ArrayList<>();
+    List<List<Condition>> covered = new ArrayList<>();
     for (List<When.Term> terms : when.alternatives()) {
-      List<List<Condition>> more = List.of(List.of());
+      List<List<Condition>> whole = List.of(List.of());
       for (When.Term term : terms) {
-        more = limited(entry, and(more, term));
+        whole = limited(entry, and(whole, term));
       }
-      for (List<Condition> earlier : cases) {
-        more =
-            limited(entry, more.stream().flatMap(each -> without(each, earlier).stream()).toList());
+      List<List<Condition>> fresh = whole;
+      for (List<Condition> earlier : covered) {
+        fresh =
+            limited(
+                entry, fresh.stream().flatMap(each -> without(each, earlier).stream()).toList());
       }
-      cases.addAll(more);
+      covered.addAll(whole);
+      cases.addAll(fresh);
     }
     return limited(entry, cases);
   }

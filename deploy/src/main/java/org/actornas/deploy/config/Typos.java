@@ -25,6 +25,9 @@ final class Typos {
   /** The number of characters of the user's text that a warning quotes. */
   private static final int QUOTED = 60;
 
+  /** The number of characters that the patterns see. */
+  private static final int JUDGED = 200;
+
   private static final Pattern CURLY_QUOTE = Pattern.compile("[‘’‚“”„«»]");
 
   /** Matches invisible characters, and those that look like a blank, a minus or a separator. */
@@ -82,8 +85,18 @@ final class Typos {
   /** Returns a sentence about a key or a value, if it looks mistyped. */
   static Optional<String> in(Typed typed) {
     return characters(typed)
-        .or(() -> advice(typed))
+        .or(() -> advice(beginning(typed)))
         .map(text -> Printable.of(shown(typed.source()) + " " + text));
+  }
+
+  /** The beginning of a text shows its kind, and bounds the time that a pattern can take. */
+  private static Typed beginning(Typed typed) {
+    return new Typed(
+        typed.role(), typed.path(), typed.line(), start(typed.source()), start(typed.shape()));
+  }
+
+  private static String start(String text) {
+    return text.substring(0, Math.min(text.length(), JUDGED));
   }
 
   private static String shown(String source) {

@@ -64,6 +64,14 @@ class HoconReaderTest {
   }
 
   @Test
+  void a_file_without_keys_gets_a_warning() throws Exception {
+    assertThat(Configs.file(folder, "# nas.run.seed = 2").resolve().notes())
+        .singleElement()
+        .asString()
+        .contains("s.conf sets no key");
+  }
+
+  @Test
   void a_huge_file_is_rejected() {
     assertThatThrownBy(() -> Configs.file(folder, " ".repeat((4 << 20) + 1)).resolve())
         .hasMessageContaining("has 4,194,305 bytes: expected a configuration of at most 4 MiB");
