@@ -1,5 +1,8 @@
 package org.actornas.deploy.config;
 
+import com.typesafe.config.ConfigUtil;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -26,7 +29,21 @@ final class ConfigLimits {
    */
   static final int NETWORK_OUTPUTS = 250_000;
 
+  /** The 1 MiB that a node accepts in a request, less room for the request's other fields. */
+  private static final int SUBMITTED_BYTES = (1 << 20) - 256;
+
   private ConfigLimits() {}
+
+  /** Checks that a configuration fits into a request to a cluster, where it is a JSON string. */
+  static void requireSubmittable(String text, String place) throws InvalidConfigException {
+    int bytes = ConfigUtil.quoteString(text).getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > SUBMITTED_BYTES) {
+      String mistake =
+          "the configuration takes %,d bytes: a cluster accepts at most 1 MiB. List fewer choices"
+              .formatted(bytes);
+      throw new InvalidConfigException(List.of(new ConfigProblem("", "", place, mistake)));
+    }
+  }
 
   /** Says why a search space is too large, if it is. */
   static Optional<String> exceededBy(SearchConfig config) {

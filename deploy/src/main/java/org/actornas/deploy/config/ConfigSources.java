@@ -328,7 +328,11 @@ public final class ConfigSources {
     }
     notes.addAll(reader.warnings());
     notes.addAll(Typos.neverActive(settings.orElseThrow().space(), place));
-    return new ResolvedConfig(settings.orElseThrow(), typed, List.copyOf(notes));
+    ResolvedConfig resolved = new ResolvedConfig(settings.orElseThrow(), typed, List.copyOf(notes));
+    if (forCluster) {
+      ConfigLimits.requireSubmittable(resolved.searchText(), place);
+    }
+    return resolved;
   }
 
   /**

@@ -77,6 +77,15 @@ class HoconReaderTest {
         .hasMessageContaining("has 4,194,305 bytes: expected a configuration of at most 4 MiB");
   }
 
+  @Test
+  void a_configuration_that_is_too_large_for_a_request_is_not_submitted() {
+    String text =
+        Configs.text("{ name = x, choices = [\"%s\"] }".formatted("a".repeat(1 << 20)), "[p]");
+
+    assertThatThrownBy(() -> Configs.file(folder, text).forCluster().resolve())
+        .hasMessageContaining("a cluster accepts at most 1 MiB");
+  }
+
   private static String decisions(int count) {
     return IntStream.range(0, count)
         .mapToObj("{ name = d%d, choices = [0, 1] }\n"::formatted)
