@@ -78,7 +78,9 @@ public record TrainingSummary(
           "Word frequencies alone reach a perplexity of %s, so the model has learned too little. %s"
               .formatted(
                   NumberText.perplexity(result.unigramValidPerplexity()),
-                  Remedy.SHORT_TRAINING.sentence()));
+                  result.ended().equals(EndReason.TIME_BUDGET.label())
+                      ? "Raise nas.from-scratch.time-budget."
+                      : Remedy.SHORT_TRAINING.sentence()));
     }
     if (result.quality().equals(Quality.GUESSING.label())) {
       return Optional.of(
