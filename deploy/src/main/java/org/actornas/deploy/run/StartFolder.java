@@ -22,8 +22,7 @@ import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
 
 /**
  * Finds the folder to which the relative paths of a search refer. A project may have been moved or
- * copied since the search was started, so there are several candidates. The folder with the most
- * paths of the command wins, and of two equal ones the earlier candidate.
+ * copied since the search was started, so there are several candidates.
  */
 public final class StartFolder {
   /** The key that records the folder, without {@code nas.}. */
@@ -92,9 +91,16 @@ public final class StartFolder {
    */
   public Path ofResumed(Path run) {
     Optional<Path> project = project(run).filter(this::isPlausible);
-    return best(
+    List<Path> candidates =
         Stream.of(recorded.filter(current::equals), project, recorded, Optional.of(current))
-            .flatMap(Optional::stream));
+            .flatMap(Optional::stream)
+            .toList();
+    // Another project may have more files of the same names, so the first one with the code wins.
+    return candidates.stream()
+        .filter(folder -> paths(folder).hasCode())
+        .findFirst()
+        .or(() -> candidates.stream().filter(folder -> count(folder) > 0).findFirst())
+        .orElseGet(() -> best(candidates.stream()));
   }
 
   /** A run that was moved alone has no project around it, only some other folder. */
@@ -119,7 +125,11 @@ public final class StartFolder {
   }
 
   private int count(Path folder) {
-    return new CommandPaths(program.command(), folder, true).count();
+    return paths(folder).count();
+  }
+
+  private CommandPaths paths(Path folder) {
+    return new CommandPaths(program.command(), folder, true);
   }
 
   /** The folder that contains the run in the same way as the start folder did. */

@@ -57,6 +57,15 @@ class StartFolderTest {
   }
 
   @Test
+  void a_resumed_search_stays_in_its_project_if_another_one_has_more_of_its_paths()
+      throws Exception {
+    Files.createFile(home.resolve("other/notes.txt"));
+    StartFolder start = seen("first", "other", "evaluation.command=[python3, fit.py, notes.txt]");
+
+    assertThat(start.ofResumed(home.resolve("first/runs/r"))).isEqualTo(home.resolve("first"));
+  }
+
+  @Test
   void a_new_search_and_a_node_prefer_their_own_folder_if_it_has_the_files() throws Exception {
     assertThat(seen("first", "other").ofNewSearch()).isEqualTo(home.resolve("other"));
     assertThat(seen("first", "other").onNode()).isEqualTo(home.resolve("other"));

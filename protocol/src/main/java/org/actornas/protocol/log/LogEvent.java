@@ -107,7 +107,7 @@ public enum LogEvent implements Labelled {
       Level.WARN,
       List.of("setting", "reason"),
       "A setting has no effect, or an effect that is easy to overlook. `reason` says which, and"
-          + " what to change. Each process logs it once."),
+          + " what to change. A process logs it once, or once for each worker."),
   PHASE_STARTED(
       Level.DEBUG,
       List.of("epoch", "phase"),

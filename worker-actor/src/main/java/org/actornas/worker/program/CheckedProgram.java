@@ -56,7 +56,7 @@ public final class CheckedProgram implements EvaluationMethod {
   }
 
   private void check(String name, String json, Duration limit) {
-    Report result = program.runBriefly("check-" + name.replace('/', '-'), json, limit);
+    Report result = program.runBriefly(name, json, limit);
     if (result.hasFailed() && !Program.hasTimedOut(result)) {
       throw new ProgramMissingException(
           "The program now fails even for an architecture that succeeded before the resume, so the failure does not count. %s Remove the cause, or resume the search in the folder that has the program's files."

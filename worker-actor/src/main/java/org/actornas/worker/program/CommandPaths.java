@@ -29,7 +29,7 @@ public final class CommandPaths {
   private static final Pattern SHELL_BREAK = Pattern.compile("[\\s;&|()'\"]+");
   private static final Pattern OUTPUT =
       Pattern.compile(
-          "o|(out|output|save|log|result|checkpoint|ckpt|run|work|tmp|temp|dest|export)s?(dir|path|file)?");
+          "o|(out|output|save|log|result|checkpoint|ckpt|run|work|tmp|temp|dest|export|cache|exp|experiment|metric|report|artifact)s?(dir|path|file)?");
   private static final Pattern CODE =
       Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar)");
   private static final Pattern MODULE = Pattern.compile("\\w+(\\.\\w+)*");
@@ -43,8 +43,12 @@ public final class CommandPaths {
   private final Path folder;
   private final List<String> arguments = new ArrayList<>();
   private final Set<String> absolute = new LinkedHashSet<>();
-  private final Set<String> links = new LinkedHashSet<>();
+  private final Set<Path> inputs = new LinkedHashSet<>();
   private final Set<String> outputs = new LinkedHashSet<>();
+
+  /** The folders in which the program writes, so that each evaluation needs its own. */
+  private final Set<Path> ownFolders = new LinkedHashSet<>();
+
   private boolean hasModule;
 
   /**
@@ -119,7 +123,7 @@ public final class CommandPaths {
   private String reach(String text, String option) {
     // A pattern such as data/*.csv needs the folder before its first wildcard.
     String name = text.replaceFirst("(?s)/[^/]*[*?].*", "");
-    if (!isRelative(name) || !at(name).exists()) {
+    if (!isRelative(name) || name.indexOf(0) >= 0) {
       return text;
     }
     Path path = Path.of(name).normalize();
@@ -127,13 +131,25 @@ public final class CommandPaths {
     if (first.isEmpty() || path.endsWith("..") || OF_THE_TRIAL.contains(first)) {
       return text;
     }
-    if (isOutput(option) || (path.getNameCount() == 1 && OUTPUT.matcher(first).matches())) {
-      outputs.add(name);
-    } else if (first.equals("..")) {
+    boolean isOutside = first.equals("..");
+    String[] content = at(name).list();
+    if (!isOutside && content != null && content.length == 0) {
+      ownFolders.add(path);
+    } else if (!at(name).exists()
+        || isOutput(option)
+        || (path.getNameCount() == 1 && OUTPUT.matcher(first).matches())) {
+      if (at(name).exists()) {
+        outputs.add(name);
+      }
+      Path parent = path.getParent();
+      if (!isOutside && parent != null && at(parent.toString()).isDirectory()) {
+        ownFolders.add(parent);
+      }
+    } else if (isOutside) {
       absolute.add(name);
       return absolute(name) + (name.endsWith("/") ? "/" : "") + text.substring(name.length());
     } else {
-      links.add(first);
+      inputs.add(path);
     }
     return text;
   }
@@ -145,7 +161,8 @@ public final class CommandPaths {
   private static boolean isOutput(String option) {
     List<String> words =
         WORD_BREAK.splitAsStream(option).map(word -> word.toLowerCase(Locale.ROOT)).toList();
-    return words.stream().anyMatch(OUTPUT.asMatchPredicate())
+    return (words.stream().anyMatch(OUTPUT.asMatchPredicate())
+            || words.containsAll(List.of("model", "dir")))
         && Stream.of("config", "conf", "cfg", "input", "load", "init").noneMatch(words::contains);
   }
 
@@ -166,9 +183,40 @@ public final class CommandPaths {
     return List.copyOf(arguments);
   }
 
-  /** The names in the folder to which an evaluation's folder needs links. */
-  List<String> links() {
-    return List.copyOf(links);
+  /**
+   * The paths to which an evaluation's folder needs links. An input comes with its whole top
+   * folder, because it may refer to its neighbours, unless the program writes in that folder.
+   */
+  List<Path> links() {
+    List<Path> all =
+        inputs.stream()
+            .map(path -> isBelow(ownFolders, path.getName(0)) ? path : path.getName(0))
+            .distinct()
+            .toList();
+    return all.stream()
+        .filter(path -> all.stream().noneMatch(top -> !top.equals(path) && path.startsWith(top)))
+        .toList();
+  }
+
+  private static boolean isBelow(Set<Path> paths, Path top) {
+    return paths.stream().anyMatch(path -> path.startsWith(top));
+  }
+
+  private boolean isLinked(Path path) {
+    return links().stream().anyMatch(path::startsWith);
+  }
+
+  /** The empty folders that an evaluation's folder needs, because the start folder has them. */
+  List<Path> ownFolders() {
+    return ownFolders.stream().filter(path -> !isLinked(path)).toList();
+  }
+
+  /** The files and folders that all evaluations share. */
+  List<Path> sharedPaths() {
+    return Stream.concat(absolute.stream(), links().stream().map(Path::toString))
+        .filter(this::isData)
+        .map(path -> Path.of(absolute(path)))
+        .toList();
   }
 
   /** Whether the command runs a Python module of the folder. */
@@ -182,7 +230,8 @@ public final class CommandPaths {
             absolute.stream()
                 .filter(this::isData)
                 .map(path -> "%s (passed as %s)".formatted(path, absolute(path))),
-            links.stream()
+            links().stream()
+                .map(Path::toString)
                 .filter(this::isData)
                 .map(name -> "%s (a link to %s)".formatted(name, absolute(name))))
         .toList();
@@ -194,14 +243,25 @@ public final class CommandPaths {
 
   /** The paths that exist, but get no link, because the program probably writes to them. */
   public List<String> outputs() {
-    return List.copyOf(outputs);
+    return outputs.stream().filter(name -> !isLinked(Path.of(name).normalize())).toList();
   }
 
   /** How many of the program, its module and its input paths the folder has. */
   public int count() {
+    return absolute.size() + links().size() + (hasModule ? 1 : 0) + (hasProgram() ? 1 : 0);
+  }
+
+  /** Whether the folder has the program, its module or its script. */
+  public boolean hasCode() {
+    return hasProgram()
+        || hasModule
+        || Stream.concat(absolute.stream(), inputs.stream().map(Path::toString))
+            .anyMatch(path -> !isData(path));
+  }
+
+  private boolean hasProgram() {
     String program = command.isEmpty() ? "" : command.get(0);
-    boolean hasProgram = program.contains("/") && isRelative(program) && at(program).isFile();
-    return absolute.size() + links.size() + (hasModule ? 1 : 0) + (hasProgram ? 1 : 0);
+    return program.contains("/") && isRelative(program) && at(program).isFile();
   }
 
   /** The script that the command certainly needs, and that the folder lacks. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
 
 /** Gives the program of an evaluation its arguments, its working folder and its variables. */
@@ -86,9 +87,15 @@ final class Launch {
   /** Links the paths that the command names into an evaluation's folder. */
   void link(Path own) throws IOException {
     unlink(own);
-    for (String name : paths.links()) {
+    for (Path folder : paths.ownFolders()) {
+      if (Files.notExists(own.resolve(folder))) {
+        Files.createDirectories(own.resolve(folder));
+      }
+    }
+    for (Path path : paths.links()) {
       try {
-        Files.createSymbolicLink(own.resolve(name), start.resolve(name));
+        Files.createDirectories(own.resolve(path).resolveSibling(""));
+        Files.createSymbolicLink(own.resolve(path), start.resolve(path));
       } catch (FileSystemException e) {
         // The evaluation has its own file of this name, or the file system has no links.
       }
@@ -97,11 +104,19 @@ final class Launch {
 
   /** Removes the links, because a copy of the run could otherwise hold the data many times. */
   void unlink(Path own) throws IOException {
-    for (String name : paths.links()) {
-      if (Files.isSymbolicLink(own.resolve(name))) {
-        Files.delete(own.resolve(name));
+    for (Path path : Stream.concat(paths.links().stream(), paths.ownFolders().stream()).toList()) {
+      // From the top down, so that nothing is deleted through a link.
+      for (int names = 1; names <= path.getNameCount(); names++) {
+        if (Files.isSymbolicLink(own.resolve(path.subpath(0, names)))) {
+          Files.delete(own.resolve(path.subpath(0, names)));
+        }
       }
     }
+  }
+
+  /** Watches the files that all evaluations share. */
+  SharedFiles sharedFiles() {
+    return new SharedFiles(runsInStart ? List.of() : paths.sharedPaths());
   }
 
   /** Whether a line of a program's stderr says that a file or a module is missing. */

@@ -57,6 +57,7 @@ public final class Program implements EvaluationMethod {
 
   private final ProgramSettings settings;
   private final Launch launch;
+  private final SharedFiles shared;
   private final Path folder;
   private final Runnable progress;
   private final Watchdog watchdog;
@@ -85,6 +86,7 @@ public final class Program implements EvaluationMethod {
             settings.folders().start().toAbsolutePath(),
             environment.getOrDefault("PATH", inherited));
     this.launch = new Launch(settings, commands, environment);
+    this.shared = launch.sharedFiles();
     this.watchdog = new Watchdog(commands.resolve(Watchdog.COMMAND));
   }
 
@@ -107,16 +109,20 @@ public final class Program implements EvaluationMethod {
     return run(name, architectureJson, steps, settings);
   }
 
-  /** Runs the program once in an empty folder, which remains only if the program fails in time. */
+  /**
+   * Runs the program once in an empty folder, which remains only if the program fails in time. The
+   * folder's last name is that of the evaluation, because a program may take its seed from it.
+   */
   Report runBriefly(String name, String architectureJson, Duration limit) {
     Duration timeout = Collections.min(List.of(limit, settings.timeout()));
     ProgramSettings once =
         new ProgramSettings(
             settings.command(), timeout, 1, settings.maxOutput(), settings.folders());
-    delete(folder(name));
-    Report result = run(name, architectureJson, (step, report) -> {}, once);
+    String top = "check-" + name.replace('/', '-');
+    delete(folder(top));
+    Report result = run(top + "/" + name, architectureJson, (step, report) -> {}, once);
     if (!result.hasFailed() || hasTimedOut(result)) {
-      delete(folder(name));
+      delete(folder(top));
     }
     return result;
   }
@@ -161,6 +167,15 @@ public final class Program implements EvaluationMethod {
           LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
           result = attempt(builder, own, steps, limits);
         }
+        shared
+            .firstChange()
+            .ifPresent(
+                changed ->
+                    LogEvent.SETTING_DOUBTFUL.log(
+                        LOG,
+                        "evaluation.command",
+                        "%s has changed, and all evaluations share it. If the program keeps its checkpoints there, the results are wrong: give it a name that does not exist in the start folder, and start a new search"
+                            .formatted(changed)));
         return result;
       } finally {
         launch.unlink(own);

@@ -61,6 +61,9 @@ class CommandPathsTest {
           --saveDir=train            | []
           --checkpoint=model.ckpt    | []
           results                    | []
+          --model-dir train          | []
+          --in=train/a.csv train/new | [train/a.csv]
+          train --out train/new      | [train]
           """)
   void inputs_get_links_and_their_arguments_stay(String arguments, String links) {
     CommandPaths paths = paths("tool " + arguments);
@@ -90,7 +93,8 @@ class CommandPathsTest {
   void only_the_code_in_the_text_of_a_shell_gets_a_link() {
     List<String> command = List.of("sh", "-c", "python3 main.py train >base.yaml");
 
-    assertThat(new CommandPaths(command, project, true).links()).containsExactly("main.py");
+    assertThat(new CommandPaths(command, project, true).links())
+        .containsExactly(Path.of("main.py"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,37 @@ class ProgramFoldersTest {
     assertThat(report.failure()).isEmpty();
     assertThat(Files.isSymbolicLink(link)).isFalse();
     assertThat(start.resolve("data/a.csv")).hasContent("1");
+  }
+
+  @Test
+  void outputs_beside_an_input_and_in_an_empty_folder_are_the_evaluations_own() throws IOException {
+    Files.createDirectory(start.resolve("empty"));
+    Files.writeString(start.resolve("data/model"), "mine");
+
+    Report report =
+        run(
+            WorkingDirectory.TRIAL,
+            "cp ${1#*=} ${2#*=} && touch $3/file" + REWARD,
+            "--in=data/a.csv",
+            "--save=data/model",
+            "empty");
+
+    assertThat(report.failure()).isEmpty();
+    assertThat(trials.resolve("0/data/model")).hasContent("1");
+    assertThat(trials.resolve("0/data/a.csv")).doesNotExist();
+    assertThat(start.resolve("data/model")).hasContent("mine");
+    assertThat(start.resolve("empty")).isEmptyDirectory();
+  }
+
+  @Test
+  void a_change_of_a_shared_file_is_noticed_once() throws IOException {
+    SharedFiles shared = new SharedFiles(List.of(start.resolve("data")));
+    assertThat(shared.firstChange()).isEmpty();
+
+    Files.setLastModifiedTime(start.resolve("data/a.csv"), FileTime.fromMillis(1000));
+
+    assertThat(shared.firstChange()).contains(start.resolve("data/a.csv").toFile());
+    assertThat(shared.firstChange()).isEmpty();
   }
 
   @Test
