@@ -192,9 +192,17 @@ final class ControllerSteps {
         updated);
   }
 
-  /** An architecture that was stopped early has no repeats. */
+  /**
+   * Combines the repeats of an architecture. One that was stopped early has none. If a repeat has
+   * failed, the strategy must not learn from the luck of the others.
+   */
   private Report mean(List<Report> reports, int first) {
-    return Report.mean(reports.subList(first, Math.min(reports.size(), first + rewards.repeats())));
+    List<Report> repeats =
+        reports.subList(first, Math.min(reports.size(), first + rewards.repeats()));
+    return repeats.stream()
+        .filter(Report::hasFailed)
+        .findFirst()
+        .orElseGet(() -> Report.mean(repeats));
   }
 
   /** Removes the next step, because the policy has learned from it. */

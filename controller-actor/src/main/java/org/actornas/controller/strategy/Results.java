@@ -1,6 +1,5 @@
 package org.actornas.controller.strategy;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
@@ -56,17 +55,6 @@ public record Results(
       List<Double> advantages,
       Optional<OffPolicy> offPolicy) {
     this(architectures, rewards, advantages, offPolicy, List.of(), List.of());
-  }
-
-  /** The results of an earlier search by program, for a strategy with a population. */
-  public static Results reported(List<Architecture> architectures, List<Report> reports) {
-    return new Results(
-        architectures,
-        reports.stream().map(Report::reward).toList(),
-        Collections.nCopies(reports.size(), 0.0),
-        Optional.empty(),
-        List.of(),
-        reports);
   }
 
   Member member(int index) {

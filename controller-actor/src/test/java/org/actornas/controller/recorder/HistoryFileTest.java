@@ -91,7 +91,7 @@ class HistoryFileTest {
 
     assertThat(line(failed, CONDITIONAL))
         .contains(
-            "\"decisions\":[0,null,1],\"reward\":\"NaN\",",
+            "\"decisions\":[0,null,1],\"choices\":{\"layers\":0,\"rate\":0.3},\"reward\":\"NaN\",",
             "\"failure\":\"exit code 1\",\"stopped\":true}");
     assertThat(line(succeeded, CONDITIONAL))
         .contains("\"decisions\":[1,0,1],")

@@ -112,7 +112,7 @@ final class ShowCommand implements Callable<Integer> {
             "%d of %d in %s%s"
                 .formatted(
                     record.epochs().size(),
-                    config.search().epochs(),
+                    record.epochsPlanned(),
                     Numbers.duration(outline.elapsed()),
                     left)));
     if (record.epochs().size() > 1) {
@@ -165,6 +165,7 @@ final class ShowCommand implements Callable<Integer> {
   private static String reward(Ranking.Entry entry) {
     return NumberText.fourDigits(entry.report().reward())
         + (entry.counted() > 1 ? " (mean of %d)".formatted(entry.counted()) : "")
+        + (entry.unstable() ? " (a repeat failed)" : "")
         + (entry.report().stopped() ? " (stopped)" : "");
   }
 

@@ -47,7 +47,7 @@ public record RunOutline(
             record.isByProgram()
                 ? ""
                 : record.corpus().map(CorpusFacts::name).orElse(config.corpus().path()),
-            config.search().epochs()),
+            record.epochsPlanned()),
         record.isByProgram(),
         record.epochs(),
         best(record.isByProgram(), record.history(), record.epochs().size()),

@@ -155,6 +155,11 @@ public record RunRecord(
         .count();
   }
 
+  /** The number of epochs in all. A search whose space is exhausted has ended sooner. */
+  public int epochsPlanned() {
+    return state == RunState.FINISHED ? epochs.size() : config.search().epochs();
+  }
+
   /**
    * Estimates the time until a running search ends. Assumes that each remaining epoch takes as long
    * as the last finished one. Empty if the search is not running or no epoch has finished.

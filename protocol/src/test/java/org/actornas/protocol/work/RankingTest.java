@@ -45,8 +45,19 @@ class RankingTest {
     Ranking.Entry noisy = add(4, 0, loss(0.75));
 
     assertThat(order()).containsExactly(1, 0);
-    assertThat(noisy).isEqualTo(new Ranking.Entry(Architecture.of(0), loss(0.5), 1, 4, 2));
+    assertThat(noisy).isEqualTo(new Ranking.Entry(Architecture.of(0), loss(0.5), 1, 4, 2, false));
     assertThat(noisy.report().numbersByName()).isEqualTo(Map.of("loss", 0.5));
+  }
+
+  @Test
+  void an_architecture_that_diverges_in_a_repeat_ranks_below_the_steady_ones() {
+    add(0, 0, loss(0.4));
+    add(0, 0, Report.failed("nan"));
+    add(1, 1, loss(0.5));
+    add(1, 1, loss(0.5));
+    add(2, 2, loss(0.1).asLast());
+
+    assertThat(order()).containsExactly(1, 0, 2);
   }
 
   @Test
