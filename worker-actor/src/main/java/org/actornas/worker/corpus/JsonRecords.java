@@ -25,6 +25,11 @@ final class JsonRecords {
       Pattern.compile(
           "\\s*+((\\[\\s*+)?\\{\\s*+\"[^\"\\n]*+\"\\s*+:|\\[\\s*+\"[^\"\\n]*+\"\\s*+,\\s*+\")");
 
+  private static final Pattern AFTER_RECORD = Pattern.compile("\\h*+(\\R|\\{)");
+
+  /** An error this close to the end of a file's start may be a word that was cut. */
+  private static final int LONGEST_WORD = "-Infinity".length();
+
   /** Half of a character, which an escape can express but UTF-8 cannot. */
   private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
@@ -41,9 +46,39 @@ final class JsonRecords {
     this.field = field;
   }
 
-  /** Whether the name of a file or its first characters say that it is JSON. */
-  static boolean isJson(String name, String start) {
-    return NAME.matcher(name).find() || START.matcher(start).lookingAt();
+  /**
+   * Whether the name of a file or its first record say that it is JSON.
+   *
+   * @param start the first characters of the file
+   * @param isCut whether more characters may follow
+   */
+  static boolean isJson(String name, String start, boolean isCut) throws IOException {
+    return NAME.matcher(name).find() || (beginsLikeJson(start) && hasRecord(start, isCut));
+  }
+
+  static boolean beginsLikeJson(String start) {
+    return START.matcher(start).lookingAt();
+  }
+
+  private static boolean hasRecord(String start, boolean isCut) throws IOException {
+    try (JsonParser json = factory().createParser(start)) {
+      try {
+        boolean isArray = json.nextToken() == JsonToken.START_ARRAY;
+        json.skipChildren();
+        String rest = start.substring((int) json.currentLocation().getCharOffset());
+        return rest.isBlank() || (!isArray && AFTER_RECORD.matcher(rest).lookingAt());
+      } catch (JsonProcessingException e) {
+        return isCut && json.currentLocation().getCharOffset() >= start.length() - LONGEST_WORD;
+      }
+    }
+  }
+
+  private static JsonFactory factory() {
+    return JsonFactory.builder()
+        .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN
+        .streamReadConstraints(
+            StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+        .build();
   }
 
   /**
@@ -52,13 +87,7 @@ final class JsonRecords {
    * @throws CorpusException if the input is not JSON, or a record has no text
    */
   void read(Reader characters, Consumer<String> texts) throws IOException {
-    JsonFactory factory =
-        JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN
-            .streamReadConstraints(
-                StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
-            .build();
-    try (JsonParser json = factory.createParser(characters)) {
+    try (JsonParser json = factory().createParser(characters)) {
       try {
         records(json, text -> texts.accept(LONE_SURROGATE.matcher(text).replaceAll("\uFFFD")));
       } catch (JsonProcessingException e) {

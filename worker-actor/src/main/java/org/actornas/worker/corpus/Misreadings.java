@@ -35,6 +35,8 @@ final class Misreadings {
               + (reading.textField().isEmpty()
                   ? "A new search with --set corpus.text-field=text reads only that field."
                   : "To read only the text, make each line a JSON object, the first one too.");
+    } else if (!reading.textField().isEmpty() && JsonRecords.beginsLikeJson(start)) {
+      doubt = "begins like JSON, but its first record is not valid, so it is read as plain text.";
     } else if (!lines.isEmpty() && isTableHeader(lines.get(0))) {
       doubt =
           "looks like a table (CSV or TSV), but all its columns are read as text. Save only the column of the text.";

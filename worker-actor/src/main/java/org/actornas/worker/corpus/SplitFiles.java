@@ -5,18 +5,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the files of a corpus. */
 final class SplitFiles {
+  private static final String EXTENSIONS = "txt|text|tokens|raw|jsonl|ndjson|json";
+
   /** The name of a text: a known extension, or none, and perhaps {@code .gz}. */
   private static final Pattern TEXT =
-      Pattern.compile(
-          "([^.]+|[^.].*\\.(txt|text|tokens|raw|jsonl|ndjson|json|train|valid|val|dev|test))(\\.gz)?");
+      Pattern.compile("([^.]+|[^.].*\\.(" + EXTENSIONS + "|train|valid|val|dev|test))(\\.gz)?");
 
   private static final Pattern TABLE = Pattern.compile(".*\\.(csv|tsv)(\\.gz)?");
   private static final int SHOWN_FILES = 12;
@@ -49,10 +55,12 @@ final class SplitFiles {
   }
 
   private static List<Path> inFolder(Path folder) {
+    List<String> found = names(folder);
+    Map<Split, List<String>> chosen = choose(folder, found);
     List<Path> files = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (Split split : Split.values()) {
-      List<String> names = candidates(folder, split);
+      List<String> names = chosen.getOrDefault(split, List.of());
       if (names.size() > 1) {
         throw new CorpusException(
             "folder %s has %s for the %s split. Keep only one of them, or join them into %s.txt."
@@ -64,9 +72,8 @@ final class SplitFiles {
       }
     }
     if (!missing.isEmpty()) {
-      List<String> found = names(folder);
       throw new CorpusException(
-          "folder %s has %s. It has %s. Each split needs a file of plain text or JSON Lines, which may be compressed by gzip. If you give one file as --data, nas splits it."
+          "folder %s has %s. It has %s. Each split needs a file of plain text or JSON Lines, which may be compressed by gzip. The names may differ only in the word for the split. If you give one file as --data, nas splits it."
               .formatted(
                   folder,
                   String.join(" and ", missing),
@@ -76,29 +83,81 @@ final class SplitFiles {
   }
 
   /**
-   * The files that fit a split. The three standard names come first, so that other files in the
-   * folder cannot change the text of a stored run.
+   * Chooses the files for each split. The standard names come first, so that other files in the
+   * folder cannot change the text of a stored run. Otherwise the files must have one {@link #stem}.
    */
-  private static List<String> candidates(Path folder, Split split) {
-    List<String> standard =
-        Stream.of("%s.txt", "ptb.%s.txt", "wiki.%s.tokens")
-            .map(name -> name.replace("%s", split.label()))
-            .filter(name -> Files.exists(folder.resolve(name)))
+  private static Map<Split, List<String>> choose(Path folder, List<String> found) {
+    Map<Split, List<String>> standard = new EnumMap<>(Split.class);
+    for (Split split : Split.values()) {
+      Stream.of("%s.txt", "ptb.%s.txt", "wiki.%s.tokens")
+          .map(name -> name.replace("%s", split.label()))
+          .filter(name -> Files.exists(folder.resolve(name)))
+          .forEach(name -> standard.computeIfAbsent(split, key -> new ArrayList<>()).add(name));
+    }
+    if (isComplete(standard)) {
+      return standard;
+    }
+    List<String> names =
+        found.stream()
+            .filter(name -> splitsOf(name).size() == 1 && !Files.isDirectory(folder.resolve(name)))
+            .filter(
+                name -> standard.getOrDefault(splitsOf(name).get(0), List.of(name)).contains(name))
             .toList();
-    return !standard.isEmpty()
-        ? standard
-        : names(folder).stream()
-            .filter(name -> splitsOf(name).equals(List.of(split)))
-            .filter(name -> !Files.isDirectory(folder.resolve(name)))
+    List<String> texts =
+        names.stream()
+            .filter(name -> TEXT.matcher(name.toLowerCase(Locale.ROOT)).matches())
             .toList();
+    Map<Split, List<String>> fullest =
+        byStem(texts).stream().max(Comparator.comparingInt(Map::size)).orElse(Map.of());
+    if (isComplete(fullest)) {
+      // train_labels.txt may only accompany train.en, but train.jsonl is a text beside any train.py
+      boolean isPlain = namesOf(fullest).allMatch(name -> stem(name).isEmpty());
+      List<Map<Split, List<String>>> sets =
+          byStem(isPlain ? texts : names).stream().filter(SplitFiles::isComplete).toList();
+      if (sets.size() > 1) {
+        throw new CorpusException(
+            "folder %s has several sets of splits: %s. Name the files of the text train.txt, valid.txt and test.txt."
+                .formatted(
+                    folder, shown(sets.stream().flatMap(SplitFiles::namesOf).toList(), ", ")));
+      }
+    }
+    return fullest;
   }
 
-  /** The splits that the name of a text mentions. */
+  private static Collection<Map<Split, List<String>>> byStem(List<String> names) {
+    Map<String, Map<Split, List<String>>> sets = new TreeMap<>();
+    for (String name : names) {
+      sets.computeIfAbsent(stem(name), key -> new EnumMap<>(Split.class))
+          .computeIfAbsent(splitsOf(name).get(0), key -> new ArrayList<>())
+          .add(name);
+    }
+    return sets.values();
+  }
+
+  private static boolean isComplete(Map<Split, List<String>> set) {
+    return set.size() == Split.values().length;
+  }
+
+  private static Stream<String> namesOf(Map<Split, List<String>> set) {
+    return set.values().stream().flatMap(List::stream);
+  }
+
+  /** A name without its split, its numbers and the extensions of a text. */
+  private static String stem(String name) {
+    List<String> parts = new ArrayList<>(parts(name));
+    parts.removeAll(words(splitsOf(name).get(0)));
+    parts.removeIf(part -> part.matches("\\d*|of|gz|" + EXTENSIONS));
+    return String.join(".", parts);
+  }
+
+  private static List<String> parts(String name) {
+    return List.of(name.toLowerCase(Locale.ROOT).split("[-._ ]"));
+  }
+
+  /** The splits that a name mentions. */
   private static List<Split> splitsOf(String name) {
-    String lower = name.toLowerCase(Locale.ROOT);
-    List<String> parts = List.of(lower.split("[-._ ]"));
+    List<String> parts = parts(name);
     return Arrays.stream(Split.values())
-        .filter(split -> TEXT.matcher(lower).matches())
         .filter(split -> !Collections.disjoint(parts, words(split)))
         .toList();
   }

@@ -31,7 +31,8 @@ final class Text {
           decoded -> {
             Reader characters = new BufferedReader(decoded);
             String start = start(characters);
-            if (!reading.textField().isEmpty() && JsonRecords.isJson(name, start)) {
+            if (!reading.textField().isEmpty()
+                && JsonRecords.isJson(name, start, start.length() == START)) {
               records(new JsonRecords(name, reading.textField()), characters, tokenizer);
             } else {
               Misreadings.ofStart(name, start, reading).ifPresent(doubts);

@@ -153,12 +153,19 @@ class SavedTextsTest {
     "train.txt.gz, val.txt, test.txt",
     "TRAIN.TXT, Dev.txt, Test.txt.txt",
     "wiki.train.raw, wiki.valid.raw, wiki.test.raw",
-    "news_training.text, validation, news-test-00000.tokens.gz",
+    "news_training.text, news-validation, news-test-00000.tokens.gz",
     "news.train, news.dev, news.test"
   })
   void the_usual_names_are_found_among_other_files(String train, String valid, String test)
       throws IOException {
-    for (String other : new String[] {"train.py", "._train.txt", "train_test_split.txt"}) {
+    for (String other :
+        new String[] {
+          "train.py",
+          "._train.txt",
+          "train_test_split.txt",
+          "requirements-dev.txt",
+          "test_results.json"
+        }) {
       Files.writeString(folder.resolve(other), "other");
     }
     Files.writeString(folder.resolve(train), "a b c");
@@ -170,6 +177,42 @@ class SavedTextsTest {
     assertThat(train(corpus)).isEqualTo("a b c <eos>");
     assertThat(text(corpus, Split.VALID)).isEqualTo("b <eos>");
     assertThat(text(corpus, Split.TEST)).isEqualTo("c <eos>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "train.en val.en test.en train_labels.txt val_labels.txt test_labels.txt, several sets",
+    "train.json val.json test.json train_ids.txt val_ids.txt test_ids.txt, several sets",
+    "train.txt test.txt requirements-dev.txt, no valid split",
+    "train.txt valid.txt test_results.json, no test split"
+  })
+  void files_that_may_not_be_the_text_are_named_and_not_read(String files, String message)
+      throws IOException {
+    String[] names = files.split(" ", -1);
+    for (String name : names) {
+      Files.writeString(folder.resolve(name), "a b");
+    }
+
+    assertThatThrownBy(() -> CorpusFolder.load(folder, WORDS))
+        .hasMessageContaining(message)
+        .hasMessageContainingAll(names);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[\"tag\", \"x\"] hello", "{\"a\": b} c", "{\"a\": 1} said he"})
+  void a_text_that_only_begins_like_json_is_plain_text_with_a_warning(String line)
+      throws IOException {
+    assertThat(tokens(line + "\n", WORDS)).isEqualTo(line + " <eos>");
+    assertThat(doubt(line + "\n", WORDS)).contains("is read as plain text");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8165, 8166, 8167, 8168, 8169, 8170, 8171, 8172, 8173, 8174, 20_000})
+  void a_long_first_record_is_json_wherever_the_look_at_its_start_ends(int length)
+      throws IOException {
+    String json = "{\"id\": \"%s\", \"ok\": [false, 1.5], \"text\": \"a\"}";
+
+    assertThat(tokens(json.formatted("x".repeat(length)), WORDS)).isEqualTo("a <eos>");
   }
 
   @Test
