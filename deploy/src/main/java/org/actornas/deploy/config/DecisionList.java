@@ -41,6 +41,9 @@ final class DecisionList {
   /** The entry that each of the {@link #decisions} comes from. */
   private final List<WrittenDecision> entries = new ArrayList<>();
 
+  /** The requirements of the decisions so far, by name. Only shared names are included. */
+  private final Map<String, List<Requirements>> taken = new HashMap<>();
+
   private final Map<String, List<Integer>> stepsByName = new HashMap<>();
   private final Set<WrittenDecision> added = new HashSet<>();
 
@@ -88,16 +91,8 @@ final class DecisionList {
 
   private void add(WrittenDecision entry, When when) {
     List<List<Condition>> cases = cases(entry, when);
-    for (List<Condition> conditions : cases) {
-      for (int step : steps(entry.name())) {
-        if (Requirements.overlap(decisions, decisions.get(step).conditions(), conditions)) {
-          throw entry.mistake(
-              ("another decision is called '%s' too, and both can be active at once. Give them"
-                      + " conditions that exclude each other, or write one decision with"
-                      + " alternatives: when = [{ a = 1 }, { b = 2 }]")
-                  .formatted(entry.name()));
-        }
-      }
+    if (byName.getOrDefault(entry.name(), List.of()).size() > 1) {
+      requireExclusive(entry, cases);
     }
     for (List<Condition> conditions : cases) {
       stepsByName.computeIfAbsent(entry.name(), name -> new ArrayList<>()).add(decisions.size());
@@ -105,6 +100,19 @@ final class DecisionList {
       entries.add(entry);
     }
     added.add(entry);
+  }
+
+  private void requireExclusive(WrittenDecision entry, List<List<Condition>> cases) {
+    List<Requirements> earlier = taken.computeIfAbsent(entry.name(), name -> new ArrayList<>());
+    List<Requirements> own = cases.stream().map(each -> Requirements.of(decisions, each)).toList();
+    if (own.stream().anyMatch(each -> earlier.stream().anyMatch(each::overlap))) {
+      throw entry.mistake(
+          ("another decision is called '%s' too, and both can be active at once. Give them"
+                  + " conditions that exclude each other, or write one decision with"
+                  + " alternatives: when = [{ a = 1 }, { b = 2 }]")
+              .formatted(entry.name()));
+    }
+    earlier.addAll(own);
   }
 
   /** Splits the conditions of an entry into one or more cases that exclude each other. */
@@ -162,12 +170,13 @@ final class DecisionList {
    * other case's requirements is the first to fail.
    */
   private List<List<Condition>> without(List<Condition> whole, List<Condition> other) {
-    if (!Requirements.overlap(decisions, whole, other)) {
+    Requirements covered = Requirements.of(decisions, other);
+    if (!covered.overlap(Requirements.of(decisions, whole))) {
       return List.of(whole);
     }
     List<List<Condition>> parts = new ArrayList<>();
     List<Condition> rest = whole;
-    for (Condition required : Requirements.of(decisions, other).conditions()) {
+    for (Condition required : covered.conditions()) {
       Set<Integer> others =
           IntStream.range(0, decisions.get(required.step()).choices().size())
               .boxed()

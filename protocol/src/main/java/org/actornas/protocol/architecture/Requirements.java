@@ -1,11 +1,11 @@
 package org.actornas.protocol.architecture;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 
@@ -32,10 +32,20 @@ public record Requirements(List<Condition> conditions) {
             .toList());
   }
 
-  /** Whether an architecture can meet two lists of conditions at once. */
-  public static boolean overlap(
-      List<Decision> decisions, List<Condition> some, List<Condition> others) {
-    return of(decisions, Stream.concat(some.stream(), others.stream()).toList()).canBeMet();
+  /** Whether an architecture can meet these and other requirements at once. */
+  public boolean overlap(Requirements other) {
+    int at = 0;
+    for (Condition mine : conditions) {
+      while (at < other.conditions.size() && other.conditions.get(at).step() < mine.step()) {
+        at++;
+      }
+      if (at < other.conditions.size()
+          && other.conditions.get(at).step() == mine.step()
+          && Collections.disjoint(mine.values(), other.conditions.get(at).values())) {
+        return false;
+      }
+    }
+    return canBeMet() && other.canBeMet();
   }
 
   private static void restrict(Map<Integer, Set<Integer>> allowed, Condition condition) {

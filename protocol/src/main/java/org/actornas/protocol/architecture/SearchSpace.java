@@ -2,8 +2,6 @@ package org.actornas.protocol.architecture;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +22,7 @@ public record SearchSpace(List<Decision> decisions) {
   /**
    * A decision of an architecture.
    *
-   * @param name any text. Decisions may share a name if their conditions exclude each other
+   * @param name any text. Decisions that share a name must have conditions that exclude each other
    * @param choices the possible values, which are strings, numbers, booleans or {@link
    *     JsonLiteral}s. There must be at least one
    * @param conditions the conditions that must all hold for the decision to be active
@@ -61,7 +59,6 @@ public record SearchSpace(List<Decision> decisions) {
     if (decisions.isEmpty()) {
       throw new IllegalArgumentException("a search space has at least one decision");
     }
-    Map<String, List<Decision>> byName = new HashMap<>();
     for (int step = 0; step < decisions.size(); step++) {
       Decision decision = decisions.get(step);
       for (Condition condition : decision.conditions()) {
@@ -70,13 +67,6 @@ public record SearchSpace(List<Decision> decisions) {
               "the decision '%s' can depend on earlier ones only".formatted(decision.name()));
         }
       }
-      List<Decision> namesakes = byName.computeIfAbsent(decision.name(), name -> new ArrayList<>());
-      for (Decision other : namesakes) {
-        if (Requirements.overlap(decisions, other.conditions(), decision.conditions())) {
-          throw new IllegalArgumentException("two decisions are called '" + decision.name() + "'");
-        }
-      }
-      namesakes.add(decision);
     }
   }
 

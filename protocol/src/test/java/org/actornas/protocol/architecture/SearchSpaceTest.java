@@ -85,9 +85,6 @@ class SearchSpaceTest {
         .hasMessage("a search space has at least one decision");
     assertThatThrownBy(() -> new Decision("units", List.of()))
         .hasMessage("the decision 'units' has no choices");
-    Decision units = new Decision("units", List.of(1));
-    assertThatThrownBy(() -> new SearchSpace(List.of(units, units)))
-        .hasMessage("two decisions are called 'units'");
     Decision itself = new Decision("units", List.of(1), List.of(new Condition(0, Set.of(0))));
     assertThatThrownBy(() -> new SearchSpace(List.of(itself)))
         .hasMessage("the decision 'units' can depend on earlier ones only");
