@@ -3,6 +3,7 @@ package org.actornas.api;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -46,12 +47,12 @@ final class JavaValues {
             .formatted(value, value.getClass()));
   }
 
-  /** Prepares choices for Typesafe Config, which would round big numbers to doubles. */
+  /** Prepares choices for Typesafe Config, which would round big integers to doubles. */
   static List<@Nullable Object> forConfig(List<?> choices) {
     return list(
         choices,
         value ->
-            value instanceof BigInteger || value instanceof BigDecimal
+            value instanceof BigInteger
                 ? ConfigFactory.parseString("value = " + value).getValue("value")
                 : value,
         0);
@@ -84,13 +85,13 @@ final class JavaValues {
     return map(
         choice,
         value -> {
-          if (value instanceof Integer || value instanceof Long) {
-            return BigInteger.valueOf(((Number) value).longValue());
-          }
-          if (value instanceof BigDecimal || value instanceof Float) {
-            return ((Number) value).doubleValue();
-          }
-          return value;
+          Object plain =
+              value instanceof BigDecimal || value instanceof Float
+                  ? ConfigValueFactory.fromAnyRef(value).unwrapped()
+                  : value;
+          return plain instanceof Integer || plain instanceof Long
+              ? BigInteger.valueOf(((Number) plain).longValue())
+              : plain;
         },
         0);
   }

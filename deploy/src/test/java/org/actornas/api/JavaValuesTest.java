@@ -3,6 +3,7 @@ package org.actornas.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,5 +77,32 @@ class JavaValuesTest {
     assertThatThrownBy(() -> Decision.of("x", Map.of(0, 1.0)))
         .hasMessageContaining("a Map with the key 0");
     assertThatThrownBy(() -> Decision.of("x", endless)).hasMessageContaining("more than 32 lists");
+  }
+
+  @Test
+  void infinity_is_a_double_and_a_whole_decimal_is_an_integer() throws Exception {
+    Choices declared =
+        new Choices(Map.of("clip", Double.POSITIVE_INFINITY, "size", new BigDecimal("2.0")));
+    List<Choices> seen = Collections.synchronizedList(new ArrayList<>());
+
+    try (Search search =
+        new SearchBuilder(
+                (choices, steps) -> Evaluation.reward(1),
+                Decision.of("clip", Double.POSITIVE_INFINITY),
+                Decision.of("size", new BigDecimal("2.0")))
+            .strategy(
+                (results, space, random) -> {
+                  seen.add(space.draw(random));
+                  return declared;
+                })
+            .epochs(1, 1)
+            .folder(runs.resolve("run"))
+            .start()) {
+      seen.add(search.await().best().orElseThrow().choices());
+    }
+
+    assertThat(seen)
+        .hasSizeGreaterThan(1)
+        .containsOnly(new Choices(Map.of("clip", Double.POSITIVE_INFINITY, "size", 2)));
   }
 }

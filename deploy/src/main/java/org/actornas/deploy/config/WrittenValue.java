@@ -66,8 +66,8 @@ final class WrittenValue {
   static Object choice(ConfigValue value) {
     String json = json(value);
     Object plain = isNested(value) ? null : value.unwrapped();
-    if (plain instanceof String && !isNumber(value)) {
-      return plain;
+    if (plain != null && json.startsWith("\"")) {
+      return plain; // a text, or a Double that is not finite
     }
     return plain != null && !(plain instanceof String) && json.equals(plain.toString())
         ? plain
