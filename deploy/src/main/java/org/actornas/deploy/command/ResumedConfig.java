@@ -36,11 +36,12 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
   static ResumedConfig read(Path run, ConfigOptions options)
       throws InvalidConfigException, CommandException, SearchFailedException {
     Path file = RunDirectory.config(run);
-    SearchConfig stored = new ConfigSources().run(file).resolve().settings();
+    ResolvedConfig own = new ConfigSources().run(file).resolve();
+    SearchConfig stored = own.settings();
     ConfigSources sources = options.over(new ConfigSources().run(file));
     ResolvedConfig wanted = sources.resolve();
     SearchConfig settings = wanted.settings();
-    requireSameSearch(stored, settings, file);
+    requireSameSearch(own, wanted, file);
 
     List<String> notes = new ArrayList<>();
     StartFolder start = new StartFolder(settings);
@@ -80,11 +81,11 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
         notes);
   }
 
-  private static void requireSameSearch(SearchConfig stored, SearchConfig now, Path file)
+  private static void requireSameSearch(ResolvedConfig stored, ResolvedConfig now, Path file)
       throws CommandException {
-    Set<String> fixed = new TreeSet<>(stored.searchOf("").settings().keySet());
+    Set<String> fixed = new TreeSet<>(stored.settings().searchOf("").settings().keySet());
     fixed.addAll(OF_A_NEW_RUN);
-    fixed.removeIf(key -> String.valueOf(stored.values().get(key)).equals(now.values().get(key)));
+    fixed.removeIf(key -> stored.agreesWith(now, key));
     if (!fixed.isEmpty()) {
       throw rejected(String.join(", ", fixed) + " cannot change", file);
     }

@@ -2,11 +2,13 @@ package org.actornas.deploy.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A valid configuration.
@@ -61,6 +63,16 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
    */
   public String source(String key) {
     return ConfigProblem.place(merged.getValue(key).origin());
+  }
+
+  /**
+   * Whether a key has the same value in another configuration. In a list the digits count too,
+   * because a program gets its choices and arguments as they are written.
+   */
+  public boolean agreesWith(ResolvedConfig other, String key) {
+    return Objects.equals(settings.values().get(key), other.settings.values().get(key))
+        && (!(merged.getValue(key) instanceof ConfigList list)
+            || WrittenValue.hocon(list).equals(WrittenValue.hocon(other.merged.getValue(key))));
   }
 
   /** The user's Akka settings, which override Akka's defaults. */
