@@ -3,9 +3,11 @@ package org.actornas.deploy.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
@@ -25,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.deploy.terminal.FailureText;
 import org.actornas.worker.corpus.Utf8;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the sources of a configuration. Each source overrides those before it: reference.conf, a
@@ -63,6 +66,7 @@ public final class ConfigSources {
   private static final String RUN_DIRECTORY = "nas.run.directory";
   private static final String RUN_ID = "nas.run.id";
   private static final String COMMAND = "nas.evaluation.command";
+  private static final String REPEATS = "nas.evaluation.repeats";
   private static final String DECISIONS = "nas.search-space.decisions";
 
   private final HoconReader reader = new HoconReader();
@@ -75,7 +79,10 @@ public final class ConfigSources {
   private Config options = ConfigFactory.empty();
   private ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
   private boolean forCluster;
-  private boolean isSubmitted;
+  private boolean isAccepted;
+
+  /** Whether the command in the config.conf of the continued run is the one that it runs. */
+  private boolean storesItsCommand;
 
   /**
    * Whether the file belongs to an existing run, which opens even beyond the {@link ConfigLimits}.
@@ -153,9 +160,13 @@ public final class ConfigSources {
             "note: the akka keys in %s have no effect, because they can name code to execute"
                 .formatted(path));
       }
+      // A release without this key stored a submitted text cut at commas, but ran it cut at blanks.
+      storesItsCommand = file.hasPath(REPEATS);
       file = file.withoutPath("akka").withFallback(AddedKeys.VALUES);
     } catch (IOException e) {
       report(path.toString(), FailureText.of(e));
+    } catch (ConfigException e) {
+      report(path.toString(), e);
     }
     return this;
   }
@@ -167,6 +178,7 @@ public final class ConfigSources {
   public ConfigSources continuing(Path path) {
     ConfigSources run = new ConfigSources().run(path);
     problems.addAll(run.problems);
+    storesItsCommand = run.storesItsCommand;
     try {
       stored =
           run.file
@@ -202,9 +214,18 @@ public final class ConfigSources {
    * @param origin the name of the text in error messages
    */
   public ConfigSources text(String hocon, String origin) {
-    isSubmitted = true;
     untrusted(hocon, origin, List.of("akka", "nas.cluster"));
     return this;
+  }
+
+  /**
+   * Adds the {@link #text} of a search that a cluster has accepted. The limits of a new search do
+   * not apply, and a command in one text is split at its blanks only.
+   */
+  public ConfigSources accepted(String hocon, String origin) {
+    isOfRun = true;
+    isAccepted = true;
+    return text(hocon, origin);
   }
 
   private void untrusted(String hocon, String origin, List<String> forbidden) {
@@ -246,8 +267,10 @@ public final class ConfigSources {
           ROOTS.stream().anyMatch(root -> key.startsWith(root + ".")) ? key : "nas." + key;
       boolean isHocon =
           value.matches("(?s)[\\[{\"].*") && !(path.equals(COMMAND) && isCommandLine(value));
-      reader.check(path + " = " + (isHocon ? value : "\"\""), "--set " + key);
-      ConfigValue parsed = isHocon ? hocon(value, option) : plain(value, option);
+      String start = path + " = ";
+      String checked = reader.checked(start + (isHocon ? value : "\"\""), "--set " + key);
+      ConfigValue parsed =
+          isHocon ? hocon(checked.substring(start.length()), option) : plain(value, option);
       assignments = assignments.withValue(path, parsed);
     } catch (ConfigException e) {
       report(option, e);
@@ -295,7 +318,7 @@ public final class ConfigSources {
     }
     Config merged;
     try {
-      merged = merged().resolve(resolving);
+      merged = merged().resolve(resolving.appendResolver(new HiddenDefaults()));
     } catch (ConfigException e) {
       report("", e);
       throw new InvalidConfigException(problems, reader.warnings());
@@ -309,6 +332,7 @@ public final class ConfigSources {
           "note: %s has no effect, because each search is saved in the folder of its run"
               .formatted(JOURNAL));
     }
+    merged = isAccepted ? merged : withCommandAsList(merged);
     Optional<SearchConfig> settings = SearchKeys.read(merged, problems);
     String place =
         settings.isEmpty() ? "" : ConfigProblem.place(merged.getValue(DECISIONS).origin());
@@ -322,10 +346,6 @@ public final class ConfigSources {
       throw new InvalidConfigException(problems, reader.warnings());
     }
     Config typed = typed(merged);
-    if (!isSubmitted && merged.getValue(COMMAND).valueType() != ConfigValueType.LIST) {
-      // A resumed search reads the list in config.conf, so the identity must have the list too.
-      settings = SearchKeys.read(merged.withValue(COMMAND, typed.getValue(COMMAND)), problems);
-    }
     notes.addAll(reader.warnings());
     notes.addAll(Typos.neverActive(settings.orElseThrow().space(), place));
     ResolvedConfig resolved = new ResolvedConfig(settings.orElseThrow(), typed, List.copyOf(notes));
@@ -333,6 +353,23 @@ public final class ConfigSources {
       ConfigLimits.requireSubmittable(resolved.searchText(), place);
     }
     return resolved;
+  }
+
+  /** A resumed search reads the list in config.conf, so the identity must have the list too. */
+  private Config withCommandAsList(Config config) {
+    if (!config.hasPath(COMMAND) || WrittenValue.isNested(config.getValue(COMMAND))) {
+      return config;
+    }
+    String text = config.getString(COMMAND);
+    ConfigOrigin origin = config.getValue(COMMAND).origin();
+    String place = ConfigProblem.place(origin);
+    try {
+      List<String> words = CommandWords.split(text, doubt -> reader.warn(place, doubt));
+      return config.withValue(COMMAND, ConfigValueFactory.fromIterable(words).withOrigin(origin));
+    } catch (InvalidValueException e) {
+      problems.add(new ConfigProblem(COMMAND, text, place, String.valueOf(e.getMessage())));
+      return config;
+    }
   }
 
   /**
@@ -348,6 +385,9 @@ public final class ConfigSources {
             .equals(ValueText.of(search.getValue(DECISIONS)))) {
       // The run's own digits are those that its program has received so far.
       search = search.withValue(DECISIONS, stored.getValue(DECISIONS));
+    }
+    if (storesItsCommand && stored.hasPath(COMMAND)) {
+      search = search.withValue(COMMAND, stored.getValue(COMMAND));
     }
     return ConfigText.of(NodeKeys.without(search));
   }
@@ -370,11 +410,7 @@ public final class ConfigSources {
     for (Map.Entry<String, ConfigValue> entry : DEFAULTS) {
       String key = entry.getKey();
       ConfigValue value = values.getValue(key);
-      if (key.equals(COMMAND) && value.valueType() != ConfigValueType.LIST) {
-        List<String> words = CommandWords.parse(values, key);
-        typed =
-            typed.withValue(key, ConfigValueFactory.fromIterable(words).withOrigin(value.origin()));
-      } else if (value.valueType() == ConfigValueType.STRING) {
+      if (value.valueType() == ConfigValueType.STRING && !key.equals(COMMAND)) {
         String text = values.getString(key).strip();
         ConfigValueType wanted = entry.getValue().valueType();
         if (wanted == ConfigValueType.NUMBER && WrittenValue.NUMBER.matcher(text).matches()) {
@@ -434,6 +470,23 @@ public final class ConfigSources {
       report(source, message);
     } else {
       report(ConfigProblem.place(e.origin()), message.replace(e.origin().description() + ": ", ""));
+    }
+  }
+
+  /**
+   * Resolves a default whose group the user has replaced, as in {@code nas.model = 3}. The error
+   * then names that key and not the substitution in reference.conf.
+   */
+  private static final class HiddenDefaults implements ConfigResolver {
+    @Override
+    public @Nullable ConfigValue lookup(String path) {
+      Config defaults = REFERENCE.resolve();
+      return defaults.hasPath(path) ? defaults.getValue(path) : null;
+    }
+
+    @Override
+    public ConfigResolver withFallback(ConfigResolver fallback) {
+      return this;
     }
   }
 }

@@ -32,11 +32,16 @@ final class HoconScan {
    * A key or a value.
    *
    * @param path the keys that enclose it, each preceded by a dot
+   * @param offset the index of its first character in the whole text
    * @param source its text
    * @param shape its text, in which each quoted text, list, group and substitution is reduced to
    *     its first character
    */
-  record Typed(Role role, String path, int line, String source, String shape) {}
+  record Typed(Role role, String path, int line, int offset, String source, String shape) {
+    boolean isKey() {
+      return role == Role.KEY || role == Role.REPEATED_KEY;
+    }
+  }
 
   /** Reports that the nesting exceeds {@link ConfigLimits#NESTING}. */
   static final class TooDeepException extends RuntimeException {
@@ -142,7 +147,8 @@ final class HoconScan {
         group(path, depth + 1);
       }
     }
-    return new Typed(role, path, firstLine, stripped(text.substring(start, at)), stripped(shape));
+    return new Typed(
+        role, path, firstLine, start, stripped(text.substring(start, at)), stripped(shape));
   }
 
   private void skipQuoted() {
@@ -210,6 +216,7 @@ final class HoconScan {
   }
 
   private static Typed as(Role role, Typed typed) {
-    return new Typed(role, typed.path(), typed.line(), typed.source(), typed.shape());
+    return new Typed(
+        role, typed.path(), typed.line(), typed.offset(), typed.source(), typed.shape());
   }
 }

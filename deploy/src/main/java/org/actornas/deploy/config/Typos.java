@@ -20,7 +20,7 @@ final class Typos {
   private static final String DECISIONS = ".search-space.decisions";
   private static final String CHOICES = DECISIONS + ".choices";
   private static final String WHEN = DECISIONS + ".when";
-  private static final String COMMAND = ".evaluation.command";
+  static final String COMMAND = ".evaluation.command";
 
   /** The number of characters of the user's text that a warning quotes. */
   private static final int QUOTED = 60;
@@ -54,11 +54,13 @@ final class Typos {
               text -> isText(text, text.toLowerCase(Locale.ROOT))),
           new Rule("None", text -> isText(text, "null")),
           new Rule("\\.\\d+([eE][+-]?\\d+)?", text -> isText(text, "0" + text)),
-          new Rule("-?\\d[\\d.]*_[\\d_.]*000", text -> isText(text, text.replace("_", ""))),
           new Rule(
-              "-?\\d+\\.",
+              "-?\\d[\\d.]*_[\\d_.]*\\d([eE]-?\\d+)?", text -> isText(text, text.replace("_", ""))),
+          new Rule(
+              "-?\\d+\\.([eE]\\+?\\d+)?",
               text ->
-                  "reaches the program as an integer. Write %s0 for a fraction".formatted(text)),
+                  "reaches the program as an integer. Write %s for a fraction"
+                      .formatted(text.replace(".", ".0"))),
           new Rule(
               "-?0\\d+(\\.\\d+)?",
               text ->
@@ -92,7 +94,12 @@ final class Typos {
   /** The beginning of a text shows its kind, and bounds the time that a pattern can take. */
   private static Typed beginning(Typed typed) {
     return new Typed(
-        typed.role(), typed.path(), typed.line(), start(typed.source()), start(typed.shape()));
+        typed.role(),
+        typed.path(),
+        typed.line(),
+        typed.offset(),
+        start(typed.source()),
+        start(typed.shape()));
   }
 
   private static String start(String text) {

@@ -50,6 +50,8 @@ final class SubmittedRuns {
   private static final String NODES_APART =
       "# A search on a cluster: the keys that each node has for itself are not here.\n\n";
 
+  private static final String ORIGIN = "the submitted configuration";
+
   private static final int KEY_BYTES = 24;
 
   /**
@@ -116,17 +118,17 @@ final class SubmittedRuns {
   }
 
   /**
-   * Combines the submitted configuration of a search with this node's own configuration.
+   * Combines the configuration of an accepted search with this node's own configuration.
    *
    * @throws SearchFailedException if the configuration is invalid
    */
   SearchConfig settings(String run, String config) throws SearchFailedException {
-    return resolved(config).settings().onNode(node, run, cores);
+    return resolved(accepted(config)).settings().onNode(node, run, cores);
   }
 
-  private static ResolvedConfig resolved(String config) throws SearchFailedException {
+  private static ResolvedConfig resolved(ConfigSources sources) throws SearchFailedException {
     try {
-      return sources(config).resolve();
+      return sources.resolve();
     } catch (InvalidConfigException e) {
       throw new SearchFailedException(Reason.CONFIGURATION, String.valueOf(e.getMessage()), e);
     }
@@ -138,14 +140,14 @@ final class SubmittedRuns {
    */
   private static String completed(String submitted, Path folder) throws SearchFailedException {
     try {
-      return sources(submitted).continuing(folder.resolve(RunDirectory.CONFIG)).searchAsWritten();
+      return accepted(submitted).continuing(folder.resolve(RunDirectory.CONFIG)).searchAsWritten();
     } catch (InvalidConfigException e) {
       throw new SearchFailedException(Reason.CONFIGURATION, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static ConfigSources sources(String config) {
-    return new ConfigSources().text(config, "the submitted configuration");
+  private static ConfigSources accepted(String config) {
+    return new ConfigSources().accepted(config, ORIGIN);
   }
 
   /**
@@ -183,24 +185,23 @@ final class SubmittedRuns {
    *     or if its folder cannot be written
    */
   synchronized String begin(String name, String config) throws SearchFailedException {
+    ResolvedConfig submitted = resolved(new ConfigSources().text(config, ORIGIN));
     String run =
         name.isEmpty()
-            ? RunDirectory.newName(runs(), clock, settings("", config).run().strategy().label())
+            ? RunDirectory.newName(runs(), clock, submitted.settings().run().strategy().label())
             : name;
     if (!SearchConfig.Run.isId(run)) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "no run can be called '%s': expected %s".formatted(run, SearchConfig.Run.ID));
     }
-    SearchParts parts = partsOfCore(run, config);
+    SearchParts parts = partsOfCore(run, submitted.searchText());
     requireLeaseSize(parts);
     WarmStart.require(parts.config());
     try {
       RunDirectory.named(runs(), run)
           .write(
-              code,
-              parts.config().run().seed(),
-              NODES_APART + resolved(config).absolute().searchText());
+              code, parts.config().run().seed(), NODES_APART + submitted.absolute().searchText());
       return run;
     } catch (IOException e) {
       throw unwritable(directory(run), e);

@@ -42,14 +42,14 @@ final class Configs {
     Path stored = Files.writeString(folder.resolve("config.conf"), config.on(2).runText());
     String completed =
         new ConfigSources()
-            .text(config.searchText(), "submitted")
+            .accepted(config.searchText(), "submitted")
             .continuing(stored)
             .searchAsWritten();
     return List.of(
         config.settings(),
         config.on(2).settings(),
         new ConfigSources().run(stored).resolve().settings(),
-        new ConfigSources().text(completed, "submitted").resolve().settings());
+        new ConfigSources().accepted(completed, "submitted").resolve().settings());
   }
 
   /** Returns the JSON of every architecture. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.actornas.protocol.architecture.JsonLiteral;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,5 +114,59 @@ class HoconReaderTest {
     ConfigSources other = new ConfigSources().file(folder.resolve("s.conf"));
     assertThat(other.assignment("run.strategy=evolution").resolve().settings().space().size())
         .isEqualTo(101);
+  }
+
+  @Test
+  void a_negative_fraction_without_a_zero_is_a_number_but_stays_as_written_in_a_command()
+      throws Exception {
+    String decisions = "{ name = x, choices = [-.5, [-.25e+1], \"-.5\", -.5x] }";
+
+    for (ConfigSources sources :
+        List.of(
+            Configs.file(folder, Configs.text(decisions, "[p, -.5, -.5e+3]")),
+            new ConfigSources()
+                .text(Configs.text("", "p -.5 \"-.5e+3\""), "submitted")
+                .assignment("search-space.decisions=[" + decisions + "]"))) {
+      SearchConfig settings = sources.resolve().settings();
+      assertThat(settings.space().decisions().get(0).choices())
+          .containsExactly(-0.5, new JsonLiteral("[-0.25e+1]"), "-.5", "-.5x");
+      assertThat(settings.evaluation().program().command()).containsExactly("p", "-.5", "-.5e+3");
+    }
+  }
+
+  @Test
+  void an_included_file_includes_its_own_neighbours() throws Exception {
+    Path inner = Files.createDirectory(folder.resolve("sub")).resolve("a.conf");
+    Files.writeString(inner, "include \"common.conf\"");
+    Files.writeString(inner.resolveSibling("common.conf"), "nas.run.seed = 7");
+    Files.writeString(folder.resolve("common.conf"), "nas.run.seed = 8");
+
+    for (String include :
+        List.of(
+            "\"sub/a\"",
+            "file(\"%s\")".formatted(inner),
+            "required(file(\"%s\"))".formatted(inner.resolveSibling("a")),
+            "url(\"%s\")".formatted(inner.toUri()),
+            "\"%s\"".formatted(inner.toUri()))) {
+      assertThat(Configs.file(folder, "include " + include).resolve().settings().run().seed())
+          .as(include)
+          .isEqualTo(7);
+    }
+  }
+
+  @Test
+  void a_file_that_is_included_by_its_path_gets_the_same_checks() throws Exception {
+    Path inner = folder.resolve("inner.conf");
+    String include = "include required(file(\"%s\"))".formatted(inner);
+    assertThatThrownBy(() -> Configs.file(folder, include).resolve())
+        .hasMessageContaining("inner.conf");
+
+    Files.writeString(inner, Configs.text("{ name = x, choices = [None] }", "[p]"));
+    assertThat(Configs.file(folder, include).resolve().notes().get(0))
+        .contains("inner.conf:4: None");
+
+    Files.writeString(inner, "nas.run.seed = " + "[".repeat(5000));
+    assertThatThrownBy(() -> Configs.file(folder, include).resolve())
+        .hasMessageContaining("nested too deeply");
   }
 }

@@ -26,6 +26,9 @@ class TyposTest {
           [5., 1] => 5 => Write 5.0
           [007, 1] => 7 => Write "007"
           [10_000, 1] => "10_000" => Write 10000
+          [1_024, 1] => "1_024" => Write 1024
+          [0.000_1, 1] => "0.000_1" => Write 0.0001
+          [1.e3, 1] => 1000 => Write 1.0e3
           [inf, 1] => "inf" => Write a decimal number
           ['adam', 1] => "'adam'" => Write "adam"
           [(64, 32), (8,)] => "(64" => Write square brackets
@@ -119,5 +122,36 @@ class TyposTest {
         .hasMessageContaining("x[0] has brackets");
     assertThatThrownBy(() -> Configs.file(folder, "nas.run.strategy = “random”").resolve())
         .hasMessageContaining("s.conf:1: “random” has curly quotes");
+  }
+
+  private ResolvedConfig withCommandLine(String line) throws Exception {
+    return Configs.file(folder, Configs.text("{ name = x, choices = [1] }", "[p]"))
+        .assignment("evaluation.command=" + line.replace("\\n", "\n"))
+        .resolve();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          p --data "$HOME/d" => [p, --data, $HOME/d] => in double quotes
+          p data/*.csv => [p, data/*.csv] => matches no files
+          p a\\nq b => [p, a, q, b] => a line break
+          p # fast => [p, #, fast] => begins no comment
+          p t.py, --lr, 0.1 => [p, t.py,, --lr,, 0.1] => a comma stays
+          """)
+  void shell_syntax_in_a_command_is_passed_on_with_a_warning(
+      String line, String words, String advice) throws Exception {
+    ResolvedConfig config = withCommandLine(line);
+
+    assertThat(config.settings().evaluation().program().command()).hasToString(words);
+    assertThat(config.notes()).singleElement().asString().contains(advice);
+  }
+
+  @Test
+  void quoted_shell_syntax_and_a_continued_line_get_no_warning() throws Exception {
+    assertThat(withCommandLine("p '$A *' \"\\$B *, #\" \\* a#b 1,2 \\\n  c").notes()).isEmpty();
   }
 }

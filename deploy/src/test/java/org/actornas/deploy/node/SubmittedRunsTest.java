@@ -11,6 +11,7 @@ import java.util.List;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchFailedException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,18 +87,47 @@ class SubmittedRunsTest {
                     .containsEntry("nas.search.race-size", "1"));
   }
 
-  @Test
-  void an_opened_search_has_the_identity_and_the_command_of_its_submission() throws Exception {
-    String config = "nas.evaluation { kind = command, command = \"sh score.sh\" }";
-    searches.begin("run", config);
-
+  /** Opens a run, and returns the settings of its core node and of a worker node. */
+  private List<SearchConfig> opened(String config) throws Exception {
     SubmittedRuns.Ready ready = searches.open("run", config);
     ready.resources().storage().close();
+    return List.of(ready.parts().config(), searches.settings("run", ready.config()));
+  }
 
-    assertThat(ready.parts().config().searchOf(""))
-        .isEqualTo(searches.settings("run", config).searchOf(""));
-    assertThat(ready.parts().config().evaluation().program().command())
-        .containsExactly("sh", "score.sh");
+  @Test
+  void an_opened_search_has_the_identity_and_the_command_of_its_folder() throws Exception {
+    String config = "nas.evaluation { kind = command, command = \"sh -c 'echo 1'\" }";
+    searches.begin("run", config);
+    SearchConfig stored =
+        new ConfigSources()
+            .run(searches.directory("run").resolve("config.conf"))
+            .resolve()
+            .settings();
+
+    for (SearchConfig settings : opened(config)) {
+      assertThat(settings.searchOf("")).isEqualTo(stored.searchOf(""));
+      assertThat(settings.evaluation().program().command()).containsExactly("sh", "-c", "echo 1");
+    }
+  }
+
+  @Test
+  void only_a_stored_search_may_exceed_a_limit_or_have_a_command_that_needs_a_shell()
+      throws Exception {
+    String large = "nas.memory-buffer { reconstruct-samples = 20000, capacity = 50000 }\n";
+    String command = "nas.evaluation { kind = command, command = \"sh p.sh it's $A|b\" }\n";
+    assertThatThrownBy(() -> searches.begin("run", large)).hasMessageContaining("at most 10000");
+    assertThatThrownBy(() -> searches.begin("run", command)).hasMessageContaining("never closed");
+    Files.writeString(
+        Files.createDirectories(searches.directory("run")).resolve("config.conf"),
+        large + "nas.evaluation { kind = command, command = [\"sh p.sh it's $A|b\"] }");
+
+    for (SearchConfig settings : opened(large + command)) {
+      assertThat(settings.evaluation().program().command())
+          .containsExactly("sh", "p.sh", "it's", "$A|b");
+      assertThat(settings.values())
+          .containsEntry("nas.memory-buffer.reconstruct-samples", "20000")
+          .containsEntry("nas.evaluation.command", "sh p.sh it's $A|b");
+    }
   }
 
   @Test
