@@ -39,7 +39,7 @@ final class ConfigLimits {
     int bytes = ConfigUtil.quoteString(text).getBytes(StandardCharsets.UTF_8).length;
     if (bytes > SUBMITTED_BYTES) {
       String mistake =
-          "the configuration takes %,d bytes: a cluster accepts at most 1 MiB. List fewer choices"
+          "with every default and its comment, the configuration takes %,d bytes: a cluster accepts at most 1 MiB. List fewer choices"
               .formatted(bytes);
       throw new InvalidConfigException(List.of(new ConfigProblem("", "", place, mistake)));
     }

@@ -1,10 +1,12 @@
 package org.actornas.deploy.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,9 @@ final class SettingsReader {
   private final Map<String, Object> values = new HashMap<>();
   private final Set<String> faulty = new HashSet<>();
   private final List<ConfigProblem> problems;
+
+  /** The mistake in each value. A substitution gives the same value to several keys. */
+  private final IdentityHashMap<ConfigValue, String> reported = new IdentityHashMap<>();
 
   /**
    * @param problems receives the mistakes
@@ -202,7 +207,11 @@ final class SettingsReader {
     if (faulty.add(name)) { // reports an invalid key only once, even if it is read twice
       values.remove(name);
       ConfigValue value = value(name);
-      problems.add(new ConfigProblem(name, asWritten(name, value), place(value), mistake));
+      if (!mistake.equals(reported.put(value, mistake))) {
+        String shown =
+            value instanceof ConfigList ? WrittenValue.hocon(value) : asWritten(name, value);
+        problems.add(new ConfigProblem(name, shown, place(value), mistake));
+      }
     }
   }
 

@@ -48,12 +48,21 @@ final class WrittenDecision {
     this.values = values(entry, name);
     for (int index = 0; index < values.size(); index++) {
       ConfigValue choice = values.get(index);
-      if (byMeaning.put(WrittenValue.meaning(choice), index) != null) {
-        throw mistake(entry, "'%s' has the choice %s twice".formatted(name, shown(choice)));
+      Integer first = byMeaning.put(WrittenValue.meaning(choice), index);
+      if (first != null) {
+        throw mistake(entry, twice(name, shown(values.get(first)), shown(choice)));
       }
       byLooseText.putIfAbsent(String.valueOf(choice.unwrapped()), index);
     }
     this.choices = values.stream().map(WrittenValue::choice).toList();
+  }
+
+  private static String twice(String name, String first, String second) {
+    String mistake = "'%s' has the choice %s twice".formatted(name, second);
+    return first.equals(second)
+        ? mistake
+        : "%s, because %s has the same value. If they are versions, write them in double quotes: \"%s\", \"%s\""
+            .formatted(mistake, first, first, second);
   }
 
   private static void requireKnownKeys(ConfigObject entry) {

@@ -1,6 +1,7 @@
 package org.actornas.deploy.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -380,5 +381,22 @@ class ConfigSourcesTest {
         .extracting(ConfigProblem::expected)
         .containsExactly(
             "the text is nested too deeply: expected at most 64 groups and lists inside each other");
+  }
+
+  @Test
+  void a_wrong_value_is_not_reported_again_for_a_key_that_inherits_it() {
+    assertThat(problemsOf(new ConfigSources().assignment("model.hidden-size=0"))).hasSize(1);
+    assertThat(problemsOf(new ConfigSources().text("nas.model.hidden-size = x", "it"))).hasSize(1);
+    assertThat(
+            problemsOf(
+                new ConfigSources()
+                    .text("nas { model.hidden-size = 0, from-scratch.hidden-size = 0 }", "it")))
+        .hasSize(2);
+  }
+
+  @Test
+  void a_value_in_place_of_the_group_that_a_default_refers_to_is_named() {
+    assertThatThrownBy(() -> new ConfigSources().assignment("model=3").resolve())
+        .hasMessageContainingAll("an error", "nas.model = 3", "expected a group of keys");
   }
 }

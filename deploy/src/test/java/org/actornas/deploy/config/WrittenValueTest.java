@@ -151,4 +151,10 @@ class WrittenValueTest {
     assertThatThrownBy(() -> Configs.withCommand(folder, "[p, [64, 32]]"))
         .hasMessageContaining("the argument [64,32] is no text");
   }
+
+  @Test
+  void versions_that_are_the_same_number_are_quoted_as_written() {
+    assertThatThrownBy(() -> Configs.withDecisions(folder, "{ name = x, choices = [3.1, 3.10] }"))
+        .hasMessageContainingAll("[3.1,3.10]", "in double quotes: \"3.1\", \"3.10\"");
+  }
 }
