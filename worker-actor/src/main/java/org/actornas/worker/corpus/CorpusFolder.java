@@ -41,7 +41,11 @@ public final class CorpusFolder {
 
   private static List<NumberedText> splits(Path path, Reading reading, List<String> doubts) {
     List<NumberedText> texts = new ArrayList<>();
-    for (Path file : SplitFiles.of(path)) {
+    List<Path> files = SplitFiles.of(path);
+    if (files.size() > 1) {
+      SplitFiles.unreadParts(path, files).ifPresent(doubts::add);
+    }
+    for (Path file : files) {
       NumberedText text = Text.read(file, reading, doubts::add);
       Misreadings.ofWords(text, reading.tokens()).ifPresent(doubts::add);
       texts.add(text);

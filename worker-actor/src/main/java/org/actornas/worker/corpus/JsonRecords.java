@@ -140,6 +140,11 @@ final class JsonRecords {
       }
       json.skipChildren();
     }
+    if (text == null && others.isEmpty()) {
+      throw new CorpusException(
+          "%s line %d: the JSON record has no field with a string. The text must be a string in a top-level field, as in {\"%s\": \"the cat sat\"}."
+              .formatted(name, line, field));
+    }
     if (text == null) {
       throw new CorpusException(
           "%s line %d: the JSON record has no field '%s'. Its fields with a string are %s. Name the field that has the text with --set corpus.text-field=NAME."

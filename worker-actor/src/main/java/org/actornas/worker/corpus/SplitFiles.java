@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,6 +53,32 @@ final class SplitFiles {
       }
     }
     return files;
+  }
+
+  /** Warns of numbered files, such as train2.txt, that lie beside the files of the splits. */
+  static Optional<String> unreadParts(Path folder, List<Path> files) {
+    List<String> read = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
+    List<String> parts =
+        names(folder).stream()
+            .filter(name -> isText(name) && !read.contains(name))
+            .filter(name -> read.stream().anyMatch(whole -> isPartOf(name, whole)))
+            .toList();
+    return parts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "folder %s also has %s, but only %s are read. Join the parts of a split into one file."
+                .formatted(folder, shown(parts, ", "), shown(read, ", ")));
+  }
+
+  private static boolean isPartOf(String name, String whole) {
+    String plain = name.replaceAll("(?i)((part|shard)[-._ ]?)?\\d+", "-");
+    return !plain.equals(name)
+        && splitsOf(plain).equals(splitsOf(whole))
+        && stem(plain).equals(stem(whole));
+  }
+
+  private static boolean isText(String name) {
+    return TEXT.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 
   private static List<Path> inFolder(Path folder) {
@@ -103,10 +130,7 @@ final class SplitFiles {
             .filter(
                 name -> standard.getOrDefault(splitsOf(name).get(0), List.of(name)).contains(name))
             .toList();
-    List<String> texts =
-        names.stream()
-            .filter(name -> TEXT.matcher(name.toLowerCase(Locale.ROOT)).matches())
-            .toList();
+    List<String> texts = names.stream().filter(SplitFiles::isText).toList();
     Map<Split, List<String>> fullest =
         byStem(texts).stream().max(Comparator.comparingInt(Map::size)).orElse(Map.of());
     if (isComplete(fullest)) {

@@ -101,6 +101,7 @@ class SavedTextsTest {
       textBlock =
           """
           {"id": 1, "body": "b"} | line 2: the JSON record has no field 'text'. Its fields with a string are [body].
+          {"a": {"text": "b"}}   | line 2: the JSON record has no field with a string.
           {"text": null}         | line 2: the JSON field 'text' is null.
           {"text": ["a"]}        | line 2: the JSON field 'text' is a list.
           17                     | line 2: found 17 in place of a JSON record.
@@ -213,6 +214,15 @@ class SavedTextsTest {
     String json = "{\"id\": \"%s\", \"ok\": [false, 1.5], \"text\": \"a\"}";
 
     assertThat(tokens(json.formatted("x".repeat(length)), WORDS)).isEqualTo("a <eos>");
+  }
+
+  @Test
+  void numbered_parts_that_are_not_read_get_a_warning() throws IOException {
+    for (String name : new String[] {"train2.txt", "train_part2.txt", "test_results_3.json"}) {
+      Files.writeString(folder.resolve(name), "other");
+    }
+
+    assertThat(doubt(TEXT, WORDS)).contains("also has train2.txt, train_part2.txt, but only");
   }
 
   @Test
