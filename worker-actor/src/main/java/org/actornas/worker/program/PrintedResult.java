@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
@@ -26,6 +27,15 @@ final class PrintedResult {
       Pattern.compile(
           "(?i)(?<![\\w.])(?:\\d*+\\.?\\d*+(?<=\\d|\\d\\.)(?:e[-+]?\\d++)?|nan|inf|infinity|none|null)(?!\\w)|^\\W*+$");
 
+  /**
+   * Matches what outdates an earlier result without being one: a loss that has diverged, as in
+   * {@code Loss is nan} or at the end of a list, and a result as a list of pairs.
+   */
+  private static final Pattern OUTDATING =
+      Pattern.compile(
+          "(?i)(?<![\\w/.-])loss[\"']?+ *+(?:is|became|[=:]) *+(?:[-+]?(?:nan|inf(?:inity)?)\\b|\\[[^\\[\\]]*+(?<=nan|inf)])"
+              + "|\\b(?:nan|non-finite) loss\\b|\\('(?:loss|reward)', [-\\dn]");
+
   private final StepListener steps;
   private final PrintedObjects objects = new PrintedObjects(this::read);
   private @Nullable Printed last;
@@ -39,6 +49,10 @@ final class PrintedResult {
   }
 
   synchronized void readLine(String line) {
+    if (last != null && !hasPlainReward && OUTDATING.matcher(line).find()) {
+      // if the line has a result, that replaces this one
+      last = new Printed(line, Optional.empty(), Optional.of(line), false);
+    }
     objects.readLine(line);
   }
 
@@ -112,8 +126,11 @@ final class PrintedResult {
     JsonNode value = object.path(name);
     if (!isFinite(value)) {
       return Report.failed(
-          "The program printed the %s %s, which is not a finite number"
-              .formatted(name, value.isNumber() ? value.asText() : value));
+          "The program printed the %s %s, which is not a finite number%s"
+              .formatted(
+                  name,
+                  value.isNumber() ? value.asText() : value,
+                  value.isTextual() ? ", but a text" : ""));
     }
     List<NamedNumber> numbers = new ArrayList<>();
     for (Map.Entry<String, JsonNode> field : object.properties()) {

@@ -102,10 +102,26 @@ class PrintedResultTest {
         "    return {\"loss\": loss}",
         "settings: {'loss': 'mse', 'rate': 0.1}",
         "history: {'loss': [0.9, 0.5]}",
+        "best_loss=inf, aux/loss: nan, loss: information",
         "{\"val_loss\": 0.5, \"note\": \"loss: 3\", \"inner\": {\"loss\": 0.5}}"
       })
   void other_output_leaves_the_result(String line) throws IOException {
     assertThat(result(EARLIER + line).reward()).isEqualTo(-0.125);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Loss is nan, stopping training",
+        "Epoch 2: loss=inf",
+        "NaN loss detected",
+        "{'loss': [0.05, nan]}",
+        "{\"final\": {\"loss\": NaN}}",
+        "OrderedDict([('loss', 0.5)])"
+      })
+  void a_sign_of_divergence_outdates_the_result_until_the_next_one(String line) throws IOException {
+    assertThat(result(EARLIER + line).failure()).contains(line);
+    assertThat(result(EARLIER + line + "\n{\"loss\": 2}").reward()).isEqualTo(-2);
   }
 
   @Test
