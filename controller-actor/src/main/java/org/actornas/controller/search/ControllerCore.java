@@ -498,7 +498,8 @@ public final class ControllerCore<W> {
       }
       end(new SearchEnd.Completed(state.best().orElseThrow(), state.scored()));
     } else if (samplesOnDemand) {
-      fail("the program failed for every architecture. Correct it and start a new search");
+      fail(
+          "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs");
     } else {
       fail(
           "the search diverged: none of its %d candidates has a finite perplexity. %s"

@@ -2,8 +2,10 @@ package org.actornas.controller.search;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.work.Report;
 
 /**
  * The settings of a controller.
@@ -29,8 +31,10 @@ public record ControllerSettings(
    *
    * @param repeats how often this step evaluates the architecture
    * @param random the run's generator
+   * @param isOutdated whether the settings have changed so that a failure may not occur again
    */
-  public record Distinct(SearchSpace space, int repeats, CounterRandom random) {}
+  public record Distinct(
+      SearchSpace space, int repeats, CounterRandom random, Predicate<Report> isOutdated) {}
 
   /**
    * The sizes of the training text and of its minibatches.

@@ -26,7 +26,8 @@ final class Coverage {
 
   /**
    * Marks what a resumed search has tried. If the search had no success, or nothing left to try,
-   * its failed architectures get a new chance, because the user may have removed the cause.
+   * its failed architectures get a new chance, because the user may have removed the cause. An
+   * outdated failure always gets one.
    *
    * @param running the architectures of the steps that have no result yet
    */
@@ -36,12 +37,20 @@ final class Coverage {
             .filter(EvaluatedArchitecture::succeeded)
             .map(EvaluatedArchitecture::architecture)
             .toList();
-    tried(history.stream().map(EvaluatedArchitecture::architecture).toList());
+    tried(
+        history.stream()
+            .filter(line -> !isOutdated(line))
+            .map(EvaluatedArchitecture::architecture)
+            .toList());
     if (succeeded.isEmpty() || (isComplete() && running.isEmpty())) {
       untried = settings.map(distinct -> new Untried(distinct.space()));
       tried(succeeded);
     }
     tried(running);
+  }
+
+  private boolean isOutdated(EvaluatedArchitecture line) {
+    return settings.flatMap(distinct -> line.report().filter(distinct.isOutdated())).isPresent();
   }
 
   /** Whether the whole search space has been tried. */

@@ -133,6 +133,17 @@ class DistinctSearchTest {
   }
 
   @Test
+  void an_outdated_failure_is_tried_again_in_the_middle_of_a_search() {
+    Iterator<Double> first = List.of(Double.NaN).iterator();
+    TableSearch search = random(one -> first.hasNext() ? List.of(first.next()) : sum(one));
+    search.play(5);
+
+    search.isOutdated = Report::hasFailed;
+
+    assertThat(search.play().history).hasSize(27 + 1);
+  }
+
+  @Test
   void without_a_number_of_repeats_the_strategy_may_repeat_itself() {
     TableSearch search = random(DistinctSearchTest::sum);
     search.repeats = 0;

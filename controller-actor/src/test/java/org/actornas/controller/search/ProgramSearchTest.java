@@ -309,6 +309,6 @@ class ProgramSearchTest {
     assertThat(end.orElseThrow())
         .isEqualTo(
             new SearchEnd.Failed(
-                "the program failed for every architecture. Correct it and start a new search"));
+                "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs"));
   }
 }

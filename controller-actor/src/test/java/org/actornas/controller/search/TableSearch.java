@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.WorkerProtocol;
@@ -34,6 +35,7 @@ final class TableSearch {
   int repeats = 1;
   int workers = 1;
   long seed = 1;
+  Predicate<Report> isOutdated = report -> false;
 
   private final SearchSpace space;
   private final SearchStrategy strategy;
@@ -90,7 +92,10 @@ final class TableSearch {
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)
             .filter(times -> times > 0)
-            .map(times -> new ControllerSettings.Distinct(space, times, new CounterRandom(seed))));
+            .map(
+                times ->
+                    new ControllerSettings.Distinct(
+                        space, times, new CounterRandom(seed), isOutdated)));
   }
 
   private void advance(Running program) {

@@ -224,7 +224,10 @@ public final class SearchParts {
         config.evaluation().isByProgram() && config.evaluation().repeats() > 0
             ? Optional.of(
                 new ControllerSettings.Distinct(
-                    config.space(), config.evaluation().repeats(), random()))
+                    config.space(),
+                    config.evaluation().repeats(),
+                    random(),
+                    config.evaluation().program()::allowsMoreTime))
             : Optional.empty());
   }
 

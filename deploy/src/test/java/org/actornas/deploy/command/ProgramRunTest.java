@@ -190,7 +190,7 @@ class ProgramRunTest {
     assertThat(SmallSearch.plain("show", run.toString()).out())
         .contains("The program failed in ", "ends with: no layers")
         .containsPattern(
-            "best reward +layers +units +output\n2 \\(mean of \\d+\\) +2 +16 +evaluations/\\d+\n");
+            "best reward +layers +units +output\n2( \\(mean of \\d+\\))? +2 +16 +evaluations/\\d+\n");
     assertThat(SmallSearch.plain("report", run.toString()).out())
         .contains("The best architecture has a reward of 2.", "no random run has the same seed");
     assertThat(run.resolve("report.html"))

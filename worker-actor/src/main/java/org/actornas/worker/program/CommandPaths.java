@@ -22,8 +22,11 @@ public final class CommandPaths {
   private static final Set<String> OF_THE_TRIAL =
       Set.of(Program.ARCHITECTURE, Program.STDOUT, Program.STDERR);
 
-  /** Matches the paths in {@code --key=a,b}, {@code lib/a.jar:classes} and {@code @options}. */
-  private static final Pattern PART = Pattern.compile("[^=,:@]+");
+  /**
+   * Matches the paths in {@code --key=a,b}, {@code key=[a,b]}, {@code lib/a.jar:classes} and
+   * {@code @options}.
+   */
+  private static final Pattern PART = Pattern.compile("[^=,:@\\[\\]]+");
 
   private static final Pattern WORD_BREAK = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
   private static final Pattern SHELL_BREAK = Pattern.compile("[\\s;&|()'\"]+");

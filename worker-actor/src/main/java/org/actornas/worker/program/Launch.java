@@ -125,10 +125,15 @@ final class Launch {
   }
 
   /** Returns the advice for a program that did not find a file; empty if there is none. */
-  String adviceOnMissingFile() {
-    return runsInStart || settings.folders().start().toString().isEmpty()
+  String adviceOnMissingFile(String lastError) {
+    String choices =
+        "the program must read its choices from the file that NAS_ARCHITECTURE_FILE names.";
+    if (runsInStart) {
+      return lastError.contains(Program.ARCHITECTURE) ? " In the start folder, " + choices : "";
+    }
+    return settings.folders().start().toString().isEmpty()
         ? ""
-        : " The program runs in a folder of its own. To run it in %s, set evaluation.working-directory = start."
-            .formatted(start);
+        : " The program runs in a folder of its own. To run it in %s, set evaluation.working-directory = start. There, %s"
+            .formatted(start, choices);
   }
 }

@@ -227,12 +227,15 @@ public final class Program implements EvaluationMethod {
     Report result =
         ended
             ? result(process, !printed.hasResult() && logged.hasResult() ? logged : printed)
-            : Report.failed("%s %s s".formatted(TIMED_OUT, limits.timeoutSeconds()));
+            : Report.failed(
+                "%s %s s, the evaluation.timeout".formatted(TIMED_OUT, limits.timeoutSeconds()));
     return result.hasFailed()
         ? Report.failed(
             result.failure()
                 + quote(errorFile, Objects.requireNonNullElse(lastError.get(), ""))
-                + (ended && sinceNotFound.get() < TRACEBACK ? launch.adviceOnMissingFile() : ""))
+                + (ended && sinceNotFound.get() < TRACEBACK
+                    ? launch.adviceOnMissingFile(Objects.requireNonNullElse(lastError.get(), ""))
+                    : ""))
         : result;
   }
 

@@ -49,6 +49,9 @@ public final class ProgramEngine implements Engine {
         LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure(), choices);
       } else {
         watch
+            .ignoredLoss(result)
+            .ifPresent(reason -> LogEvent.SETTING_DOUBTFUL.log(LOG, "evaluation.command", reason));
+        watch
             .succeeded(result)
             .ifPresent(
                 reason ->

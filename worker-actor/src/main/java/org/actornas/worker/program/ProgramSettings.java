@@ -4,6 +4,9 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.actornas.protocol.work.Report;
 
 /**
  * Settings for running the user's evaluation program.
@@ -15,6 +18,8 @@ import java.util.List;
  */
 public record ProgramSettings(
     List<String> command, Duration timeout, int attempts, long maxOutput, Folders folders) {
+  private static final Pattern TIMED_OUT =
+      Pattern.compile("because it ran longer than (\\d+\\.?\\d*) s");
 
   /** The folder in which a program runs. */
   public enum WorkingDirectory {
@@ -55,5 +60,12 @@ public record ProgramSettings(
   /** The timeout in seconds, such as {@code 0.5}. */
   public String timeoutSeconds() {
     return BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString();
+  }
+
+  /** Whether a report is that of an evaluation that had a shorter timeout, and exceeded it. */
+  public boolean allowsMoreTime(Report report) {
+    Matcher limit = TIMED_OUT.matcher(report.failure());
+    return limit.find()
+        && Double.parseDouble(limit.group(1)) < Double.parseDouble(timeoutSeconds());
   }
 }

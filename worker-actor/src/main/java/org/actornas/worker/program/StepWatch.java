@@ -2,6 +2,8 @@ package org.actornas.worker.program;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -9,7 +11,8 @@ import org.actornas.protocol.work.Report;
 
 /**
  * Finds out whether early stopping is on although no program reaches a step at which it could be
- * stopped. The workers of a process share one instance, so that the user is told once.
+ * stopped, and whether the search learns from a training loss. The workers of a process share one
+ * instance, so that the user is told once.
  */
 public final class StepWatch {
   private static final String STEP = "step";
@@ -17,10 +20,14 @@ public final class StepWatch {
   private static final Pattern COUNTER =
       Pattern.compile("(?i).*(step|epoch|iter|round|generation|episode).*");
 
+  private static final Pattern VALIDATION =
+      Pattern.compile("(?i)(val|valid|validation|eval|dev)[-_/. ]?loss");
+
   private final long firstRung;
   private final Set<String> names = new LinkedHashSet<>();
   private long highest = Long.MIN_VALUE;
   private boolean isSettled;
+  private boolean hasSeenResult;
 
   /**
    * @param firstRung the first step at which a bad architecture can be stopped early; 0 disables
@@ -47,6 +54,22 @@ public final class StepWatch {
         names.add(number.name());
       }
     }
+  }
+
+  /** Returns a warning if the first result counts by its loss, but also has a validation loss. */
+  synchronized Optional<String> ignoredLoss(Report result) {
+    boolean isFirst = !hasSeenResult;
+    hasSeenResult = true;
+    Map<String, Double> numbers = result.numbersByName();
+    double loss = numbers.getOrDefault("loss", Double.NaN);
+    return numbers.keySet().stream()
+        .filter(name -> isFirst && loss == -result.reward() && VALIDATION.matcher(name).matches())
+        .filter(name -> !Objects.equals(numbers.get(name), loss))
+        .findFirst()
+        .map(
+            name ->
+                "the search minimizes \"loss\", and only records \"%s\". To minimize that, print it as \"loss\""
+                    .formatted(name));
   }
 
   /**

@@ -51,6 +51,7 @@ class CommandPathsTest {
           data.files=train/*.csv     | [train]
           -cp lib/a.jar:pkg          | [lib, pkg]
           --in=base.yaml,train/a.csv | [base.yaml, train]
+          files=[base.yaml,train]    | [base.yaml, train]
           @base.yaml                 | [base.yaml]
           --layout train             | [train]
           --out=x train              | [train]

@@ -177,8 +177,13 @@ class ProgramTest {
       throws IOException {
     String script = "trap '' TERM INT; sleep 1000 & echo $! > child; echo $$ > parent; wait";
 
-    assertThat(run(settings(script, SHORT, 1)).failure())
-        .startsWith("The program was killed because it ran longer than 0.4 s. ");
+    Report result = run(settings(script, SHORT, 1));
+
+    assertThat(result.failure())
+        .startsWith(
+            "The program was killed because it ran longer than 0.4 s, the evaluation.timeout. ");
+    assertThat(settings(script, SHORT, 1).allowsMoreTime(result)).isFalse();
+    assertThat(settings(script, SHORT.plusMillis(1), 1).allowsMoreTime(result)).isTrue();
     assertThat(runs("parent")).isFalse();
     assertThat(runs("child")).isFalse();
   }
