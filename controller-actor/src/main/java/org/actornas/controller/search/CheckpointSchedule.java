@@ -5,11 +5,13 @@ import java.util.Optional;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
 
 /**
- * Decides when the next checkpoint is due, and whether the last one is too old. Times are
- * nanoseconds from a monotonic clock.
+ * Decides when the next checkpoint is due, and whether the search must wait because the last one is
+ * too old. Times are nanoseconds from a monotonic clock.
  */
 final class CheckpointSchedule {
   private final Checkpoints settings;
+  private final SearchLog log;
+  private boolean holds;
   private boolean changed;
   private boolean requested;
   private boolean saving;
@@ -17,7 +19,8 @@ final class CheckpointSchedule {
   private long begun;
   private long saved;
 
-  CheckpointSchedule(Checkpoints settings, long now) {
+  CheckpointSchedule(Checkpoints settings, SearchLog log, long now) {
+    this.log = log;
     this.settings = settings;
     this.begun = now;
     this.saved = now;
@@ -56,9 +59,10 @@ final class CheckpointSchedule {
     saved = begun;
   }
 
-  void failed(String reason) {
+  void failed(String reason, long now) {
     saving = false;
     failure = Optional.of(reason);
+    log.checkpointFailed(reason, age(now));
   }
 
   /** A user-facing explanation of why checkpoints cannot be saved; empty while they succeed. */
@@ -73,8 +77,27 @@ final class CheckpointSchedule {
     return Duration.ofNanos(now - saved);
   }
 
+  /** Whether no work may be leased, as of the last {@link #review}. */
+  boolean holdsWork() {
+    return holds;
+  }
+
+  /** Holds work back while checkpoints are overdue. Returns whether that has changed. */
+  boolean review(long now) {
+    if (holds == isOverdue(now)) {
+      return false;
+    }
+    holds = !holds;
+    if (holds) {
+      log.leasingStopped(age(now));
+    } else {
+      log.leasingContinued();
+    }
+    return true;
+  }
+
   /** Whether checkpoints have been failing for too long, or the current one is taking too long. */
-  boolean isOverdue(long now) {
+  private boolean isOverdue(long now) {
     return (failure.isPresent() && age(now).compareTo(settings.maxAge()) > 0)
         || (saving && now - begun > settings.maxAge().toNanos());
   }

@@ -9,7 +9,6 @@ import org.actornas.controller.strategy.Learned;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -30,18 +29,9 @@ import org.actornas.protocol.work.WorkerDescription;
  * @param <W> the type of a worker's address, for example {@code ActorRef}
  */
 public final class ControllerCore<W> {
-  /**
-   * The search fails after this many failed program evaluations, unless at least one has succeeded.
-   */
-  private static final int HOPELESS = 10;
-
   private final SearchState state;
   private final boolean samplesOnDemand;
-  private final int architecturesPerStep;
-
-  /** The number of policy updates before this process resumed the search. */
-  private final long earlierUpdates;
-
+  private final Endings endings;
   private final LeaseDesk<W> desk;
   private final SearchLog log;
   private final SearchHealth health;
@@ -52,7 +42,6 @@ public final class ControllerCore<W> {
   private final StrategyRequests<W> requests = new StrategyRequests<>();
   private Effort effort;
   private boolean isPaused;
-  private boolean isUnsaved;
   private Stage stage = Stage.SEARCHING;
   private long now;
 
@@ -82,14 +71,13 @@ public final class ControllerCore<W> {
     this.now = now;
     this.state = settings.newSearch();
     this.samplesOnDemand = !settings.search().usesSharedWeights();
-    this.architecturesPerStep = settings.search().controller().architecturesPerStep();
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
-    this.earlierUpdates = state.updatesInSearch();
+    this.endings = new Endings(settings.search(), state);
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
     this.health = new SearchHealth(log, settings.text().vocabulary());
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
     this.clock = new PhaseClock(state.phase(), effort.nanos(), now);
-    this.checkpoints = new CheckpointSchedule(settings.checkpoints(), now);
+    this.checkpoints = new CheckpointSchedule(settings.checkpoints(), log, now);
     if (saved.isPresent()) {
       log.searchResumed(term, state);
     }
@@ -186,7 +174,7 @@ public final class ControllerCore<W> {
     if (!desk.isHeld(lease, workerId)) {
       return;
     }
-    boolean goesOn = state.goesOn(rung, lease.taskId(), report.reward());
+    boolean goesOn = state.earlyStopping().goesOn(rung, lease.taskId(), report.reward());
     log.evaluationCompared(lease.taskId(), workerId, rung, report.reward(), goesOn);
     if (!goesOn) {
       actions.add(new ControllerAction.Tell<>(ref, new WorkerProtocol.StopEvaluation(lease)));
@@ -216,7 +204,7 @@ public final class ControllerCore<W> {
   public void onTick(long now) {
     this.now = now;
     desk.checkDeadlines(now);
-    hold(checkpoints.isOverdue(now));
+    reviewCheckpoints();
     proceed();
   }
 
@@ -286,40 +274,32 @@ public final class ControllerCore<W> {
       stage = Stage.FINISHED;
       actions.add(new ControllerAction.Finish<>());
     }
-    saveEnded(false);
+    saveEnded();
   }
 
   /** The checkpoint that was being written could not be saved. The previous one still exists. */
   public void onNotSaved(String reason, long now) {
     this.now = now;
-    checkpoints.failed(reason);
-    log.checkpointFailed(reason, checkpoints.age(now));
+    checkpoints.failed(reason, now);
     if (stage == Stage.SAVING_END) {
       stage = Stage.FINISHED;
       actions.add(new ControllerAction.Break<>("its end cannot be saved: " + reason));
     }
-    saveEnded(checkpoints.isOverdue(now));
+    saveEnded();
   }
 
-  private void saveEnded(boolean isOverdue) {
-    hold(isOverdue);
+  private void saveEnded() {
+    reviewCheckpoints();
     if (isPaused && !checkpoints.isRequested()) {
       actions.add(new ControllerAction.Rest<>());
     }
     proceed();
   }
 
-  private void hold(boolean unsaved) {
-    if (unsaved == isUnsaved) {
-      return;
+  private void reviewCheckpoints() {
+    if (checkpoints.review(now)) {
+      updateLeasing();
     }
-    isUnsaved = unsaved;
-    if (unsaved) {
-      log.leasingStopped(checkpoints.age(now));
-    } else {
-      log.leasingContinued();
-    }
-    updateLeasing();
   }
 
   private void saveIfDue() {
@@ -355,7 +335,7 @@ public final class ControllerCore<W> {
   }
 
   private void updateLeasing() {
-    if (isPaused || isUnsaved) {
+    if (isPaused || checkpoints.holdsWork()) {
       desk.pause();
     } else {
       desk.goOn(now);
@@ -367,9 +347,7 @@ public final class ControllerCore<W> {
     this.now = now;
     if (stage == Stage.SEARCHING) {
       log.searchStopped(state, reason);
-      end(
-          new SearchEnd.Stopped(
-              reason, state.best().filter(EvaluatedArchitecture::succeeded), state.scored()));
+      end(endings.stopped(reason));
       saveIfDue();
     }
   }
@@ -423,14 +401,7 @@ public final class ControllerCore<W> {
   }
 
   private void askPolicy() {
-    long updates = state.updatesInSearch();
-    if (samplesOnDemand
-        && (updates - earlierUpdates) * architecturesPerStep >= HOPELESS
-        && !hasSucceeded()) {
-      fail(
-          "the program failed for each of the first %d architectures"
-              .formatted(updates * architecturesPerStep));
-    }
+    endings.hopeless().filter(any -> stage == Stage.SEARCHING).ifPresent(this::end);
     while (stage == Stage.SEARCHING && !requests.isOpen()) {
       if (clock.enter(state.phase(), now)) {
         log.phaseStarted(state.epoch(), state.phase());
@@ -487,24 +458,12 @@ public final class ControllerCore<W> {
     checkpoints.request();
   }
 
-  private boolean hasSucceeded() {
-    return state.best().filter(EvaluatedArchitecture::succeeded).isPresent();
-  }
-
   private void finish() {
-    if (hasSucceeded()) {
-      if (state.isExhausted()) {
-        log.spaceExhausted(state);
-      }
-      end(new SearchEnd.Completed(state.best().orElseThrow(), state.scored()));
-    } else if (samplesOnDemand) {
-      fail(
-          "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs");
-    } else {
-      fail(
-          "the search diverged: none of its %d candidates has a finite perplexity. %s"
-              .formatted(state.scored().size(), Remedy.DIVERGED_SEARCH.sentence()));
+    SearchEnd how = endings.finished();
+    if (how instanceof SearchEnd.Completed && state.isExhausted()) {
+      log.spaceExhausted(state);
     }
+    end(how);
   }
 
   private void fail(String reason) {

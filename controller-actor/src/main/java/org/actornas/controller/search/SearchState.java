@@ -41,8 +41,7 @@ public final class SearchState {
   private EpochStatistics statistics = EpochStatistics.NONE;
   private final SharedTraining training;
   private final PolicyProgress policy;
-  private final Derivation derivation;
-  private final Retraining retraining;
+  private final FinalStages finals;
   private final SuccessiveHalving halving = new SuccessiveHalving();
   private final ProgramResults results = new ProgramResults();
   private final Coverage coverage;
@@ -73,8 +72,7 @@ public final class SearchState {
             settings,
             new ControllerSteps.Rewards(
                 settings.controller().rewardScale(), rewardEntropyWeight, coverage.repeats()));
-    this.derivation = new Derivation(settings.candidates().raceSize());
-    this.retraining = new Retraining(settings.candidates().retrained());
+    this.finals = new FinalStages(settings.candidates());
     this.phase = firstPhase();
   }
 
@@ -94,9 +92,9 @@ public final class SearchState {
       case MEMORY -> draw(Next.Purpose.MEMORY, settings.memory().wanted(epoch, bufferSize));
       case EPOCH_END -> new Next.EndEpoch(summary());
       case DERIVATION ->
-          derivation.isPlanned()
-              ? new Next.Wait()
-              : draw(Next.Purpose.CANDIDATES, settings.candidates().count());
+          finals.needsCandidates()
+              ? draw(Next.Purpose.CANDIDATES, settings.candidates().count())
+              : new Next.Wait();
       case RETRAINING -> new Next.Wait();
       case DONE -> new Next.Finish();
     };
@@ -187,14 +185,8 @@ public final class SearchState {
       return finishMemory(stored);
     } else if (event instanceof SearchEvent.EpochEnded ended) {
       return endEpoch(ended);
-    } else if (event instanceof SearchEvent.CandidatesSampled sampled) {
-      return planScoring(sampled);
-    } else if (event instanceof SearchEvent.CandidatesScored candidatesScored) {
-      return finishScoring(candidatesScored);
-    } else if (event instanceof SearchEvent.CandidateRetrained retrained) {
-      return finishRetraining(retrained);
     }
-    throw new IllegalArgumentException("not an event of this version: " + event);
+    return advanceFinalStages(event);
   }
 
   private Effects planTraining(SearchEvent.TrainingSampled event) {
@@ -305,7 +297,7 @@ public final class SearchState {
     require(phase == Phase.EPOCH_END, event);
     if (epoch >= settings.epochs()
         || isExhausted()) { // keep the last epoch's metrics for the status
-      enter(settings.candidates().count() > 0 ? Phase.DERIVATION : Phase.DONE);
+      enter(finals.phase());
     } else {
       beginNextEpoch();
     }
@@ -332,32 +324,17 @@ public final class SearchState {
         best());
   }
 
-  private Effects planScoring(SearchEvent.CandidatesSampled event) {
-    require(phase == Phase.DERIVATION && !derivation.isPlanned(), event);
-    List<Task.Scoring> tasks = derivation.plan(event, nextTask);
-    planned(tasks, event.architectures());
-    return Effects.ofTasks(tasks);
-  }
-
-  private Effects finishScoring(SearchEvent.CandidatesScored event) {
-    require(derivation.isOpen(event.taskId()), event);
-    List<EvaluatedArchitecture> lines = derivation.finish(epoch, event);
-    if (!derivation.isDone()) {
-      return Effects.ofHistory(lines, List.of());
-    }
-    List<Task.ScratchTraining> tasks = retraining.plan(derivation.scored(), nextTask);
-    nextTask += tasks.size();
-    enter(tasks.isEmpty() ? Phase.DONE : Phase.RETRAINING);
-    return new Effects(List.copyOf(tasks), lines, List.of());
-  }
-
-  private Effects finishRetraining(SearchEvent.CandidateRetrained event) {
-    require(retraining.isOpen(event.taskId()), event);
-    EvaluatedArchitecture line = retraining.finish(event);
-    if (retraining.openTasks().isEmpty()) {
-      enter(Phase.DONE);
-    }
-    return Effects.ofHistory(List.of(line), List.of());
+  private Effects advanceFinalStages(SearchEvent event) {
+    require(epochsDone() == epoch, event);
+    Optional<Effects> effects = finals.apply(event, epoch, nextTask);
+    require(effects.isPresent(), event);
+    planned(
+        effects.get().tasks(),
+        event instanceof SearchEvent.CandidatesSampled sampled
+            ? sampled.architectures()
+            : List.of());
+    enter(finals.phase());
+    return effects.get();
   }
 
   /**
@@ -376,12 +353,8 @@ public final class SearchState {
         : new Work.TrainFromScratch(task.architectures());
   }
 
-  /**
-   * Records an evaluation's reward at a rung of successive halving. Returns whether the evaluation
-   * continues.
-   */
-  boolean goesOn(int rung, long task, double reward) {
-    return halving.goesOn(rung, task, reward);
+  SuccessiveHalving earlyStopping() {
+    return halving;
   }
 
   /** Returns a copy of the state. */
@@ -390,8 +363,7 @@ public final class SearchState {
         new SearchSnapshot.Point(epoch, phase, nextTask, nextArchitecture),
         bufferSize,
         statistics,
-        new SearchSnapshot.Phases(
-            training.snapshot(), policy.snapshot(), derivation.snapshot(), retraining.snapshot()),
+        finals.snapshot(training.snapshot(), policy.snapshot()),
         best,
         halving.snapshot(),
         Effort.NONE);
@@ -421,8 +393,7 @@ public final class SearchState {
     if (epochsDone() == epoch && epoch < settings.epochs() && !isExhausted()) {
       beginNextEpoch();
     } else {
-      derivation.restore(snapshot.phases().derivation());
-      retraining.restore(snapshot.phases().retraining());
+      finals.restore(snapshot.phases());
     }
   }
 
@@ -456,8 +427,7 @@ public final class SearchState {
   public List<Task> openTasks() {
     List<Task> open = new ArrayList<>(training.openTasks());
     open.addAll(policy.openTasks());
-    open.addAll(derivation.openTasks());
-    open.addAll(retraining.openTasks());
+    open.addAll(finals.openTasks());
     open.sort(Comparator.comparingLong(Task::id));
     return open;
   }
@@ -490,7 +460,7 @@ public final class SearchState {
 
   /** The scored candidates, in the order of arrival. */
   public List<EvaluatedArchitecture> scored() {
-    return derivation.scored();
+    return finals.scored();
   }
 
   /**
@@ -502,7 +472,7 @@ public final class SearchState {
    * mean of its repeats. It is empty if all evaluations have failed.
    */
   public Optional<EvaluatedArchitecture> best() {
-    return derivation.scored().stream().min(EvaluatedArchitecture.BEST_FIRST).or(() -> best);
+    return finals.scored().stream().min(EvaluatedArchitecture.BEST_FIRST).or(() -> best);
   }
 
   /** The progress of the search, as shown to users. */
@@ -514,9 +484,7 @@ public final class SearchState {
           standing(
               training.tally().minibatches() + policy.updatesInPhase(),
               settings.shared().minibatches() + settings.controller().steps());
-      case DERIVATION -> standing(derivation.scored().size(), settings.candidates().count());
-      case RETRAINING ->
-          standing(retraining.planned() - retraining.openTasks().size(), retraining.planned());
+      case DERIVATION, RETRAINING -> standing(finals.done(), finals.total());
       case MEMORY, EPOCH_END, DONE -> standing(1, 1);
     };
   }
