@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.Optional;
+import org.actornas.protocol.work.Report;
 
 /**
  * A summary of an epoch, which may still be running. Each {@link Metric} computes one number from
@@ -33,9 +34,9 @@ public record EpochSummary(
     return best.map(EvaluatedArchitecture::perplexity).orElse(Double.NaN);
   }
 
-  /** The reward of a program's best architecture; NaN if the search uses shared weights. */
+  /** The reward of a program's best architecture; NaN until an evaluation is complete. */
   double bestReward() {
-    return best.filter(line -> line.report().isPresent())
+    return best.filter(line -> line.report().filter(Report::isComplete).isPresent())
         .map(EvaluatedArchitecture::reward)
         .orElse(Double.NaN);
   }

@@ -274,6 +274,22 @@ class ProgramSearchTest {
                 second.worker(), new WorkerProtocol.StopEvaluation(second.lease().id())));
   }
 
+  @Test
+  void an_early_reward_is_not_shown_as_the_best_while_the_leader_still_runs() {
+    core = create(10);
+    act();
+    request(0);
+    Running stopped = running.remove();
+
+    core.onDone(
+        stopped.lease().id(),
+        id(0),
+        Outcome.Evaluated.byProgram(List.of(Report.of(0.9, List.of()).asLast())),
+        now);
+
+    assertThat(Metric.BEST_REWARD.of(core.status().standing()).doubleValue()).isNaN();
+  }
+
   private void reachRung(Running program, double reward) {
     core.onRung(
         program.lease().id(),
