@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.actornas.benchmarks.Rounds.Timed;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.LogEvent;
 
 /**
@@ -60,7 +61,7 @@ final class RecoveryProcess {
   }
 
   private static void read(Path run, Consumer<byte[]> contents) throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(run.resolve("checkpoints"))) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(RunFile.CHECKPOINTS.in(run))) {
       for (Path file : files) {
         contents.accept(Files.readAllBytes(file));
       }

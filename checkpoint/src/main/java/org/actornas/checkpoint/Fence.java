@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * one or NFS.
  */
 public final class Fence extends FileChanges {
-  private static final String FOLDER = "leader";
 
   /**
    * The maximum number of attempts to remove a folder. An attempt fails if a former leader creates
@@ -65,7 +64,7 @@ public final class Fence extends FileChanges {
    * @throws FencedOffException if another process takes the files at the same time
    */
   public static Fence take(Path run, Disk disk) throws IOException {
-    Path leaders = run.resolve(FOLDER);
+    Path leaders = RunFile.LEADERS.in(run);
     Files.createDirectories(leaders);
     Disk.requireOnlyFiles(leaders, Path.of(""));
     long term = 1 + folders(leaders).stream().mapToLong(Fence::termOf).max().orElse(0);
@@ -133,7 +132,7 @@ public final class Fence extends FileChanges {
   }
 
   private Path own() {
-    return run.resolve(FOLDER).resolve(Long.toString(term));
+    return RunFile.LEADERS.in(run).resolve(Long.toString(term));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
@@ -125,7 +126,7 @@ public final class SearchBuilder {
               + " strategy(Strategy)");
     }
     Path folder = named.directory().resolve(named.id());
-    boolean isNew = named.id().isEmpty() || !Files.exists(folder.resolve(RunDirectory.CONFIG));
+    boolean isNew = named.id().isEmpty() || !Files.exists(RunFile.CONFIG.in(folder));
     RunDirectory run =
         isNew
             ? RunDirectory.create(config, named.strategy().label())

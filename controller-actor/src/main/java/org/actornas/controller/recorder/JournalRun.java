@@ -15,6 +15,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.search.EvaluatedArchitecture;
@@ -36,7 +37,7 @@ public final class JournalRun {
 
   public JournalRun(Path run, Disk disk) {
     this.run = run;
-    this.checkpoints = run.resolve(RunStorage.CHECKPOINTS);
+    this.checkpoints = RunFile.CHECKPOINTS.in(run);
     this.changes = FileChanges.unfenced(disk);
   }
 
@@ -72,7 +73,7 @@ public final class JournalRun {
   private UnfitFilesException noEpoch() {
     return new UnfitFilesException(
         "an earlier version of the program started it, and it has no finished epoch with a saved policy. To start it again, use nas run --config %s"
-            .formatted(run.resolve("config.conf")));
+            .formatted(RunFile.CONFIG.in(run)));
   }
 
   /**
@@ -85,13 +86,13 @@ public final class JournalRun {
       SearchSettings settings, SearchSpace space, long policyVersion, boolean isComplete)
       throws IOException {
     List<EpochsFile.Epoch> rows =
-        EpochsFile.read(run.resolve(RunFiles.EPOCHS)).lines().stream()
+        EpochsFile.read(RunFile.EPOCHS.in(run)).lines().stream()
             .takeWhile(row -> row.value(Metric.POLICY_VERSION) <= policyVersion)
             .toList();
     if (rows.isEmpty()) {
       throw noEpoch();
     }
-    Path file = run.resolve(RunFiles.HISTORY);
+    Path file = RunFile.HISTORY.in(run);
     List<EvaluatedArchitecture> history =
         HistoryFile.read(file, space).lines().stream()
             .takeWhile(
@@ -174,7 +175,7 @@ public final class JournalRun {
     for (String name : List.of(RunFiles.HISTORY, RunFiles.EPOCHS)) {
       extents.put(name, Extent.of(run.resolve(name)));
     }
-    for (Path file : RunFiles.eventFiles(Files.createDirectories(run.resolve(RunFiles.CURVES)))) {
+    for (Path file : RunFiles.eventFiles(Files.createDirectories(RunFile.CURVES.in(run)))) {
       extents.put(RunFiles.CURVES + "/" + file.getFileName(), Extent.of(file));
     }
     return extents;

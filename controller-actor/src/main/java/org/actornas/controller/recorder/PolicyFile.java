@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.FileChanges;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.protocol.wire.VariablesRecord;
@@ -40,7 +41,7 @@ public final class PolicyFile {
       @Nullable Integer version, @Nullable Long policyVersion, @Nullable String variables) {}
 
   public PolicyFile(Path run) {
-    this.file = run.resolve("checkpoints").resolve("policy.json");
+    this.file = RunFile.POLICY.in(run);
   }
 
   /**

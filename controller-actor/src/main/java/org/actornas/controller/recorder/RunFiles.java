@@ -18,6 +18,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.GrowingFile;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
@@ -33,9 +34,9 @@ import org.actornas.protocol.architecture.SearchSpace;
  * former leader may still have the old files open, but it cannot write to the copies.
  */
 public final class RunFiles implements AutoCloseable {
-  static final String HISTORY = "history.jsonl";
-  static final String EPOCHS = "epochs.csv";
-  static final String CURVES = "tensorboard";
+  static final String HISTORY = RunFile.HISTORY.toString();
+  static final String EPOCHS = RunFile.EPOCHS.toString();
+  static final String CURVES = RunFile.CURVES.toString();
 
   private final SearchSpace space;
   private final InstantSource clock;

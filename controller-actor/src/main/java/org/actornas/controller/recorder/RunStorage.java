@@ -17,6 +17,7 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
@@ -30,12 +31,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
  * Gives the leader of a search access to the run's {@linkplain RunFiles record} and checkpoints.
  */
 public final class RunStorage implements AutoCloseable {
-  /**
-   * The working folder of the programs that evaluate architectures. Nothing else uses its files.
-   */
-  public static final String EVALUATIONS = "evaluations";
 
-  static final String CHECKPOINTS = "checkpoints";
   private static final Pattern COPY = Pattern.compile("(\\d{1,18})\\D.*");
 
   private final Identity identity;
@@ -84,14 +80,14 @@ public final class RunStorage implements AutoCloseable {
     requireOnlyFiles(run);
     requireFormat(run, disk);
     CheckpointFolder checkpoints =
-        new CheckpointFolder(run.resolve(CHECKPOINTS), SavedSearchFormat.VERSION);
+        new CheckpointFolder(RunFile.CHECKPOINTS.in(run), SavedSearchFormat.VERSION);
     Optional<Restored<SavedSearch>> restored = restore(run, identity, checkpoints);
     Fence fence = Fence.take(run, disk);
     if (!checkpoints.newest().equals(restored.map(Restored::newest))) {
       // the former leader has saved a checkpoint in the meantime
       restored = restore(run, identity, checkpoints);
     }
-    Files.createDirectories(run.resolve(CHECKPOINTS));
+    Files.createDirectories(RunFile.CHECKPOINTS.in(run));
     new PolicyFile(run).delete(fence);
     RunFiles files =
         RunFiles.open(
@@ -107,12 +103,12 @@ public final class RunStorage implements AutoCloseable {
   }
 
   /**
-   * Checks that the folder of a run has no links or special files. The folder {@link #EVALUATIONS}
-   * is exempt, because the user's programs write to it.
+   * Checks that the folder of a run has no links or special files. The folder {@link
+   * RunFile#EVALUATIONS} is exempt, because the user's programs write to it.
    */
   public static void requireOnlyFiles(Path run) throws IOException {
     Path folder = run.toRealPath();
-    Disk.requireOnlyFiles(folder, folder.resolve(EVALUATIONS));
+    Disk.requireOnlyFiles(folder, RunFile.EVALUATIONS.in(folder));
   }
 
   /**
@@ -120,7 +116,7 @@ public final class RunStorage implements AutoCloseable {
    * several architectures, each of them has its own folder inside this one.
    */
   public static Path evaluation(Path run, long step) {
-    return run.resolve(EVALUATIONS).resolve(Long.toString(step));
+    return RunFile.EVALUATIONS.in(run).resolve(Long.toString(step));
   }
 
   /**
@@ -128,17 +124,17 @@ public final class RunStorage implements AutoCloseable {
    * The name of a copy begins with the number of the controller step.
    */
   public static Path copies(Path run) {
-    return run.resolve(EVALUATIONS).resolve("copies");
+    return RunFile.EVALUATIONS.in(run).resolve("copies");
   }
 
   /** Returns whether a run has a checkpoint folder. Without one, the search cannot be resumed. */
   public static boolean exists(Path run) {
-    return Files.isDirectory(run.resolve(CHECKPOINTS));
+    return Files.isDirectory(RunFile.CHECKPOINTS.in(run));
   }
 
   /** Reads the memory buffer from a run's last checkpoint, so that another search can reuse it. */
   public static BufferSnapshot buffer(Path run) throws IOException {
-    return new CheckpointFolder(run.resolve(CHECKPOINTS), SavedSearchFormat.VERSION)
+    return new CheckpointFolder(RunFile.CHECKPOINTS.in(run), SavedSearchFormat.VERSION)
         .restore(SavedSearchFormat::buffer)
         .map(Restored::value)
         .orElse(BufferSnapshot.EMPTY);
@@ -149,10 +145,10 @@ public final class RunStorage implements AutoCloseable {
       throw new UnfitFilesException(
           "it has a journal and no checkpoint. nas run --resume imports such a search");
     }
-    if (Files.exists(run.resolve(RunFiles.HISTORY)) && !Files.exists(run.resolve(CHECKPOINTS))) {
+    if (Files.exists(RunFile.HISTORY.in(run)) && !Files.exists(RunFile.CHECKPOINTS.in(run))) {
       throw new UnfitFilesException(
           "%s is missing. Without it the search would start again and replace %s"
-              .formatted(run.resolve(CHECKPOINTS), run.resolve(RunFiles.HISTORY)));
+              .formatted(RunFile.CHECKPOINTS.in(run), RunFile.HISTORY.in(run)));
     }
   }
 

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.actornas.controller.recorder.RunStorage;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.terminal.FailureText;
 import org.actornas.protocol.architecture.ArchitectureJson;
@@ -61,7 +61,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
 
   /** Reads the best cell of a run. */
   static GivenArchitecture best(Path run) throws CommandException {
-    Path file = run.resolve("best").resolve("architecture.json");
+    Path file = RunFile.BEST_ARCHITECTURE.in(run);
     if (!Files.isRegularFile(file)) {
       throw new CommandException(
           ExitCode.UNREADABLE_RUN,
@@ -70,7 +70,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     try {
       return file(file, ExitCode.UNREADABLE_RUN);
     } catch (CommandException e) {
-      if (Files.isDirectory(run.resolve(RunStorage.EVALUATIONS))) {
+      if (Files.isDirectory(RunFile.EVALUATIONS.in(run))) {
         throw new CommandException(
             ExitCode.UNREADABLE_RUN,
             "a program has evaluated the architectures of %s, but this command needs a recurrent cell. Its best architecture is in %s"

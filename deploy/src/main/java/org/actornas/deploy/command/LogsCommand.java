@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.evidence.RecordedRun;
 import org.actornas.deploy.evidence.RunsFolder;
 import org.actornas.deploy.logging.ConsoleLine;
@@ -88,7 +89,7 @@ final class LogsCommand implements Callable<Integer> {
 
   private Path logs() throws CommandException, IOException {
     Path given = folder.isEmpty() ? latest() : folder.get(0);
-    Path logs = given.resolve("logs");
+    Path logs = RunFile.LOGS.in(given);
     if (!Files.isDirectory(logs)) {
       throw new CommandException(
           ExitCode.UNREADABLE_RUN,

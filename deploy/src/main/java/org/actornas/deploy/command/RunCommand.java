@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
@@ -206,7 +207,7 @@ final class RunCommand implements Callable<Integer> {
             screen);
     prepared.notes().forEach(SettingNote::log);
     if (resumed != null
-        && Files.notExists(run.path().resolve("history.jsonl"))
+        && Files.notExists(RunFile.HISTORY.in(run.path()))
         && !RunStorage.exists(run.path())) {
       SearchCore.logRestart(); // it had written no file of the search yet
     }

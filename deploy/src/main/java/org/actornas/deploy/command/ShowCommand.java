@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
@@ -171,7 +172,9 @@ final class ShowCommand implements Callable<Integer> {
 
   /** Returns the evaluation program's output folder. Java evaluators have none. */
   private static String output(RunRecord record, long step) {
-    return record.config().evaluation().kind() == EvaluationKind.JAVA ? "-" : "evaluations/" + step;
+    return record.config().evaluation().kind() == EvaluationKind.JAVA
+        ? "-"
+        : RunFile.EVALUATIONS + "/" + step;
   }
 
   /** Returns a row for each epoch, with the columns that {@code nas run} shows. */

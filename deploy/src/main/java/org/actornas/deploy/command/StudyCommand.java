@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.ConfigSources;
@@ -100,7 +101,7 @@ final class StudyCommand implements Callable<Integer> {
       // the study keeps its original configuration, even if this command has a different --seed
       SearchConfig settings =
           new ConfigSources()
-              .run(study.resolve("config.conf"))
+              .run(RunFile.CONFIG.in(study))
               .resolve()
               .on(Runtime.getRuntime().availableProcessors())
               .settings();
@@ -180,7 +181,7 @@ final class StudyCommand implements Callable<Integer> {
       throws CommandException, SearchFailedException, InvalidConfigException {
     SearchConfig.Run run = resolved.settings().run();
     Path known = run.directory().resolve(run.id());
-    Path file = known.resolve("config.conf");
+    Path file = RunFile.CONFIG.in(known);
     if (run.id().isEmpty() || !Files.exists(file)) {
       return RunDirectory.create(resolved, "study").path();
     }
@@ -241,7 +242,7 @@ final class StudyCommand implements Callable<Integer> {
     }
     setAside(directory);
     arguments.add("--set=%s=%s".formatted(StartFolder.KEY, start));
-    arguments.add("--config=" + study.resolve("config.conf"));
+    arguments.add("--config=" + RunFile.CONFIG.in(study));
     arguments.add("--out=" + study);
     arguments.add("--run-id=" + run.id());
     run.settings(settings).forEach((key, value) -> arguments.add("--set=" + key + "=" + value));
@@ -280,7 +281,7 @@ final class StudyCommand implements Callable<Integer> {
         Collections.min(evidence.entrySet(), Map.Entry.comparingByValue(RunEvidence.BEST_FIRST));
     Path run = best.getKey();
     if (best.getValue().bestCandidate().isEmpty()
-        || Files.exists(run.resolve("best").resolve("result.json"))) {
+        || Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       return 0;
     }
     out.printf(Locale.ROOT, "%nthe best cell, from scratch: %s%n%n", run);

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.TrainedResult;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.ConfiguredCorpus;
@@ -51,7 +51,6 @@ import picocli.CommandLine.Option;
     })
 final class TrainCommand implements Callable<Integer> {
   private static final String BEST = "best";
-  private static final String ARCHITECTURE = "architecture.json";
   private static final Duration LOCK_CHECK = Duration.ofSeconds(1);
 
   private final PrintStream out;
@@ -150,7 +149,7 @@ final class TrainCommand implements Callable<Integer> {
       err.printf(
           "note: the cell is already trained, so this command only shows the result. To continue"
               + " with higher limits, remove %s. To start again, also remove %s.%n",
-          TrainedResult.file(folder), CellTraining.checkpoints(folder));
+          RunFile.TRAINING_RESULT.in(folder), RunFile.TRAINING_CHECKPOINTS.in(folder));
       print(earlier.get());
     }
     return earlier.isPresent();
@@ -250,7 +249,7 @@ final class TrainCommand implements Callable<Integer> {
 
   /** Whether {@link #write} has written this cell to a folder. */
   private static boolean isTrainingOf(ArchitectureJson cell, Path run) throws CommandException {
-    Path file = run.resolve(BEST).resolve(ARCHITECTURE);
+    Path file = RunFile.BEST_ARCHITECTURE.in(run);
     try {
       return Files.exists(file) && Files.readString(file).equals(cell.text());
     } catch (IOException e) {
@@ -265,8 +264,8 @@ final class TrainCommand implements Callable<Integer> {
    */
   private static void write(ArchitectureJson cell, RunDirectory directory) throws CommandException {
     try {
-      Path best = Files.createDirectories(directory.path().resolve(BEST));
-      Files.writeString(best.resolve(ARCHITECTURE), cell.text());
+      Files.createDirectories(RunFile.BEST.in(directory.path()));
+      Files.writeString(RunFile.BEST_ARCHITECTURE.in(directory.path()), cell.text());
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.CONFIGURATION, directory.path() + " can't be written: " + FailureText.of(e), e);
@@ -316,7 +315,7 @@ final class TrainCommand implements Callable<Integer> {
               .formatted(
                   assignment.directory(),
                   e.getMessage(),
-                  CellTraining.checkpoints(assignment.directory())),
+                  RunFile.TRAINING_CHECKPOINTS.in(assignment.directory())),
           e);
     } catch (IOException | UncheckedIOException | IllegalStateException e) {
       throw new CommandException(

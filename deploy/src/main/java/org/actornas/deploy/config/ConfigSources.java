@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.FailureText;
 import org.actornas.worker.corpus.Utf8;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +44,6 @@ public final class ConfigSources {
 
   /** The built-in presets. A user may add others to {@code preset/} on the class path. */
   public static final List<String> PRESETS = List.of(DEFAULT_PRESET, "ptb-small", "paper");
-
-  /** The name of the file in which a run stores its configuration. */
-  public static final String RUN_FILE = "config.conf";
 
   /** The defaults of all keys of {@code nas}. Akka loads its own defaults. */
   static final Config REFERENCE =
@@ -200,7 +198,7 @@ public final class ConfigSources {
     try {
       Config named = merged().resolve(resolving);
       String id = named.getString(RUN_ID);
-      Path path = Path.of(named.getString(RUN_DIRECTORY), id, RUN_FILE);
+      Path path = RunFile.CONFIG.in(Path.of(named.getString(RUN_DIRECTORY), id));
       return SearchConfig.Run.isId(id) && Files.isRegularFile(path) ? continuing(path) : this;
     } catch (ConfigException | InvalidPathException e) {
       return this; // resolve() reports the mistake

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchEvidence;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.CorpusFacts;
 import org.actornas.deploy.run.RunFacts;
@@ -134,7 +135,7 @@ final class ComparedRuns {
    * study or has no finished runs.
    */
   private static List<Path> runsIn(Path folder) throws UnreadableRunException {
-    if (RunFacts.exist(folder) || !Files.isRegularFile(folder.resolve("config.conf"))) {
+    if (RunFacts.exist(folder) || !Files.isRegularFile(RunFile.CONFIG.in(folder))) {
       return List.of(folder);
     }
     try (Stream<Path> inside = Files.list(folder)) {

@@ -26,6 +26,7 @@ import org.actornas.analysis.evidence.Provenance;
 import org.actornas.analysis.evidence.Retrained;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchEvidence;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.recorder.EpochsFile;
@@ -127,7 +128,7 @@ public final class EvidenceReader {
       return reading.of(
           facts,
           new ConfigSources()
-              .run(directory.resolve("config.conf"))
+              .run(RunFile.CONFIG.in(directory))
               .resolve()
               .on(Runtime.getRuntime().availableProcessors())
               .settings());
@@ -211,7 +212,7 @@ public final class EvidenceReader {
 
   private List<EvaluatedArchitecture> history(Path directory, SearchConfig config)
       throws IOException {
-    Path file = directory.resolve("history.jsonl");
+    Path file = RunFile.HISTORY.in(directory);
     RecordedLines<EvaluatedArchitecture> history = HistoryFile.read(file, config.space());
     if (history.torn()) {
       warnings.accept(file + ": the last line is incomplete and was left out");
@@ -298,7 +299,7 @@ public final class EvidenceReader {
   }
 
   private List<EpochPoint> epochs(Path directory) throws IOException {
-    Path file = directory.resolve("epochs.csv");
+    Path file = RunFile.EPOCHS.in(directory);
     RecordedLines<EpochsFile.Epoch> epochs = EpochsFile.read(file);
     if (epochs.torn()) {
       warnings.accept(file + ": the last row is incomplete and was left out");
@@ -354,7 +355,7 @@ public final class EvidenceReader {
         reconstruction(config),
         facts.seed(),
         epochs(directory),
-        new Provenance(evaluatedBy, shown, Files.readString(directory.resolve("config.conf"))));
+        new Provenance(evaluatedBy, shown, Files.readString(RunFile.CONFIG.in(directory))));
   }
 
   private static Map<String, String> cellFacts(CorpusFacts corpus, SearchConfig config) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.TrainedBest;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.recorder.GrowingLines;
 import org.actornas.controller.recorder.HistoryFile;
@@ -21,15 +22,12 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.CorpusFacts;
-import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.RunFacts;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.jspecify.annotations.Nullable;
 
 /** A run on disk, which can be read while its search is running. Thread-safe. */
 public final class RecordedRun {
-  static final String HISTORY = "history.jsonl";
-  private static final String EPOCHS = "epochs.csv";
 
   private final String name;
   private final Path folder;
@@ -54,8 +52,10 @@ public final class RecordedRun {
 
   /** Whether {@code nas train --architecture} made the folder, so that it has no search. */
   public static boolean isTraining(Path folder) {
-    return Files.exists(folder.resolve("best").resolve("architecture.json"))
-        && Stream.of(HISTORY, EPOCHS, "run.json").map(folder::resolve).noneMatch(Files::exists);
+    return Files.exists(RunFile.BEST_ARCHITECTURE.in(folder))
+        && Stream.of(RunFile.HISTORY, RunFile.EPOCHS, RunFile.FACTS)
+            .map(file -> file.in(folder))
+            .noneMatch(Files::exists);
   }
 
   public RunState state() throws IOException {
@@ -107,13 +107,13 @@ public final class RecordedRun {
   }
 
   private List<EpochsFile.Epoch> epochs() throws IOException {
-    return EpochsFile.read(folder.resolve(EPOCHS)).lines();
+    return EpochsFile.read(RunFile.EPOCHS.in(folder)).lines();
   }
 
   /** The end of the history: all lines of a program, or the cells after the finished epochs. */
   private List<EvaluatedArchitecture> ranked(int epochs) throws IOException {
     return HistoryFile.end(
-        folder.resolve(HISTORY),
+        RunFile.HISTORY.in(folder),
         line ->
             line.report().isPresent() || line.stage() != Phase.CONTROLLER || line.epoch() > epochs);
   }
@@ -131,7 +131,7 @@ public final class RecordedRun {
         corpus(),
         epochs,
         evaluated,
-        time(EPOCHS).toInstant(),
+        time(RunFile.EPOCHS).toInstant(),
         changed());
   }
 
@@ -173,25 +173,30 @@ public final class RecordedRun {
 
   /** When the search wrote its last result. */
   public Instant changed() {
-    return Stream.of(HISTORY, EPOCHS, "run.json", "search.json", "best/result.json")
+    return Stream.of(
+            RunFile.HISTORY,
+            RunFile.EPOCHS,
+            RunFile.FACTS,
+            RunFile.CLUSTER_SEARCH,
+            RunFile.TRAINING_RESULT)
         .map(this::time)
         .max(FileTime::compareTo)
         .orElseThrow()
         .toInstant();
   }
 
-  private FileTime time(String file) {
+  private FileTime time(RunFile file) {
     try {
-      return Files.getLastModifiedTime(folder.resolve(file));
+      return Files.getLastModifiedTime(file.in(folder));
     } catch (IOException e) {
       return FileTime.fromMillis(0); // not written yet, or deleted in the meantime
     }
   }
 
   private SearchConfig config() throws InvalidConfigException {
-    FileTime written = time(RunDirectory.CONFIG);
+    FileTime written = time(RunFile.CONFIG);
     if (config == null || !written.equals(configWritten)) {
-      config = new ConfigSources().run(folder.resolve(RunDirectory.CONFIG)).resolve().settings();
+      config = new ConfigSources().run(RunFile.CONFIG.in(folder)).resolve().settings();
       configWritten = written;
     }
     return config;
@@ -201,7 +206,7 @@ public final class RecordedRun {
     SearchSpace space = config().space();
     GrowingLines<EvaluatedArchitecture> lines =
         Optional.ofNullable(history.get())
-            .orElseGet(() -> HistoryFile.growing(folder.resolve(HISTORY), space));
+            .orElseGet(() -> HistoryFile.growing(RunFile.HISTORY.in(folder), space));
     history = new SoftReference<>(lines);
     return lines.read();
   }

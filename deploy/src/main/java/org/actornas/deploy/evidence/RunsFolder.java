@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 
 /** Finds the runs in a folder, including those inside studies. Thread-safe. */
 public final class RunsFolder {
@@ -66,7 +67,7 @@ public final class RunsFolder {
   }
 
   private Optional<RecordedRun> runIn(Path path) {
-    return Files.isRegularFile(path.resolve(RecordedRun.HISTORY), NOFOLLOW_LINKS)
+    return Files.isRegularFile(RunFile.HISTORY.in(path), NOFOLLOW_LINKS)
         ? Optional.of(known.computeIfAbsent(path, run -> new RecordedRun(name(run), run)))
         : Optional.empty();
   }

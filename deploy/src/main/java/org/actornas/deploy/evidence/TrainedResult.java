@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.worker.scratch.EndReason;
 import org.actornas.worker.scratch.export.TrainingResult;
@@ -16,13 +17,9 @@ import org.actornas.worker.scratch.export.TrainingResult;
 public final class TrainedResult {
   private TrainedResult() {}
 
-  public static Path file(Path directory) {
-    return directory.resolve("best").resolve(TrainingResult.FILE);
-  }
-
   /** Reads a run's result file. Empty if the best cell was not trained from scratch. */
   public static Optional<TrainingResult> whole(Path directory) throws IOException {
-    Path file = file(directory);
+    Path file = RunFile.TRAINING_RESULT.in(directory);
     if (!Files.exists(file)) {
       return Optional.empty();
     }

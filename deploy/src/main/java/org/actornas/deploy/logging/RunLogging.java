@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.terminal.Style;
 import org.slf4j.LoggerFactory;
@@ -79,7 +80,7 @@ public final class RunLogging implements AutoCloseable {
     context.putProperty(RUN, origin.run());
     Level consoleLevel = Level.convertAnSLF4JLevel(settings.console());
     Level fileLevel = Level.convertAnSLF4JLevel(settings.file());
-    Path file = directory.resolve("logs").resolve(origin.node() + ".jsonl");
+    Path file = RunFile.LOGS.in(directory).resolve(origin.node() + ".jsonl");
 
     ConsoleAppender screen =
         new ConsoleAppender(

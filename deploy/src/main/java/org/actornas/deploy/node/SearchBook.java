@@ -17,14 +17,14 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.FencedOffException;
-import org.actornas.deploy.run.RunDirectory;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the state of each search in {@value #FILE} in the folder of its run. If a user deletes this
+ * Saves the state of each search in {@link #FILE} in the folder of its run. If a user deletes this
  * folder, the cluster forgets the search.
  *
  * <p>Only the host that most recently called {@link #open} can write these files; see {@link
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SearchBook {
   /** The file in the folder of each run of a cluster. */
-  public static final String FILE = RunDirectory.CLUSTER_SEARCH;
+  public static final String FILE = RunFile.CLUSTER_SEARCH.fileName();
 
   /**
    * The folder for the host's {@link Fence}. This is not a valid run name, so it cannot clash with

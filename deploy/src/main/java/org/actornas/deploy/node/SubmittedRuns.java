@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.config.ClusterConfig;
@@ -140,7 +141,7 @@ final class SubmittedRuns {
    */
   private static String completed(String submitted, Path folder) throws SearchFailedException {
     try {
-      return accepted(submitted).continuing(folder.resolve(RunDirectory.CONFIG)).searchAsWritten();
+      return accepted(submitted).continuing(RunFile.CONFIG.in(folder)).searchAsWritten();
     } catch (InvalidConfigException e) {
       throw new SearchFailedException(Reason.CONFIGURATION, String.valueOf(e.getMessage()), e);
     }
@@ -242,7 +243,7 @@ final class SubmittedRuns {
   Ready open(String run, String submitted) throws SearchFailedException {
     Path folder = directory(run);
     // a run whose folder is missing must not silently start over
-    if (Files.notExists(folder.resolve(RunDirectory.CONFIG))) {
+    if (Files.notExists(RunFile.CONFIG.in(folder))) {
       throw new SearchFailedException(
           Reason.FILES,
           "on the core node %s: the run's folder %s is gone. Put it back".formatted(name, folder));
@@ -304,7 +305,7 @@ final class SubmittedRuns {
     SettingNotes.onNode(own.config()).forEach(SettingNote::log);
     own.corpus().ifPresent(ConfiguredCorpus::log);
     TransferSettings transfer = transfer(own);
-    boolean isShared = Files.exists(directory(search.run()).resolve(RunDirectory.CLUSTER_SEARCH));
+    boolean isShared = Files.exists(RunFile.CLUSTER_SEARCH.in(directory(search.run())));
     SearchParts parts = isShared ? own : own.copying(new FolderCopier(search.weights(), transfer));
     NativeResources natives = new NativeResources(OutOfMemoryEnd.ofThisProcess());
     LoadMeter meter = new LoadMeter();

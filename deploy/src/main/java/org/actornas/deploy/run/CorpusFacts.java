@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Fence;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Split;
@@ -35,7 +36,6 @@ public record CorpusFacts(
     int vocabulary,
     double unigramPerplexity,
     UnknownWords unknownWords) {
-  private static final String FILE = "corpus.json";
 
   static CorpusFacts of(Corpus corpus) {
     return new CorpusFacts(
@@ -70,14 +70,14 @@ public record CorpusFacts(
   /** Writes the file into a run's folder atomically. */
   void write(Fence fence) throws IOException {
     String text = RunFacts.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
-    fence.write(fence.run().resolve(FILE), text.getBytes(StandardCharsets.UTF_8));
+    fence.write(RunFile.CORPUS.in(fence.run()), text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
    * Reads a run's corpus.json. Empty if the search has not started yet, or if it needs no corpus.
    */
   public static Optional<CorpusFacts> read(Path run) throws IOException {
-    Path file = run.resolve(FILE);
+    Path file = RunFile.CORPUS.in(run);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }

@@ -16,6 +16,7 @@ import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellSvg;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.checkpoint.Fence;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
@@ -119,7 +120,7 @@ public final class FinishedRun {
   }
 
   private List<EvaluatedArchitecture> history() throws SearchFailedException {
-    Path file = fence.run().resolve("history.jsonl");
+    Path file = RunFile.HISTORY.in(fence.run());
     try {
       return HistoryFile.read(file, parts.config().space()).lines();
     } catch (IOException e) {
@@ -180,28 +181,28 @@ public final class FinishedRun {
   private Map<String, Path> files(Optional<EvaluatedArchitecture> best) {
     Path run = fence.run();
     Map<String, Path> files = new LinkedHashMap<>();
-    files.put(Summary.CELL_PICTURE, run.resolve("best").resolve("cell.svg"));
-    files.put("architecture", run.resolve("best").resolve("architecture.json"));
-    files.put("epochs", run.resolve("epochs.csv"));
-    files.put("history", run.resolve("history.jsonl"));
-    files.put("TensorBoard", run.resolve("tensorboard"));
+    files.put(Summary.CELL_PICTURE, RunFile.BEST_SVG.in(run));
+    files.put("architecture", RunFile.BEST_ARCHITECTURE.in(run));
+    files.put("epochs", RunFile.EPOCHS.in(run));
+    files.put("history", RunFile.HISTORY.in(run));
+    files.put("TensorBoard", RunFile.CURVES.in(run));
     best.ifPresent(
         architecture ->
             files.put("output of the best", RunStorage.evaluation(run, architecture.step())));
-    files.put("log", run.resolve("logs"));
+    files.put("log", RunFile.LOGS.in(run));
     files.values().removeIf(file -> !Files.exists(file));
     return files;
   }
 
   private void writeBest(Architecture architecture) throws SearchFailedException {
-    Path best = fence.run().resolve("best");
+    Path run = fence.run();
     try {
-      Files.createDirectories(best);
-      write(best.resolve("architecture.json"), parts.config().json(architecture) + "\n");
+      Files.createDirectories(RunFile.BEST.in(run));
+      write(RunFile.BEST_ARCHITECTURE.in(run), parts.config().json(architecture) + "\n");
       if (parts.config().searchesCells()) {
         RecurrentCell cell = parts.config().model().cell(architecture);
-        write(best.resolve("cell.svg"), CellSvg.draw(cell));
-        write(best.resolve("cell.dot"), CellDot.draw(cell));
+        write(RunFile.BEST_SVG.in(run), CellSvg.draw(cell));
+        write(RunFile.BEST_DOT.in(run), CellDot.draw(cell));
       }
     } catch (IOException e) {
       throw new SearchFailedException(

@@ -6,6 +6,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.run.SearchFailedException.Reason;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * process ends; the empty file {@code .lock} stays.
  */
 public final class FolderLock implements AutoCloseable {
-  public static final String FILE = ".lock";
 
   private final FileChannel channel;
 
@@ -36,7 +36,7 @@ public final class FolderLock implements AutoCloseable {
       RunStorage.requireOnlyFiles(folder);
       FileChannel channel =
           FileChannel.open(
-              folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+              RunFile.LOCK.in(folder), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       if (locked(channel) == null) {
         channel.close();
         throw new SearchFailedException(Reason.CONFIGURATION, "another command is using " + folder);
@@ -55,7 +55,7 @@ public final class FolderLock implements AutoCloseable {
    * which would mislead a concurrent caller.
    */
   public static synchronized boolean isTaken(Path folder) {
-    try (FileChannel channel = FileChannel.open(folder.resolve(FILE), StandardOpenOption.READ);
+    try (FileChannel channel = FileChannel.open(RunFile.LOCK.in(folder), StandardOpenOption.READ);
         FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
       return free == null;
     } catch (OverlappingFileLockException e) {

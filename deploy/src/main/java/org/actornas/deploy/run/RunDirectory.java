@@ -14,11 +14,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
-import org.actornas.deploy.config.ConfigSources;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchFailedException.Reason;
@@ -30,15 +29,10 @@ import org.actornas.deploy.terminal.FailureText;
  * @param id the name of the run
  */
 public record RunDirectory(String id, Path path) {
-  /** The whole configuration of the run. */
-  public static final String CONFIG = ConfigSources.RUN_FILE;
-
-  /** The search's state file, present only in cluster runs. */
-  public static final String CLUSTER_SEARCH = "search.json";
 
   /** The files of a run whose search has not started. */
-  private static final Set<String> INITIAL =
-      Set.of(CONFIG, CLUSTER_SEARCH, "logs", FolderLock.FILE);
+  private static final List<RunFile> INITIAL =
+      List.of(RunFile.CONFIG, RunFile.CLUSTER_SEARCH, RunFile.LOGS, RunFile.LOCK);
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
@@ -49,11 +43,16 @@ public record RunDirectory(String id, Path path) {
    */
   private static final int MOST_BYTES = 3_695;
 
-  private static final List<String> FOLDERS =
-      List.of("best", "checkpoints", "leader", "logs", "tensorboard");
+  private static final List<RunFile> FOLDERS =
+      List.of(RunFile.BEST, RunFile.CHECKPOINTS, RunFile.LEADERS, RunFile.LOGS, RunFile.CURVES);
 
-  private static final List<String> FILES =
-      List.of("run.json", "history.jsonl", "epochs.csv", "best/architecture.json", "best/cell.svg");
+  private static final List<RunFile> FILES =
+      List.of(
+          RunFile.FACTS,
+          RunFile.HISTORY,
+          RunFile.EPOCHS,
+          RunFile.BEST_ARCHITECTURE,
+          RunFile.BEST_SVG);
 
   /**
    * Creates the folder and its config.conf.
@@ -125,7 +124,7 @@ public record RunDirectory(String id, Path path) {
             + "# actor-nas %s, seed %d%n%n".formatted(code, seed)
             + config;
     FileChanges changes = FileChanges.unfenced();
-    changes.write(path.resolve(CONFIG), text.getBytes(StandardCharsets.UTF_8));
+    changes.write(RunFile.CONFIG.in(path), text.getBytes(StandardCharsets.UTF_8));
     changes.forceNames(path.toAbsolutePath().resolveSibling(""));
   }
 
@@ -137,7 +136,7 @@ public record RunDirectory(String id, Path path) {
   public static RunDirectory existing(Path directory) throws SearchFailedException {
     Path path = directory.toAbsolutePath().normalize();
     var unused = config(path);
-    if (Files.exists(path.resolve(CLUSTER_SEARCH))) {
+    if (Files.exists(RunFile.CLUSTER_SEARCH.in(path))) {
       throw new SearchFailedException(
           Reason.FILES,
           "%s belongs to a search on a cluster; only a core node can continue it"
@@ -154,7 +153,7 @@ public record RunDirectory(String id, Path path) {
 
   /** The file with the configuration of an existing run. */
   public static Path config(Path run) throws SearchFailedException {
-    Path file = run.resolve(CONFIG);
+    Path file = RunFile.CONFIG.in(run);
     if (!Files.isRegularFile(file)) {
       Path name = run.getFileName(); // null for the root
       Path other = name == null ? run : Path.of("runs").resolve(name);
@@ -163,7 +162,7 @@ public record RunDirectory(String id, Path path) {
           "%s is not the folder of a run: it has no config.conf%s"
               .formatted(
                   run,
-                  Files.isRegularFile(other.resolve(CONFIG))
+                  Files.isRegularFile(RunFile.CONFIG.in(other))
                       ? ". Did you mean %s?".formatted(other)
                       : ""));
     }
@@ -202,9 +201,7 @@ public record RunDirectory(String id, Path path) {
               .formatted(path, facts(path).epochs()));
     }
     for (Path trained :
-        List.of(
-            path.resolve("best").resolve("result.json"),
-            path.resolve("checkpoints").resolve("from-scratch"))) {
+        List.of(RunFile.TRAINING_RESULT.in(path), RunFile.TRAINING_CHECKPOINTS.in(path))) {
       if (Files.exists(trained)) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,
@@ -214,12 +211,11 @@ public record RunDirectory(String id, Path path) {
     }
   }
 
-  private void requireKind(List<String> names, Predicate<Path> isWrong, String problem)
+  private void requireKind(List<RunFile> names, Predicate<Path> isWrong, String problem)
       throws SearchFailedException {
-    for (String name : names) {
-      if (isWrong.test(path.resolve(name))) {
-        throw new SearchFailedException(
-            Reason.FILES, "%s is %s".formatted(path.resolve(name), problem));
+    for (RunFile name : names) {
+      if (isWrong.test(name.in(path))) {
+        throw new SearchFailedException(Reason.FILES, "%s is %s".formatted(name.in(path), problem));
       }
     }
   }
@@ -227,8 +223,7 @@ public record RunDirectory(String id, Path path) {
   /** Deletes the folder if its search has not started. */
   public void discard() {
     try {
-      if (Disk.list(path).stream()
-          .allMatch(file -> INITIAL.contains(file.getFileName().toString()))) {
+      if (INITIAL.stream().map(file -> file.in(path)).toList().containsAll(Disk.list(path))) {
         Disk.deleteAll(path);
       }
     } catch (IOException e) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.FileChanges;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.UnknownWords;
 
 /**
@@ -50,7 +51,6 @@ public record RunFacts(
   /** The version of the format that this program writes and reads. */
   static final int VERSION = 1;
 
-  private static final String FILE = "run.json";
   private static final String UNKNOWN_WORDS = "unknown_words";
   static final JsonMapper JSON =
       JsonMapper.builder()
@@ -82,16 +82,16 @@ public record RunFacts(
   /** Writes the file, unless another leader has taken over the run. */
   void write(Path directory, FileChanges changes) throws IOException {
     String text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
-    changes.write(directory.resolve(FILE), text.getBytes(StandardCharsets.UTF_8));
+    changes.write(RunFile.FACTS.in(directory), text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Deletes the file, because the search is resumed. */
   static void delete(Fence fence) throws IOException {
-    fence.delete(fence.run().resolve(FILE));
+    fence.delete(RunFile.FACTS.in(fence.run()));
   }
 
   public static boolean exist(Path directory) {
-    return Files.isRegularFile(directory.resolve(FILE));
+    return Files.isRegularFile(RunFile.FACTS.in(directory));
   }
 
   /**
@@ -100,7 +100,7 @@ public record RunFacts(
    * @throws DamagedFileException if the file has a different version, or lacks a key
    */
   public static RunFacts read(Path directory) throws IOException {
-    Path file = directory.resolve(FILE);
+    Path file = RunFile.FACTS.in(directory);
     try {
       JsonNode json = JSON.readTree(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
       if (json.path("corpus") instanceof ObjectNode corpus && !corpus.has(UNKNOWN_WORDS)) {

@@ -15,6 +15,7 @@ import org.actornas.analysis.drawing.CellImage;
 import org.actornas.buffer.MemoryBuffer;
 import org.actornas.buffer.state.BufferState;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.controller.RunRecorder;
@@ -108,7 +109,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
             storage,
             saved.map(SavedSearch::withoutWeights),
             parts.config().evaluation().isByProgram()
-                ? HistoryFile.read(run.resolve("history.jsonl"), parts.config().space()).lines()
+                ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of(),
             saved.isPresent() ? saved.map(SavedSearch::policy) : WarmStart.policy(parts.config()),
             saved.isPresent() ? saved.get().buffer() : WarmStart.buffer(parts.config()),

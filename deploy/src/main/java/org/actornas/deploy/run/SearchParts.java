@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.EntropyUse;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.HistoryFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.LeaseDesk;
@@ -304,10 +304,10 @@ public final class SearchParts {
     Program program =
         new Program(
             SearchProgram.settings(config, device),
-            folder.resolve(RunStorage.EVALUATIONS),
+            RunFile.EVALUATIONS.in(folder),
             environment,
             progress::incrementAndGet);
-    if (copier.isEmpty() && Files.notExists(folder.resolve(RunDirectory.CLUSTER_SEARCH))) {
+    if (copier.isEmpty() && Files.notExists(RunFile.CLUSTER_SEARCH.in(folder))) {
       return new CheckedProgram(program, this::succeeded, programWorks, System::nanoTime);
     }
     return copier.isEmpty()
@@ -324,7 +324,7 @@ public final class SearchParts {
   private Optional<String> succeeded() {
     try {
       List<EvaluatedArchitecture> history =
-          HistoryFile.read(folder.resolve("history.jsonl"), config.space()).lines();
+          HistoryFile.read(RunFile.HISTORY.in(folder), config.space()).lines();
       return EvaluatedArchitecture.best(history, 1).stream()
           .findFirst()
           .map(line -> config.json(line.architecture()));

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
-import org.actornas.controller.recorder.RunStorage;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
@@ -197,7 +197,7 @@ public final class StartFolder {
           .forEach(folders::add);
     }
     try {
-      folders.addAll(Disk.list(run.resolve(RunStorage.EVALUATIONS)));
+      folders.addAll(Disk.list(RunFile.EVALUATIONS.in(run)));
     } catch (IOException e) {
       // no evaluation has begun
     }

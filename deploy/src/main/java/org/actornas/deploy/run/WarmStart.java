@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.PolicyFile;
@@ -39,7 +40,6 @@ import org.slf4j.LoggerFactory;
  * fit}, of any search that used the same evaluation program.
  */
 public final class WarmStart {
-  private static final String HISTORY = "history.jsonl";
 
   /** The largest number of updates in which a policy network learns from earlier results. */
   private static final int MOST_UPDATES = 500;
@@ -112,7 +112,7 @@ public final class WarmStart {
       throw new IOException("that search had another search space");
     }
     if (hasPopulation || !isSame) {
-      History history = history(earlier.resolve(HISTORY), Optional.of(before.space()), config);
+      History history = history(RunFile.HISTORY.in(earlier), Optional.of(before.space()), config);
       requireSameRewards(earlier, before, config);
       return Optional.of(history);
     }
@@ -134,7 +134,7 @@ public final class WarmStart {
   private static Optional<SearchSpace> spaceBeside(Path history) {
     try {
       Path file = history.toRealPath();
-      return file.endsWith(HISTORY)
+      return file.endsWith(RunFile.HISTORY.fileName())
           ? Optional.of(settings(file.resolveSibling("")).space())
           : Optional.empty();
     } catch (IOException e) {
@@ -257,7 +257,7 @@ public final class WarmStart {
 
   private static SearchConfig settings(Path run) throws IOException {
     try {
-      return new ConfigSources().run(run.resolve(RunDirectory.CONFIG)).resolve().settings();
+      return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings();
     } catch (InvalidConfigException e) {
       throw new IOException("expected the folder of a search: " + e.getMessage(), e);
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Quality;
@@ -31,7 +32,7 @@ public record TrainingSummary(
     lines.add(number("validation", NumberText.perplexity(result.validPerplexity())));
     lines.add(number("test", NumberText.perplexity(result.testPerplexity())));
     lines.add(number("epochs", Integer.toString(result.epochs())) + ended());
-    lines.add("  files                " + run.resolve("best"));
+    lines.add("  files                " + RunFile.BEST.in(run));
     lines.addAll(probe.wrapped(doubts()));
     return lines;
   }

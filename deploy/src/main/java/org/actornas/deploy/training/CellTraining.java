@@ -15,6 +15,7 @@ import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellSvg;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.RunningClock;
 import org.actornas.controller.recorder.EventFile;
 import org.actornas.protocol.log.LogEvent;
@@ -59,11 +60,6 @@ public final class CellTraining {
     this.stopRequested = stopRequested;
   }
 
-  /** The folder of the checkpoints of a training run. */
-  public static Path checkpoints(Path directory) {
-    return directory.resolve("checkpoints").resolve("from-scratch");
-  }
-
   /**
    * Trains to the end, or until a stop is requested.
    *
@@ -75,7 +71,7 @@ public final class CellTraining {
    */
   public Optional<TrainedCell> run() throws IOException {
     TrainingCheckpoints checkpoints =
-        new TrainingCheckpoints(checkpoints(plan.directory()), plan.identity());
+        new TrainingCheckpoints(RunFile.TRAINING_CHECKPOINTS.in(plan.directory()), plan.identity());
     // load the checkpoint first, so that nothing is written if loading fails
     Optional<Restored<Checkpoint>> restored = checkpoints.load();
     ScratchSettings settings = plan.config().scratch();
@@ -87,7 +83,7 @@ public final class CellTraining {
                 plan.corpus(),
                 plan.config().session(plan.config().workers().device(0)),
                 new RunningClock(System::nanoTime, MAX_STEP));
-        EventFile curves = curves(plan.directory().resolve("tensorboard"))) {
+        EventFile curves = curves(RunFile.CURVES.in(plan.directory()))) {
       LogEvent.TRAINING_STARTED.log(
           LOG,
           plan.cell().toString(),
@@ -149,10 +145,10 @@ public final class CellTraining {
   }
 
   private void export(TrainedCell trained) throws IOException {
-    Path best = plan.directory().resolve("best");
+    Path best = RunFile.BEST.in(plan.directory());
     Files.createDirectories(best);
-    Files.writeString(best.resolve("cell.svg"), CellSvg.draw(plan.cell()));
-    Files.writeString(best.resolve("cell.dot"), CellDot.draw(plan.cell()));
+    Files.writeString(RunFile.BEST_SVG.in(plan.directory()), CellSvg.draw(plan.cell()));
+    Files.writeString(RunFile.BEST_DOT.in(plan.directory()), CellDot.draw(plan.cell()));
     // write this folder last, because result.json marks the export as complete
     BestCellFolder.write(best, trained, plan.corpus().vocabulary());
   }

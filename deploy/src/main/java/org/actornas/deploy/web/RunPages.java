@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellSvg;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.evidence.RecordedRun;
 import org.actornas.deploy.evidence.RunRecord;
 import org.actornas.deploy.evidence.RunsFolder;
@@ -159,7 +160,7 @@ public final class RunPages extends AllDirectives {
       return LogView.read(nodeLogs, "", parameters);
     }
     Path run = run(name).folder();
-    Path own = run.resolve("logs");
+    Path own = RunFile.LOGS.in(run);
     return Files.isDirectory(own, NOFOLLOW_LINKS)
         ? LogView.read(own, "", parameters)
         : LogView.read(nodeLogs, String.valueOf(run.getFileName()), parameters);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.run.CorpusFacts;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.RunFacts;
@@ -94,7 +95,7 @@ class ResumeOptionTest {
 
   @Test
   void a_folder_without_a_run_is_rejected_and_not_written() throws IOException {
-    Path lock = run.resolve(FolderLock.FILE);
+    Path lock = RunFile.LOCK.in(run);
     Files.delete(run.resolve("config.conf"));
     Files.deleteIfExists(lock);
 

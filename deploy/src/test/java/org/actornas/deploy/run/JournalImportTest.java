@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Extent;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.JournalRun;
@@ -46,7 +47,7 @@ class JournalImportTest {
   }
 
   private static SearchParts parts(Path run, String... assignments) throws Exception {
-    ConfigSources sources = new ConfigSources().run(run.resolve(RunDirectory.CONFIG));
+    ConfigSources sources = new ConfigSources().run(RunFile.CONFIG.in(run));
     List.of(assignments).forEach(sources::assignment);
     SearchConfig config = sources.resolve().settings();
     return new SearchParts(config, run, ConfiguredCorpus.loadForSearch(config));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch;
 
 /**
@@ -90,7 +91,7 @@ public record StoredRuns(Path folder) {
   /** Finds every config.conf in a folder. */
   public static List<Path> configurations(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(file -> file.endsWith(RunDirectory.CONFIG)).sorted().toList();
+      return files.filter(file -> file.endsWith(RunFile.CONFIG.fileName())).sorted().toList();
     }
   }
 

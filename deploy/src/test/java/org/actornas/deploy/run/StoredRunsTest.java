@@ -20,6 +20,7 @@ import org.actornas.api.Decision;
 import org.actornas.api.Evaluation;
 import org.actornas.api.Search;
 import org.actornas.api.SearchBuilder;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.client.ClusterClient;
@@ -280,7 +281,7 @@ class StoredRunsTest {
    * score.sh} must not change, and a test cannot choose the working folder of its own process.
    */
   private static void supplyProgram(Path run, StoredSearch search) throws IOException {
-    if (!Files.readString(run.resolve(RunDirectory.CONFIG)).contains("score.sh")) {
+    if (!Files.readString(RunFile.CONFIG.in(run)).contains("score.sh")) {
       return;
     }
     for (int step = 0; step < search.lines(); step++) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.FileChanges;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.ArchitectureJson;
 import org.actornas.worker.corpus.Vocabulary;
 import org.actornas.worker.scratch.TrainedCell;
@@ -18,7 +19,7 @@ import org.actornas.worker.scratch.TrainedCell;
  * perplexity from these files. The vocabulary has one word per line, ordered by token id.
  */
 public final class BestCellFolder {
-  private static final String RESULT = TrainingResult.FILE;
+  private static final String RESULT = RunFile.TRAINING_RESULT.fileName();
   private static final JsonMapper MAPPER = new JsonMapper();
 
   private BestCellFolder() {}
@@ -34,7 +35,7 @@ public final class BestCellFolder {
     Files.createDirectories(folder);
     Files.deleteIfExists(folder.resolve(RESULT));
     Files.writeString(
-        folder.resolve("architecture.json"),
+        folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
         new ArchitectureJson(trained.shape().cell(), trained.shape().sizes().nodeForm()).text());
     Files.writeString(
         folder.resolve("vocabulary.txt"), String.join("\n", vocabulary.words()) + "\n");

@@ -29,8 +29,6 @@ public record TrainingResult(
     String quality,
     @Nullable UnknownWords unknownWords,
     @Nullable Long parameters) {
-  public static final String FILE = "result.json";
-
   public static TrainingResult of(TrainedCell trained) {
     TrainedCell.Scores scores = trained.scores();
     return new TrainingResult(

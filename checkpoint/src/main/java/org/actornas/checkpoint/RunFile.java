@@ -1,0 +1,50 @@
+package org.actornas.checkpoint;
+
+import java.nio.file.Path;
+
+/** The files and folders of a run. docs/files.md describes their content. */
+public enum RunFile {
+  CONFIG("config.conf"),
+  CORPUS("corpus.json"),
+  FACTS("run.json"),
+  HISTORY("history.jsonl"),
+  EPOCHS("epochs.csv"),
+  CURVES("tensorboard"),
+  LOGS("logs"),
+  /** The working folders of the programs that evaluate architectures. */
+  EVALUATIONS("evaluations"),
+  /** The state of the search in the queue. Only the runs of a cluster have it. */
+  CLUSTER_SEARCH("search.json"),
+  LOCK(".lock"),
+  LEADERS("leader"),
+  CHECKPOINTS("checkpoints"),
+  POLICY(CHECKPOINTS + "/policy.json"),
+  TRAINING_CHECKPOINTS(CHECKPOINTS + "/from-scratch"),
+  BEST("best"),
+  BEST_ARCHITECTURE(BEST + "/architecture.json"),
+  BEST_SVG(BEST + "/cell.svg"),
+  BEST_DOT(BEST + "/cell.dot"),
+  TRAINING_RESULT(BEST + "/result.json");
+
+  private final String path;
+
+  RunFile(String path) {
+    this.path = path;
+  }
+
+  /** The path in the folder of a run. */
+  public Path in(Path run) {
+    return run.resolve(path);
+  }
+
+  /** The last part of the path. */
+  public String fileName() {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  /** The path relative to the folder of a run. */
+  @Override
+  public String toString() {
+    return path;
+  }
+}
