@@ -14,9 +14,11 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +26,6 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.actornas.controller.Controller;
 import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.SearchEnd;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.FinishedRun;
 import org.actornas.deploy.run.RemainingTime;
@@ -42,7 +43,7 @@ import org.actornas.protocol.transfer.WeightsServer;
  * Leads a search on this node: opens its files, starts its actors, offers the search to worker
  * nodes, and writes its final files. The actor blocks on disk I/O, so it needs a dispatcher for
  * blocking calls. If the search cannot continue, the actor fails with the reason, and the host
- * starts another leader later.
+ * starts another leader later. {@link SearchLeaderCore} holds the leader's state.
  */
 final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
@@ -88,6 +89,9 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   /** The search's final files have been written. */
   record Ended(ActorRef<Command> leader, SearchStage stage, String message) implements News {}
 
+  private record Running(
+      SubmittedRuns.Ready ready, ActorRef<ControllerProtocol> controller, Duration preparing) {}
+
   /** How long shutdown waits for the final checkpoint. */
   private static final Duration SAVING_LIMIT = Duration.ofSeconds(20);
 
@@ -99,14 +103,9 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   private final long started;
   private final Instant began = Instant.now();
   private final Cancellable handOver;
-  private Optional<SubmittedRuns.Ready> ready = Optional.empty();
-  private Optional<ActorRef<ControllerProtocol>> controller = Optional.empty();
-  private Optional<WeightsServer> server = Optional.empty();
-  private Optional<Controller.Ended> ended = Optional.empty();
-  private Optional<Finish> finish = Optional.empty();
-  private Optional<ActorRef<Done>> handedOver = Optional.empty();
-  private Duration preparing = Duration.ZERO;
-  private boolean saved;
+  private final SearchLeaderCore core = new SearchLeaderCore();
+  private final List<Closeable> toClose = new ArrayList<>();
+  private Optional<Running> running = Optional.empty();
 
   private SearchLeader(
       ActorContext<Command> context,
@@ -151,10 +150,10 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Open.class, message -> onOpen())
-        .onMessage(Forward.class, this::onForward)
-        .onMessage(HandOver.class, this::onHandOver)
+        .onMessage(Forward.class, forward -> act(core.onForward(forward.message())))
+        .onMessage(HandOver.class, request -> act(core.onHandOver(request)))
         .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
-        .onMessage(Finish.class, this::onFinish)
+        .onMessage(Finish.class, finish -> act(core.onNodesLeft(finish.devices())))
         .onSignal(ChildFailed.class, SearchLeader::onChildFailed)
         .onSignal(Terminated.class, SearchLeader::onChildEnded)
         .onSignal(PostStop.class, signal -> onPostStop())
@@ -163,23 +162,19 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
   private Behavior<Command> onOpen() throws SearchFailedException, IOException {
     SubmittedRuns.Ready opened = searches.open(search.run(), search.config());
-    ready = Optional.of(opened);
-    SearchCore core =
+    toClose.add(() -> background.close(opened.resources().natives()));
+    SearchCore actors =
         SearchCore.start(
             getContext(),
             opened.parts(),
             opened.resources(),
             getContext().messageAdapter(Controller.News.class, NewsArrived::new));
-    controller = Optional.of(core.controller());
-    preparing = Duration.ofNanos(nanoTime.getAsLong() - started);
-    if (search.stage() == SearchStage.PAUSED) {
-      core.controller().tell(new ControllerProtocol.PauseSearch());
-    }
-    if (!search.stop().isEmpty()) {
-      core.controller().tell(new ControllerProtocol.StopSearch(search.stop()));
-    }
-    WeightsServer weights = searches.serve(getContext().getSystem(), core.store(), opened.parts());
-    server = Optional.of(weights);
+    Duration preparing = Duration.ofNanos(nanoTime.getAsLong() - started);
+    running = Optional.of(new Running(opened, actors.controller(), preparing));
+    act(core.onOpened(search));
+    WeightsServer weights =
+        searches.serve(getContext().getSystem(), actors.store(), opened.parts());
+    toClose.add(weights::close);
     host.tell(
         new Offered(
             getContext().getSelf(),
@@ -187,17 +182,12 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                 // the controller's reference serves as the session id, since it changes on every
                 // resume
                 ActorRefResolver.get(getContext().getSystem())
-                    .toSerializationFormat(core.controller()),
+                    .toSerializationFormat(actors.controller()),
                 search.run(),
                 opened.config(),
-                core.controller(),
+                actors.controller(),
                 weights.address()),
             RemainingTime.of(opened.parts())));
-    return this;
-  }
-
-  private Behavior<Command> onForward(Forward command) {
-    controller.ifPresent(to -> to.tell(command.message()));
     return this;
   }
 
@@ -205,51 +195,40 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
     if (news instanceof Controller.EpochFinished finished) {
       host.tell(new Advanced(getContext().getSelf(), finished.took()));
     } else if (news instanceof Controller.Ended end) {
-      ended = Optional.of(end);
+      core.onOver(end);
       host.tell(new Over(getContext().getSelf()));
     } else if (news instanceof Controller.Saved) {
-      saved = true;
-      writeIfComplete();
+      act(core.onSaved());
     } else if (news instanceof Controller.Paused paused) {
       host.tell(new Paused(getContext().getSelf(), paused.standing()));
-      handedOver.ifPresent(node -> node.tell(Done.getInstance()));
+      act(core.onPaused());
     }
     return this;
   }
 
-  private Behavior<Command> onHandOver(HandOver command) {
-    if (controller.isPresent() && ended.isEmpty()) {
-      handedOver = Optional.of(command.replyTo());
-      controller.get().tell(new ControllerProtocol.PauseSearch());
-    } else {
-      command.replyTo().tell(Done.getInstance());
+  private Behavior<Command> act(List<SearchLeaderCore.Action> actions)
+      throws SearchFailedException {
+    for (SearchLeaderCore.Action action : actions) {
+      if (action instanceof SearchLeaderCore.TellController tell) {
+        running.orElseThrow().controller().tell(tell.message());
+      } else if (action instanceof SearchLeaderCore.Confirm confirm) {
+        confirm.request().replyTo().tell(Done.getInstance());
+      } else if (action instanceof SearchLeaderCore.WriteFiles files) {
+        write(running.orElseThrow(), files.end(), files.devices());
+      } else if (action instanceof SearchLeaderCore.ReportFailure failure) {
+        host.tell(new Ended(getContext().getSelf(), SearchStage.FAILED, failure.reason()));
+      }
     }
     return this;
   }
 
-  private Behavior<Command> onFinish(Finish command) throws SearchFailedException {
-    finish = Optional.of(command);
-    writeIfComplete();
-    return this;
-  }
-
-  private void writeIfComplete() throws SearchFailedException {
-    if (!saved || ended.isEmpty() || finish.isEmpty() || ready.isEmpty()) {
-      return;
-    }
-    Controller.Ended end = ended.get();
-    if (end.how() instanceof SearchEnd.Failed failed) {
-      host.tell(new Ended(getContext().getSelf(), SearchStage.FAILED, failed.reason()));
-      return;
-    }
-    Finish nodes = finish.get();
+  private void write(Running led, Controller.Ended end, List<String> devices)
+      throws SearchFailedException {
+    SubmittedRuns.Ready ready = led.ready();
     FinishedRun run =
         new FinishedRun(
-            search.run(),
-            searches.code(),
-            ready.get().resources().storage().fence(),
-            ready.get().parts());
-    Summary summary = run.write(end, began, preparing, nodes.devices().size(), nodes.devices());
+            search.run(), searches.code(), ready.resources().storage().fence(), ready.parts());
+    Summary summary = run.write(end, began, led.preparing(), devices.size(), devices);
     host.tell(
         new Ended(
             getContext().getSelf(),
@@ -298,9 +277,8 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
   private Behavior<Command> onPostStop() throws IOException {
     handOver.cancel();
-    ready.ifPresent(search -> background.close(search.resources().natives()));
-    if (server.isPresent()) {
-      server.get().close();
+    for (Closeable resource : toClose) {
+      resource.close();
     }
     return this;
   }
