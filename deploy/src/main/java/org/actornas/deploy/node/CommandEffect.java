@@ -22,7 +22,7 @@ record CommandEffect(
     return new CommandEffect(Optional.of(next), forward, new Answered(true, text));
   }
 
-  private static CommandEffect unchanged(boolean done, String text) {
+  static CommandEffect unchanged(boolean done, String text) {
     return new CommandEffect(Optional.empty(), Optional.empty(), new Answered(done, text));
   }
 

@@ -1,30 +1,51 @@
 package org.actornas.deploy.node;
 
-import akka.actor.typed.ActorRef;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.actornas.deploy.node.HostedSearch.Hosting;
+import org.actornas.deploy.run.RemainingTime;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 
-/** An open search on the cluster, with its persisted state and its current leader, if any. */
+/**
+ * An open search on the cluster, with its persisted state and what the host does with it.
+ *
+ * <pre>
+ * Queued -> Reading -> Working -> Ending
+ * Reading, Working -> Queued                       the search is preempted
+ * Reading, Working, Ending -> Waiting -> Queued    it fails, and the delay passes
+ * </pre>
+ */
 final class LedSearch {
   private static final String NO_WORKERS =
       "it waits for a worker node; nas node --config conf/worker.conf starts one";
 
-  private final Clock clock;
-  private final LongSupplier nanoTime;
+  private sealed interface State {}
+
+  private record Queued() implements State {}
+
+  private record Reading() implements State {}
+
+  /** The controller has run since the monotonic time {@code begun}. */
+  private record Working(NodeProtocol.Assigned work, RemainingTime remaining, long begun)
+      implements State {
+    Duration age(long nanos) {
+      return Duration.ofNanos(nanos - begun);
+    }
+  }
+
+  private record Ending() implements State {}
+
+  private record Waiting() implements State {}
+
   private final Retries retries = new Retries();
   private HostedSearch saved;
-  private Optional<ActorRef<SearchLeader.Command>> leader = Optional.empty();
-  private Optional<SearchLeader.Offered> offered = Optional.empty();
+  private State state = new Queued();
 
   /**
    * The progress of the search when it was last paused. Users see it while the search has no
@@ -32,20 +53,8 @@ final class LedSearch {
    */
   private Optional<Standing> paused = Optional.empty();
 
-  private boolean isEnding;
-  private boolean isWaiting;
-
-  /** The monotonic time at which the controller started. */
-  private long begun;
-
-  /**
-   * @param clock measures the time since submission
-   * @param nanoTime a monotonic clock
-   */
-  LedSearch(HostedSearch saved, Clock clock, LongSupplier nanoTime) {
+  LedSearch(HostedSearch saved) {
     this.saved = saved;
-    this.clock = clock;
-    this.nanoTime = nanoTime;
   }
 
   HostedSearch saved() {
@@ -63,24 +72,24 @@ final class LedSearch {
 
   // ---- the leader
 
-  Optional<ActorRef<SearchLeader.Command>> leader() {
-    return leader;
+  boolean hasLeader() {
+    return !(state instanceof Queued || state instanceof Waiting);
   }
 
-  void onLed(ActorRef<SearchLeader.Command> by) {
-    leader = Optional.of(by);
-    isWaiting = false;
+  void onLed() {
+    state = new Reading();
   }
 
-  void onOffered(SearchLeader.Offered offer) {
-    offered = Optional.of(offer);
+  void onOffered(NodeProtocol.Assigned work, RemainingTime remaining, long nanos) {
+    state = new Working(work, remaining, nanos);
     paused = Optional.empty();
-    begun = nanoTime.getAsLong();
   }
 
-  void onEpoch(Duration took) {
+  void onEpoch(Duration took, long nanos) {
     retries.clear();
-    offered.ifPresent(offer -> offer.remaining().epochEnded(took, sinceBegun()));
+    if (state instanceof Working working) {
+      working.remaining().epochEnded(took, working.age(nanos));
+    }
   }
 
   void onPaused(Standing standing) {
@@ -89,56 +98,54 @@ final class LedSearch {
 
   /** Withdraws the ended search from all nodes. Its final state is not saved yet. */
   void onOver() {
-    isEnding = true;
-    offered = Optional.empty();
+    state = new Ending();
   }
 
   /** Removes the leader from the search. */
   void onReleased() {
-    leader = Optional.empty();
-    offered = Optional.empty();
-    isEnding = false;
+    state = new Queued();
   }
 
   /** Removes a leader that has failed. Returns the delay until the next attempt. */
   Duration onBroken(String reason) {
-    onReleased();
-    isWaiting = true;
+    state = new Waiting();
     paused = Optional.empty(); // the progress recorded at the last pause may be stale
     return retries.after(reason);
   }
 
   /** Ends the delay after a failure, so that the search can get a leader again. */
   void onRetry() {
-    isWaiting = false;
+    if (state instanceof Waiting) {
+      state = new Queued();
+    }
   }
 
   boolean needsLeader() {
-    return leader.isEmpty() && !isWaiting;
+    return state instanceof Queued;
   }
 
   boolean isEnding() {
-    return isEnding;
+    return state instanceof Ending;
   }
 
   /** The message that assigns the search to a node; empty while the search has no controller. */
   Optional<NodeProtocol.Assigned> work() {
-    return offered.map(SearchLeader.Offered::search);
+    return state instanceof Working working ? Optional.of(working.work()) : Optional.empty();
   }
 
   // ---- what users see
 
   Hosting hosting() {
-    if (isEnding) {
+    if (state instanceof Ending) {
       return Hosting.ENDING;
     }
-    if (offered.isPresent()) {
+    if (state instanceof Working) {
       return Hosting.WORKING;
     }
-    if (isWaiting) {
+    if (state instanceof Waiting) {
       return Hosting.WAITING;
     }
-    return leader.isPresent() ? Hosting.READING : Hosting.QUEUED;
+    return state instanceof Reading ? Hosting.READING : Hosting.QUEUED;
   }
 
   /**
@@ -146,8 +153,10 @@ final class LedSearch {
    *
    * @param controller the answer of the controller; empty if there was none
    * @param nodes the nodes that offer devices
+   * @param nanos the monotonic time
    */
-  SearchStatus status(Optional<ControllerProtocol.Status> controller, WorkerNodes nodes) {
+  SearchStatus status(
+      Optional<ControllerProtocol.Status> controller, WorkerNodes nodes, Instant now, long nanos) {
     SearchStage stage = saved.shown(hosting());
     String message = saved.statusText(hosting(), retries.trouble());
     boolean isLed = stage == SearchStage.STARTING || stage == SearchStage.RUNNING;
@@ -158,9 +167,9 @@ final class LedSearch {
         saved.weight(),
         message.isEmpty() && isLed ? waiting(nodes) : message,
         controller.or(this::last),
-        elapsedSeconds(),
+        elapsedSeconds(now),
         stage == SearchStage.RUNNING
-            ? controller.map(status -> remainingSeconds(status, nodes)).orElse(Double.NaN)
+            ? controller.map(status -> remainingSeconds(status, nodes, nanos)).orElse(Double.NaN)
             : Double.NaN);
   }
 
@@ -170,7 +179,7 @@ final class LedSearch {
    */
   private Optional<ControllerProtocol.Status> last() {
     return paused
-        .filter(standing -> offered.isEmpty())
+        .filter(standing -> work().isEmpty())
         .map(
             standing ->
                 new ControllerProtocol.Status(standing, List.of(), "", 0, Double.NaN, false));
@@ -187,25 +196,16 @@ final class LedSearch {
    * The time since the submission. It is never negative, even if the clocks of the core nodes
    * differ.
    */
-  private double elapsedSeconds() {
-    return Math.max(
-        0, Duration.between(Instant.parse(saved.accepted()), clock.instant()).toSeconds());
+  private double elapsedSeconds(Instant now) {
+    return Math.max(0, Duration.between(Instant.parse(saved.accepted()), now).toSeconds());
   }
 
-  private double remainingSeconds(ControllerProtocol.Status status, WorkerNodes nodes) {
-    if (offered.isEmpty()) {
+  private double remainingSeconds(ControllerProtocol.Status status, WorkerNodes nodes, long nanos) {
+    if (!(state instanceof Working working)) {
       return Double.NaN;
     }
-    Duration estimate =
-        offered
-            .get()
-            .remaining()
-            .estimate(
-                status.standing(), sinceBegun(), nodes.tokens(offered.get().search().session()));
+    long tokens = nodes.tokens(working.work().session());
+    Duration estimate = working.remaining().estimate(status.standing(), working.age(nanos), tokens);
     return estimate == null ? Double.NaN : estimate.toSeconds();
-  }
-
-  private Duration sinceBegun() {
-    return Duration.ofNanos(nanoTime.getAsLong() - begun);
   }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -30,7 +31,6 @@ import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
-import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 
 /**
@@ -38,7 +38,7 @@ import org.actornas.protocol.log.LogEvent;
  * accepts searches, starts a {@link SearchLeader} for each search whose turn it is, and divides the
  * worker nodes among these searches. It saves the effect of a user's command to disk before it
  * answers, so the actor needs a dispatcher for blocking calls. After a failure the host restarts
- * from {@link SearchBook}.
+ * from {@link SearchBook}. {@link SearchHostCore} decides when leaders start and stop.
  */
 final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   static final String NAME = "search-host";
@@ -85,13 +85,12 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private final WorkerNodes nodes;
   private final SearchBook book;
   private final SearchQueue searches;
-  private long leaders;
+  private final SearchHostCore core;
 
-  /**
-   * The number of leader actors still alive. Until it terminates, each leader occupies a port for
-   * weight transfers.
-   */
-  private int live;
+  /** The leaders that the host has not stopped, by the name of their search. */
+  private final Map<String, ActorRef<SearchLeader.Command>> leaders = new HashMap<>();
+
+  private long spawned;
 
   private SearchHost(
       ActorContext<Command> context, TimerScheduler<Command> timers, Partners partners)
@@ -104,16 +103,14 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     this.nodes = new WorkerNodes(partners.cluster(), partners.nanoTime());
     try {
       this.book = SearchBook.open(partners.searches().runs());
-      this.searches =
-          new SearchQueue(
-              partners.atOnce(),
-              search -> new LedSearch(search, partners.clock(), partners.nanoTime()));
+      this.searches = new SearchQueue(partners.atOnce());
       book.searches().forEach(searches::add);
     } catch (IOException e) {
       LogEvent.RUNS_UNUSABLE.log(context.getLog(), partners.searches().runs(), FailureText.of(e));
       throw e;
     }
-    leadNext();
+    this.core = new SearchHostCore(searches, context::getLog);
+    act();
   }
 
   /**
@@ -189,10 +186,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
                 submit.config())
             .withWeight(submit.weight());
     if (saved(accepted, submit.replyTo())) {
-      searches.add(accepted);
-      LogEvent.SEARCH_ACCEPTED.log(getContext().getLog(), begun.run());
+      core.onAccepted(accepted);
       submit.replyTo().tell(new Answered(true, begun.run()));
-      leadNext();
+      act();
     } else {
       partners.searches().discard(begun.run());
     }
@@ -202,25 +198,13 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   // ---- users
 
   private void onCommand(HostProtocol.SearchCommand command) throws IOException {
-    Optional<LedSearch> named = searches.search(command.run());
-    if (named.isEmpty()) {
-      command.replyTo().tell(new Answered(false, searches.missing(command.run())));
-      return;
-    }
-    LedSearch search = named.get();
-    boolean hasBegun = RunStorage.exists(partners.searches().directory(search.run()));
-    CommandEffect effect = CommandEffect.of(command, search.saved(), search.hosting(), hasBegun);
+    CommandEffect effect =
+        core.effectOf(command, run -> RunStorage.exists(partners.searches().directory(run)));
     if (effect.search().isEmpty()) {
       command.replyTo().tell(effect.answer());
     } else if (saved(effect.search().get(), command.replyTo())) {
-      search.onSaved(effect.search().get());
-      if (search.leader().isPresent() && effect.forward().isPresent()) {
-        search.leader().get().tell(new SearchLeader.Forward(effect.forward().get()));
-      }
-      if (!search.saved().stage().isOpen()) {
-        close(search);
-      }
-      leadNext();
+      core.onSaved(effect.search().get(), effect.forward());
+      act();
       command.replyTo().tell(effect.answer());
     }
   }
@@ -240,15 +224,6 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
           new Answered(
               false, "nothing was changed, because it cannot be saved: " + e.getMessage()));
       return false;
-    }
-  }
-
-  /** Checks that no other node has become the host. */
-  private void requireHost() throws FencedOffException {
-    try {
-      book.require();
-    } catch (FencedOffException e) {
-      throw overtaken(e);
     }
   }
 
@@ -287,155 +262,134 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   }
 
   private Behavior<Command> onStatusArrived(StatusArrived arrived) {
-    arrived
-        .replyTo()
-        .tell(new Overview(searches.status(arrived.running(), nodes), nodes.statuses()));
+    List<HostProtocol.SearchStatus> statuses =
+        searches.status(
+            arrived.running(), nodes, partners.clock().instant(), partners.nanoTime().getAsLong());
+    arrived.replyTo().tell(new Overview(statuses, nodes.statuses()));
     return this;
   }
 
-  // ---- the searches
+  // ---- leaders
 
-  /**
-   * Starts leaders for the searches whose turn it is. Preempts running searches that are further
-   * back in the queue.
-   */
-  private void leadNext() throws FencedOffException {
-    searches.displaced().forEach(this::release);
-    for (LedSearch search : searches.next(live)) {
-      lead(search);
-    }
-    searches.divide(nodes);
-  }
-
-  private void lead(LedSearch search) throws FencedOffException {
-    requireHost();
-    ActorRef<SearchLeader.Command> leader =
-        getContext()
-            .spawn(
-                SearchLeader.create(
-                    search.saved(),
-                    partners.searches(),
-                    getContext().messageAdapter(SearchLeader.News.class, NewsArrived::new),
-                    partners.nanoTime()),
-                "search-" + ++leaders,
-                DispatcherSelector.blocking());
-    leader.tell(new SearchLeader.Open());
-    getContext().watch(leader);
-    search.onLed(leader);
-    live++;
-  }
-
-  /** Asks the leader of a search to save the search. The host then stops the leader. */
-  private void release(LedSearch search) {
-    search
-        .leader()
-        .ifPresent(
-            leader ->
-                getContext()
-                    .ask(
-                        Done.class,
-                        leader,
-                        RELEASE_PATIENCE,
-                        SearchLeader.HandOver::new,
-                        (done, failure) -> new Released(leader)));
-  }
-
-  private Behavior<Command> onReleased(Released released) throws FencedOffException {
-    Optional<LedSearch> led = searches.ledBy(released.leader());
-    if (led.isPresent() && searches.displaced().contains(led.get())) {
-      letGo(led.get());
-      LogEvent.SEARCH_QUEUED.log(getContext().getLog(), led.get().run());
-      leadNext();
-    } else if (led.isPresent() && led.get().saved().stage() == SearchStage.RUNNING) {
-      // no other search needs the slot any more, so this search continues
-      released.leader().tell(new SearchLeader.Forward(new ControllerProtocol.ContinueSearch()));
-    }
-    return this;
+  /** Returns the search that an actor leads; empty if the actor no longer leads one. */
+  private Optional<LedSearch> ledBy(ActorRef<?> leader) {
+    return searches.open().stream()
+        .filter(search -> search.hasLeader() && leader.equals(leaders.get(search.run())))
+        .findAny();
   }
 
   private Behavior<Command> onNews(SearchLeader.News news) throws IOException {
-    Optional<LedSearch> led = searches.ledBy(news.leader());
+    Optional<LedSearch> led = ledBy(news.leader());
     if (led.isEmpty()) {
       return this;
     }
     LedSearch search = led.get();
     if (news instanceof SearchLeader.Offered offered) {
-      search.onOffered(offered);
-      searches.divide(nodes);
+      core.onOffered(
+          search, offered.search(), offered.remaining(), partners.nanoTime().getAsLong());
+      act();
       LogEvent.SEARCH_LED.log(getContext().getLog(), search.run(), nodes.count());
     } else if (news instanceof SearchLeader.Advanced advanced) {
-      search.onEpoch(advanced.took());
+      search.onEpoch(advanced.took(), partners.nanoTime().getAsLong());
     } else if (news instanceof SearchLeader.Paused paused) {
       search.onPaused(paused.standing());
     } else if (news instanceof SearchLeader.Over) {
-      List<String> devices =
-          search.work().map(work -> nodes.devices(work.session())).orElse(List.of());
-      search.onOver();
-      searches.divide(nodes);
-      news.leader().tell(new SearchLeader.Finish(devices));
+      core.onOver(
+          search, search.work().map(work -> nodes.devices(work.session())).orElse(List.of()));
     } else if (news instanceof SearchLeader.Ended ended) {
       onEnded(search, ended);
     }
-    return this;
+    return act();
   }
 
-  private void onEnded(LedSearch search, SearchLeader.Ended end) throws IOException {
+  private void onEnded(LedSearch search, SearchLeader.Ended end) throws FencedOffException {
     HostedSearch over = search.saved().over(end.stage(), end.message());
     try {
       book.save(over);
+      core.onEndSaved(over);
     } catch (FencedOffException e) {
       throw overtaken(e);
     } catch (IOException e) {
-      tryLater(search, "its end cannot be saved: " + e.getMessage());
-      return;
+      core.onBroken(search, "its end cannot be saved: " + e.getMessage());
     }
-    search.onSaved(over);
-    LogEvent.SEARCH_OVER.log(
-        getContext().getLog(), over.run(), over.stage().label(), over.message());
-    close(search);
-    leadNext();
+  }
+
+  private Behavior<Command> onReleased(Released released) throws FencedOffException {
+    ledBy(released.leader()).ifPresent(core::onHandedOver);
+    return act();
   }
 
   private Behavior<Command> onLeaderGone(Terminated gone) throws FencedOffException {
-    live--;
     if (gone instanceof ChildFailed failed) {
-      searches
-          .ledBy(failed.getRef())
-          .ifPresent(search -> tryLater(search, String.valueOf(failed.getCause().getMessage())));
+      ledBy(failed.getRef())
+          .ifPresent(
+              search -> core.onBroken(search, String.valueOf(failed.getCause().getMessage())));
     }
-    leadNext();
-    return this;
-  }
-
-  /**
-   * Stops the leader of a search after a failure and tries again later. The cause, such as a full
-   * disk or an unmounted corpus, may be temporary.
-   */
-  private void tryLater(LedSearch search, String reason) {
-    letGo(search);
-    Duration delay = search.onBroken(reason);
-    LogEvent.SEARCH_BROKEN.log(
-        getContext().getLog(), search.run(), reason, delay.toMillis() / 1000.0);
-    Retry retry = new Retry(search.run());
-    timers.startSingleTimer(retry, retry, delay);
+    core.onLeaderGone();
+    return act();
   }
 
   private Behavior<Command> onRetry(Retry retry) throws FencedOffException {
-    searches.search(retry.run()).ifPresent(LedSearch::onRetry);
-    leadNext();
+    core.onRetry(retry.run());
+    return act();
+  }
+
+  // ---- what the core decides
+
+  private Behavior<Command> act() throws FencedOffException {
+    for (SearchHostCore.Action action : core.actions()) {
+      if (action instanceof SearchHostCore.Lead lead) {
+        lead(lead.search());
+      } else if (action instanceof SearchHostCore.TellLeader tell) {
+        leaderOf(tell.run()).tell(tell.command());
+      } else if (action instanceof SearchHostCore.Preempt preempt) {
+        release(leaderOf(preempt.run()));
+      } else if (action instanceof SearchHostCore.StopLeader stop) {
+        getContext().stop(leaderOf(stop.run()));
+        leaders.remove(stop.run());
+      } else if (action instanceof SearchHostCore.DivideNodes) {
+        searches.divide(nodes);
+      } else if (action instanceof SearchHostCore.RetryLater later) {
+        timers.startSingleTimer(new Retry(later.run()), later.delay());
+      } else if (action instanceof SearchHostCore.CancelRetry cancel) {
+        timers.cancel(new Retry(cancel.run()));
+      }
+    }
     return this;
   }
 
-  /** Stops the leader of a search that has ended, and marks the search as closed. */
-  private void close(LedSearch search) {
-    letGo(search);
-    timers.cancel(new Retry(search.run()));
-    searches.add(search.saved());
+  private ActorRef<SearchLeader.Command> leaderOf(String run) {
+    return Objects.requireNonNull(leaders.get(run), run);
   }
 
-  private void letGo(LedSearch search) {
-    search.leader().ifPresent(getContext()::stop);
-    search.onReleased();
-    searches.divide(nodes);
+  private void lead(HostedSearch search) throws FencedOffException {
+    try {
+      book.require();
+    } catch (FencedOffException e) {
+      throw overtaken(e);
+    }
+    ActorRef<SearchLeader.Command> leader =
+        getContext()
+            .spawn(
+                SearchLeader.create(
+                    search,
+                    partners.searches(),
+                    getContext().messageAdapter(SearchLeader.News.class, NewsArrived::new),
+                    partners.nanoTime()),
+                "search-" + ++spawned,
+                DispatcherSelector.blocking());
+    leader.tell(new SearchLeader.Open());
+    getContext().watch(leader);
+    leaders.put(search.run(), leader);
+  }
+
+  private void release(ActorRef<SearchLeader.Command> leader) {
+    getContext()
+        .ask(
+            Done.class,
+            leader,
+            RELEASE_PATIENCE,
+            SearchLeader.HandOver::new,
+            (done, failure) -> new Released(leader));
   }
 }

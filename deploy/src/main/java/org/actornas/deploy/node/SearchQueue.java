@@ -1,6 +1,6 @@
 package org.actornas.deploy.node;
 
-import akka.actor.typed.ActorRef;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.ControllerProtocol;
@@ -25,7 +24,6 @@ final class SearchQueue {
   private static final int SHOWN_ENDS = 20;
 
   private final int atOnce;
-  private final Function<HostedSearch, LedSearch> opening;
 
   /** The open searches by name. */
   private final Map<String, LedSearch> open = new HashMap<>();
@@ -35,17 +33,15 @@ final class SearchQueue {
 
   /**
    * @param atOnce the number of searches that run at the same time
-   * @param opening a function that creates the {@link LedSearch} of an open search
    */
-  SearchQueue(int atOnce, Function<HostedSearch, LedSearch> opening) {
+  SearchQueue(int atOnce) {
     this.atOnce = atOnce;
-    this.opening = opening;
   }
 
   /** Adds an open search, or moves an ended search to the list of ended searches. */
   void add(HostedSearch search) {
     if (search.stage().isOpen()) {
-      open.put(search.run(), opening.apply(search));
+      open.put(search.run(), new LedSearch(search));
       return;
     }
     open.remove(search.run());
@@ -78,13 +74,6 @@ final class SearchQueue {
             + String.join(", ", open.keySet().stream().sorted().toList());
   }
 
-  /** Returns the search that an actor leads; empty if the actor no longer leads one. */
-  Optional<LedSearch> ledBy(ActorRef<?> leader) {
-    return open.values().stream()
-        .filter(search -> search.leader().filter(leader::equals).isPresent())
-        .findAny();
-  }
-
   Collection<LedSearch> open() {
     return open.values();
   }
@@ -111,7 +100,7 @@ final class SearchQueue {
   List<LedSearch> displaced() {
     return running()
         .skip(atOnce)
-        .filter(search -> search.leader().isPresent() && !search.isEnding())
+        .filter(search -> search.hasLeader() && !search.isEnding())
         .toList();
   }
 
@@ -122,7 +111,7 @@ final class SearchQueue {
    * @param live the number of leaders that have not ended
    */
   List<LedSearch> next(int live) {
-    long room = atOnce - live + stopped().filter(search -> search.leader().isPresent()).count();
+    long room = atOnce - live + stopped().filter(LedSearch::hasLeader).count();
     return Stream.concat(
             stopped().filter(LedSearch::needsLeader),
             running().limit(atOnce).filter(LedSearch::needsLeader).limit(Math.max(0, room)))
@@ -152,12 +141,15 @@ final class SearchQueue {
    *
    * @param running the controllers' answers, keyed by search name
    */
-  List<SearchStatus> status(Map<String, ControllerProtocol.Status> running, WorkerNodes nodes) {
+  List<SearchStatus> status(
+      Map<String, ControllerProtocol.Status> running, WorkerNodes nodes, Instant now, long nanos) {
     List<SearchStatus> searches = new ArrayList<>();
     inTurn()
         .forEach(
             search ->
-                searches.add(search.status(Optional.ofNullable(running.get(search.run())), nodes)));
+                searches.add(
+                    search.status(
+                        Optional.ofNullable(running.get(search.run())), nodes, now, nanos)));
     ended.forEach(
         search ->
             searches.add(

@@ -2,11 +2,8 @@ package org.actornas.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.TestInbox;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,17 +18,15 @@ class LedSearchTest {
 
   private final WorkerNodes noNodes =
       new WorkerNodes(() -> new ClusterView("", List.of()), () -> 0);
-  private final LedSearch search = at(SUBMITTED);
-
-  private static LedSearch at(Instant now) {
-    return new LedSearch(
-        HostedSearch.accepted("a", 0, SUBMITTED.toString(), "nas {}"),
-        Clock.fixed(now, ZoneOffset.UTC),
-        () -> 0);
-  }
+  private final LedSearch search =
+      new LedSearch(HostedSearch.accepted("a", 0, SUBMITTED.toString(), "nas {}"));
 
   private SearchStatus status(LedSearch of) {
-    return of.status(Optional.empty(), noNodes);
+    return of.status(Optional.empty(), noNodes, SUBMITTED, 0);
+  }
+
+  private SearchStatus statusAt(Instant now) {
+    return search.status(Optional.empty(), noNodes, now, 0);
   }
 
   @Test
@@ -39,7 +34,7 @@ class LedSearchTest {
     assertThat(status(search).stage()).isEqualTo(SearchStage.QUEUED);
     assertThat(status(search).message()).isEmpty();
 
-    search.onLed(TestInbox.<SearchLeader.Command>create().getRef());
+    search.onLed();
 
     assertThat(status(search).stage()).isEqualTo(SearchStage.STARTING);
     assertThat(status(search).message()).contains("waits for a worker node");
@@ -50,7 +45,7 @@ class LedSearchTest {
     Duration first = search.onBroken("the disk is full");
     assertThat(search.onBroken("the disk is full")).isGreaterThan(first);
 
-    search.onEpoch(Duration.ofSeconds(1));
+    search.onEpoch(Duration.ofSeconds(1), 0);
 
     assertThat(search.onBroken("the disk is full")).isEqualTo(first);
   }
@@ -75,7 +70,7 @@ class LedSearchTest {
 
   @Test
   void the_elapsed_time_is_not_negative_if_the_clock_of_the_host_is_behind() {
-    assertThat(status(at(SUBMITTED.plusSeconds(5))).elapsedSeconds()).isEqualTo(5);
-    assertThat(status(at(SUBMITTED.minusSeconds(5))).elapsedSeconds()).isZero();
+    assertThat(statusAt(SUBMITTED.plusSeconds(5)).elapsedSeconds()).isEqualTo(5);
+    assertThat(statusAt(SUBMITTED.minusSeconds(5)).elapsedSeconds()).isZero();
   }
 }

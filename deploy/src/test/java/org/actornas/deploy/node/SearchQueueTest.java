@@ -2,8 +2,7 @@ package org.actornas.deploy.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.testkit.typed.javadsl.TestInbox;
-import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -11,8 +10,7 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.junit.jupiter.api.Test;
 
 class SearchQueueTest {
-  private final SearchQueue queue =
-      new SearchQueue(2, search -> new LedSearch(search, Clock.systemUTC(), () -> 0));
+  private final SearchQueue queue = new SearchQueue(2);
 
   /** Adds searches with priority 0. */
   private void add(String... runs) {
@@ -30,9 +28,7 @@ class SearchQueueTest {
   }
 
   private void leadNext() {
-    queue
-        .next(0)
-        .forEach(search -> search.onLed(TestInbox.<SearchLeader.Command>create().getRef()));
+    queue.next(0).forEach(LedSearch::onLed);
   }
 
   private static List<String> names(List<LedSearch> searches) {
@@ -115,7 +111,11 @@ class SearchQueueTest {
     assertThat(queue.missing("a")).isEqualTo("search a is over");
     assertThat(queue.missing("c")).isEqualTo("no search c is open");
     assertThat(
-            queue.status(Map.of(), new WorkerNodes(() -> new ClusterView("", List.of()), () -> 0)))
+            queue.status(
+                Map.of(),
+                new WorkerNodes(() -> new ClusterView("", List.of()), () -> 0),
+                Instant.EPOCH,
+                0))
         .extracting(SearchStatus::run)
         .containsExactly("b", "a");
   }
