@@ -91,7 +91,7 @@ final class CheckpointProcess {
   }
 
   private List<Result> saves(int rounds, Path run) throws Exception {
-    int bytes = Math.toIntExact(parts.shape().orElseThrow().bytes());
+    int bytes = Math.toIntExact(parts.supernet().orElseThrow().bytes());
     String size = "%d MiB of weights".formatted(bytes >> 20);
     Path plain = run.resolve("plain");
     // fill the folder first, so that both sides delete old files in every round
@@ -155,7 +155,7 @@ final class CheckpointProcess {
 
   private void pushAll() {
     Map<BlockName, Long> unknown =
-        parts.shape().orElseThrow().blocks().keySet().stream()
+        parts.supernet().orElseThrow().blocks().keySet().stream()
             .collect(Collectors.toMap(name -> name, name -> -1L));
     Pulled pulled = (Pulled) this.<Answer>ask(to -> new Pull(1, unknown, to));
     List<BlockDelta> deltas =

@@ -11,7 +11,6 @@ import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
 import org.actornas.worker.corpus.GlossCorpus;
 
 /** Builds a search configuration from a preset and overrides, as the nas command does. */
@@ -57,13 +56,7 @@ final class ProductSettings {
 
   /** The shared weights at the start of a search. */
   static List<BlockValue> initialWeights(SearchParts parts) {
-    InitialWeights initial =
-        new InitialWeights(parts.random(), parts.config().model().initialRange());
-    return parts.shape().orElseThrow().blocks().entrySet().stream()
-        .map(
-            block ->
-                new BlockValue(block.getKey(), 0, initial.of(block.getKey(), block.getValue())))
-        .toList();
+    return parts.supernet().orElseThrow().initialValues();
   }
 
   /** Akka's settings for a search in one process. */

@@ -105,7 +105,7 @@ final class RankingProcess {
     float rate = parts.config().search().shared().learningRate().at(1);
     return engine.train(
         new Work.TrainShared(cells, from, rate, steps),
-        parts.shape().orElseThrow().touchedBy(cells).stream()
+        parts.supernet().orElseThrow().touchedBy(cells).stream()
             .map(name -> requireNonNull(weights.get(name)))
             .toList(),
         () -> {});

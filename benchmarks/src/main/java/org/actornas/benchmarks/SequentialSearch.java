@@ -64,10 +64,8 @@ final class SequentialSearch {
     this.settings = parts.config().search();
     this.usesMemory = parts.config().run().strategy().usesMemory();
     this.rewardEntropyWeight = parts.controllerSettings().rewardEntropyWeight();
-    int length = parts.controllerSettings().text().streamLength();
-    int minibatch = parts.controllerSettings().text().streamSteps();
-    cursors.add(new StreamCursor(0, 0, new float[0]));
-    cursors.add(new StreamCursor(1, length / 2 / minibatch * minibatch, new float[0]));
+    cursors.add(parts.supernet().orElseThrow().start(0));
+    cursors.add(parts.supernet().orElseThrow().start(1));
     this.buffer = BufferState.empty(settings.memory().capacity(), parts.random());
     if (settings.asynchrony().maxLag() != 0
         || settings.asynchrony().schedule() != Schedule.ALTERNATING) {
@@ -125,7 +123,7 @@ final class SequentialSearch {
               settings.shared().learningRate().at(epoch),
               minibatches);
       Engine.Training training =
-          engine.train(work, values(parts.shape().orElseThrow().touchedBy(lease)), () -> {});
+          engine.train(work, values(parts.supernet().orElseThrow().touchedBy(lease)), () -> {});
       for (BlockDelta delta : training.deltas()) {
         weights.put(delta.name(), delta.addedTo(weight(delta.name()), 1f));
       }

@@ -17,12 +17,12 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.TrainingStep;
+import org.actornas.worker.cell.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
+import org.actornas.worker.model.InitialWeights;
 import org.actornas.worker.model.ModelSettings;
 import org.actornas.worker.model.SharedModel;
 
@@ -137,8 +137,9 @@ final class StepProcess implements AutoCloseable {
         SearchStrategy.open(StrategyName.RANDOM, config.policy(), config.space(), random, session);
     this.minibatch = size.randomText();
     this.carry = new float[size.batch() * size.hidden()];
-    InitialWeights initial = new InitialWeights(random, config.model().initialRange());
-    shape.blocks().forEach((block, matrix) -> model.write(block, initial.of(block, matrix)));
+    new InitialWeights(random, config.model().initialRange())
+        .of(shape)
+        .forEach(block -> model.write(block.name(), block.values()));
   }
 
   /** Benchmarks one model size against a large matrix multiplication. */

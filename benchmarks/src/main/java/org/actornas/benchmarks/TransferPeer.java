@@ -87,7 +87,7 @@ final class TransferPeer {
       for (int i = 0; i < values.length; i++) {
         values[i] = draws.nextFloat();
       }
-      blocks.add(new BlockValue(BlockName.edge(block, block + 1), 1, values));
+      blocks.add(new BlockValue(new BlockName("block-" + block), 1, values));
     }
     return blocks;
   }

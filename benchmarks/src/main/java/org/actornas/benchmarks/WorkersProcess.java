@@ -11,21 +11,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.Device;
 import org.actornas.weights.block.BlockState;
 import org.actornas.weights.block.StalenessScaling;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.model.RecurrentSupernet;
 
 /**
  * Measures the perplexity that results when several equally fast workers train the shared weights.
@@ -65,19 +65,11 @@ final class WorkersProcess {
         IntStream.range(0, workers)
             .mapToObj(worker -> cursor(worker, workers))
             .toArray(StreamCursor[]::new);
-    InitialWeights initial =
-        new InitialWeights(parts.random(), parts.config().model().initialRange());
-    parts
-        .shape()
-        .orElseThrow()
-        .blocks()
-        .forEach(
-            (name, size) -> {
-              BlockValue value = new BlockValue(name, 0, initial.of(name, size));
-              blocks.put(
-                  name,
-                  new Block(BlockState.initial(size, value), new ArrayDeque<>(List.of(value))));
-            });
+    Map<BlockName, BlockSize> sizes = parts.supernet().orElseThrow().blocks();
+    for (BlockValue value : ProductSettings.initialWeights(parts)) {
+      BlockState state = BlockState.initial(requireNonNull(sizes.get(value.name())), value);
+      blocks.put(value.name(), new Block(state, new ArrayDeque<>(List.of(value))));
+    }
   }
 
   static List<Result> measure(int workers) throws Exception {
@@ -101,9 +93,9 @@ final class WorkersProcess {
 
   /** Returns a worker's start position. The positions are evenly spaced in the text. */
   private StreamCursor cursor(int worker, int workers) {
-    ControllerSettings stream = parts.controllerSettings();
-    long at = (long) stream.text().streamLength() * worker / workers;
-    int start = (int) (at / stream.text().streamSteps()) * stream.text().streamSteps();
+    RecurrentSupernet net = (RecurrentSupernet) parts.supernet().orElseThrow();
+    long at = (long) net.streamLength() * worker / workers;
+    int start = (int) (at / net.model().steps()) * net.model().steps();
     return new StreamCursor(worker, start, new float[0]);
   }
 
@@ -128,7 +120,7 @@ final class WorkersProcess {
     int worker = turn;
     turn = (turn + 1) % cursors.length;
     List<BlockValue> base =
-        parts.shape().orElseThrow().touchedBy(cells).stream()
+        parts.supernet().orElseThrow().touchedBy(cells).stream()
             .map(name -> requireNonNull(blocks.get(name)).recent.getLast())
             .toList();
     engine.install(base);

@@ -160,7 +160,7 @@ final class ActorSearch implements AutoCloseable {
 
   private Map<BlockName, float[]> weights() {
     Map<BlockName, Long> all = new LinkedHashMap<>();
-    parts.shape().orElseThrow().blocks().keySet().forEach(name -> all.put(name, -1L));
+    parts.supernet().orElseThrow().blocks().keySet().forEach(name -> all.put(name, -1L));
     TestProbe<WeightsProtocol.Answer> probe = kit.createTestProbe();
     store.tell(new WeightsProtocol.Pull(1, all, probe.ref()));
     Map<BlockName, float[]> weights = new LinkedHashMap<>();

@@ -32,6 +32,7 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.tensorflow.NativeCalls;
 import org.junit.jupiter.api.AfterEach;
@@ -230,7 +231,8 @@ class ControllerTest {
                 SmallSchedule.of(2, 3, 1, 2, new SearchSettings.Candidates(2, 1, 0)),
                 true,
                 0,
-                new ControllerSettings.TextSizes(1000, 10, 2000),
+                new ControllerSettings.TrainingData(
+                    id -> new StreamCursor(id, 0, new float[0]), 2000),
                 new LeaseDesk.Rules("corpus-1", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),
                 Optional.empty()),

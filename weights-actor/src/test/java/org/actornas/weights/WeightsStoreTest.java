@@ -5,18 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.WeightsProtocol;
-import org.actornas.protocol.architecture.NodeForm;
-import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -27,9 +23,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WeightsStoreTest {
-  private static final WeightsShape SHAPE = new WeightsShape(5, 2, 2, 3, NodeForm.HIGHWAY);
-  private static final InitialWeights INITIAL = new InitialWeights(new CounterRandom(1), 0.1f);
-  private static final BlockName EDGE = BlockName.edge(0, 1);
+  private static final BlockName EDGE = new BlockName("edge-0-1");
+  private static final BlockName INPUT = new BlockName("input");
+  private static final Map<BlockName, BlockSize> SIZES =
+      Map.of(EDGE, new BlockSize(2, 4), INPUT, new BlockSize(1, 2));
+  private static final List<BlockValue> INITIAL =
+      List.of(
+          new BlockValue(EDGE, 0, new float[] {0.1f, -0.2f, 0.3f, -0.4f, 0.5f, -0.6f, 0.7f, -0.8f}),
+          new BlockValue(INPUT, 0, new float[] {1, 2}));
 
   private ActorTestKit kit;
   private ActorRef<WeightsProtocol> store;
@@ -41,7 +42,8 @@ class WeightsStoreTest {
     store =
         kit.spawn(
             WeightsStore.create(
-                SharedWeights.initial(SHAPE.blocks(), INITIAL, new StalenessScaling(0.5))));
+                SharedWeights.of(
+                    SIZES, WeightsSnapshot.untrained(INITIAL), new StalenessScaling(0.5))));
     answers = kit.createTestProbe();
   }
 
@@ -53,15 +55,11 @@ class WeightsStoreTest {
   @Test
   void a_worker_without_weights_receives_the_initial_value_of_every_block() {
     Map<BlockName, Long> known = new LinkedHashMap<>();
-    SHAPE.blocks().keySet().forEach(name -> known.put(name, -1L));
+    SIZES.keySet().forEach(name -> known.put(name, -1L));
 
     WeightsProtocol.Pulled pulled = pull(known);
 
-    List<BlockValue> expected = new ArrayList<>();
-    SHAPE
-        .blocks()
-        .forEach((name, size) -> expected.add(new BlockValue(name, 0, INITIAL.of(name, size))));
-    assertThat(pulled.changed()).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(pulled.changed()).containsExactlyInAnyOrderElementsOf(INITIAL);
     assertThat(pulled.storeVersion()).isZero();
   }
 
@@ -69,7 +67,7 @@ class WeightsStoreTest {
   void a_pull_returns_only_blocks_that_have_changed() {
     push(1, "a", delta(0, 0.5f));
 
-    WeightsProtocol.Pulled pulled = pull(Map.of(EDGE, 0L, BlockName.INPUT, 0L));
+    WeightsProtocol.Pulled pulled = pull(Map.of(EDGE, 0L, INPUT, 0L));
 
     assertThat(pulled.changed()).extracting(BlockValue::name).containsExactly(EDGE);
     assertThat(pulled.changed().get(0).version()).isEqualTo(1);
@@ -135,7 +133,7 @@ class WeightsStoreTest {
 
   @Test
   void a_pull_of_a_block_that_does_not_exist_is_rejected() {
-    store.tell(new WeightsProtocol.Pull(23, Map.of(BlockName.edge(4, 9), -1L), answers.ref()));
+    store.tell(new WeightsProtocol.Pull(23, Map.of(new BlockName("edge-4-9"), -1L), answers.ref()));
 
     answers.expectMessage(new WeightsProtocol.Rejected(23, "there is no block edge-4-9"));
   }
@@ -152,13 +150,12 @@ class WeightsStoreTest {
     assertThat(snapshot.lastPushes()).containsExactly(Map.entry(1L, outcome()));
     store =
         kit.spawn(
-            WeightsStore.create(
-                SharedWeights.of(SHAPE.blocks(), snapshot, new StalenessScaling(0.5))));
+            WeightsStore.create(SharedWeights.of(SIZES, snapshot, new StalenessScaling(0.5))));
 
     assertThat(push(1, "b", delta(0, 9f)).duplicate()).isTrue();
     assertThat(push(2, "a", delta(1, 0.25f)).storeVersion()).isEqualTo(2);
     assertThat(pull(Map.of(EDGE, -1L)).changed().get(0).values()[3])
-        .isEqualTo(INITIAL.of(EDGE, new WeightsShape.Matrix(2, 4))[3] + 0.5f + 0.25f);
+        .isEqualTo(INITIAL.get(0).values()[3] + 0.5f + 0.25f);
   }
 
   private WeightsProtocol.Pulled pull(Map<BlockName, Long> known) {

@@ -2,10 +2,12 @@ package org.actornas.controller.search;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StreamCursor;
 
 /**
  * The settings of a controller.
@@ -21,7 +23,7 @@ public record ControllerSettings(
     SearchSettings search,
     boolean usesMemory,
     float rewardEntropyWeight,
-    TextSizes text,
+    TrainingData text,
     LeaseDesk.Rules leases,
     Checkpoints checkpoints,
     Optional<Distinct> distinct) {
@@ -37,13 +39,12 @@ public record ControllerSettings(
       SearchSpace space, int repeats, CounterRandom random, Predicate<Report> isOutdated) {}
 
   /**
-   * The sizes of the training text and of its minibatches.
+   * What the controller knows of the data of shared training.
    *
-   * @param streamLength the number of positions in a training stream
-   * @param streamSteps the number of time steps T in a minibatch of shared training
+   * @param starts the supernet's new cursor for each id. Only shared training asks for one
    * @param vocabulary the number of words in the vocabulary
    */
-  public record TextSizes(int streamLength, int streamSteps, int vocabulary) {}
+  public record TrainingData(IntFunction<StreamCursor> starts, int vocabulary) {}
 
   /**
    * When a search is saved.
@@ -56,8 +57,7 @@ public record ControllerSettings(
 
   /** Creates the state of a new search. */
   public SearchState newSearch() {
-    return new SearchState(
-        search, usesMemory, rewardEntropyWeight, text.streamLength(), text.streamSteps(), distinct);
+    return new SearchState(search, usesMemory, rewardEntropyWeight, text.starts(), distinct);
   }
 
   /** How often the controller checks leases and checkpoints. */

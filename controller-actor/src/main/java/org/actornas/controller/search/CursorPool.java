@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.actornas.protocol.work.StreamCursor;
 
 /**
- * A pool of cursors for shared training. A cursor is a read position in the training text. Tasks
- * that run at the same time have different cursors. There are at least two cursors. A task
- * continues where the last task with the same cursor ended. A cursor wraps around at the end of the
- * text. A new cursor starts far from the places where the others started. Cursors are used in
- * rotation, so that all of them advance even if there are fewer tasks than cursors.
+ * A pool of cursors for shared training. A cursor is a place in the training data. Tasks that run
+ * at the same time have different cursors. There are at least two cursors. A task continues where
+ * the last task with the same cursor ended. Cursors are used in rotation, so that all of them
+ * advance even if there are fewer tasks than cursors.
  */
 final class CursorPool {
   /**
@@ -25,8 +25,7 @@ final class CursorPool {
    */
   private static final int FEWEST = 2;
 
-  private final int length;
-  private final int steps;
+  private final IntFunction<StreamCursor> starts;
   private final SortedMap<Integer, StreamCursor> cursors = new TreeMap<>();
   private final Map<Long, Integer> assigned = new HashMap<>();
 
@@ -34,12 +33,10 @@ final class CursorPool {
   private final Deque<Integer> resting = new ArrayDeque<>();
 
   /**
-   * @param length the number of positions in a training stream
-   * @param steps the number of time steps T in a minibatch. Cursors start at multiples of T
+   * @param starts returns a new cursor with a given id
    */
-  CursorPool(int length, int steps) {
-    this.length = length;
-    this.steps = steps;
+  CursorPool(IntFunction<StreamCursor> starts) {
+    this.starts = starts;
   }
 
   /**
@@ -56,7 +53,7 @@ final class CursorPool {
       throw new IllegalStateException(
           "task %d or cursor %d is assigned already: %s".formatted(taskId, cursor, assigned));
     }
-    cursors.computeIfAbsent(cursor, id -> new StreamCursor(id, start(id), new float[0]));
+    cursors.computeIfAbsent(cursor, starts::apply);
     resting.remove(cursor);
     assigned.put(taskId, cursor);
   }
@@ -124,19 +121,5 @@ final class CursorPool {
               cursors.put(cursor.id(), cursor);
               assign(task, cursor.id());
             });
-  }
-
-  /**
-   * Returns where a new cursor starts. The start positions follow the van der Corput sequence: 0,
-   * 1/2, 1/4, 3/4, 1/8 ... of the stream.
-   */
-  private int start(int id) {
-    double fraction = 0;
-    double digit = 0.5;
-    for (int rest = id; rest > 0; rest /= 2) {
-      fraction += digit * (rest % 2);
-      digit /= 2;
-    }
-    return (int) (fraction * length) / steps * steps;
   }
 }

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 
 /**
@@ -53,20 +55,18 @@ public final class SearchState {
    * @param settings the schedule
    * @param usesMemory whether the strategy fills and reads the memory buffer
    * @param rewardEntropyWeight the weight of a cell's entropy in its reward
-   * @param streamLength the number of positions in a training stream
-   * @param streamSteps the number of time steps T in a minibatch of shared training
+   * @param starts returns a new cursor of shared training with a given id
    */
   public SearchState(
       SearchSettings settings,
       boolean usesMemory,
       float rewardEntropyWeight,
-      int streamLength,
-      int streamSteps,
+      IntFunction<StreamCursor> starts,
       Optional<ControllerSettings.Distinct> distinct) {
     this.coverage = new Coverage(distinct);
     this.settings = settings;
     this.usesMemory = usesMemory;
-    this.training = new SharedTraining(settings, new CursorPool(streamLength, streamSteps));
+    this.training = new SharedTraining(settings, new CursorPool(starts));
     this.policy =
         new PolicyProgress(
             settings,

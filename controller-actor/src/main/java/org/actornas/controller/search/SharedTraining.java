@@ -138,7 +138,7 @@ final class SharedTraining {
    * @param tally the totals for the epoch so far
    * @param tallyAhead the totals for the next epoch, whose training may begin early
    * @param open the tasks that are not done, in the order of planning
-   * @param cursors the positions in the training streams
+   * @param cursors the places in the training data
    */
   record Snapshot(
       int epoch,

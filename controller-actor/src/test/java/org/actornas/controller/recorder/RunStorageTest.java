@@ -42,8 +42,8 @@ class RunStorageTest {
       new WeightsSnapshot(
           7,
           List.of(
-              new BlockValue(BlockName.INPUT, 5, new float[] {1.5f, -0f}),
-              new BlockValue(BlockName.edge(0, 1), 2, new float[] {Float.NaN})),
+              new BlockValue(new BlockName("input"), 5, new float[] {1.5f, -0f}),
+              new BlockValue(new BlockName("edge-0-1"), 2, new float[] {Float.NaN})),
           Map.of(
               9L,
               new Outcome.Trained(
@@ -243,7 +243,7 @@ class RunStorageTest {
   @Test
   void large_weights_are_saved_in_several_parts_and_read_in_order() throws IOException {
     List<BlockValue> blocks = new ArrayList<>(WEIGHTS.blocks());
-    blocks.add(1, new BlockValue(BlockName.EMBEDDING, 1, new float[1 << 24]));
+    blocks.add(1, new BlockValue(new BlockName("embedding"), 1, new float[1 << 24]));
     try (RunStorage storage = open()) {
       Path manifest =
           storage.save(

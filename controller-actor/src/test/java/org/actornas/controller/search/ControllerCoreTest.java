@@ -18,6 +18,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.junit.jupiter.api.Test;
@@ -802,7 +803,7 @@ class ControllerCoreTest {
             SmallSchedule.of(2, 2, 2, 2, new SearchSettings.Candidates(3, 1, retrained)),
             usesMemory,
             0,
-            new ControllerSettings.TextSizes(1000, 10, 2000),
+            new ControllerSettings.TrainingData(id -> new StreamCursor(id, 0, new float[0]), 2000),
             new LeaseDesk.Rules(
                 "corpus-1", TIMEOUT, Integer.MAX_VALUE, MAX_ATTEMPTS, STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),

@@ -9,9 +9,9 @@ import org.actornas.protocol.work.StreamCursor;
 import org.junit.jupiter.api.Test;
 
 class CursorPoolTest {
-  private static final int STEPS = 10;
+  private static final List<Integer> STARTS = List.of(0, 400, 200, 600, 100, 500, 300, 700);
 
-  private final CursorPool pool = new CursorPool(805, STEPS);
+  private final CursorPool pool = new CursorPool(id -> cursor(id, STARTS.get(id)));
 
   @Test
   void consecutive_tasks_share_two_cursors_even_if_they_never_overlap() {
@@ -61,7 +61,7 @@ class CursorPoolTest {
 
     assignFree(3);
 
-    CursorPool restored = new CursorPool(805, STEPS);
+    CursorPool restored = new CursorPool(id -> cursor(id, STARTS.get(id)));
     restored.restore(pool.snapshot());
 
     assertThat(restored.of(3)).contains(cursor(1, 500));
@@ -72,10 +72,9 @@ class CursorPoolTest {
   }
 
   @Test
-  void new_cursors_halve_the_largest_parts_at_multiples_of_the_steps() {
+  void new_cursors_start_where_the_supernet_says() {
     List<StreamCursor> started = LongStream.range(0, 6).mapToObj(this::assignFree).toList();
 
-    // the cursors start at 0, 1/2, 1/4, 3/4, 1/8 and 5/8 of the 805 positions
     assertThat(started)
         .extracting(StreamCursor::position)
         .containsExactly(0, 400, 200, 600, 100, 500);

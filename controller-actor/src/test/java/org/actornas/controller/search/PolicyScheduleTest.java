@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.protocol.work.StreamCursor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,7 +99,11 @@ class PolicyScheduleTest {
     ScriptedSearch search =
         new ScriptedSearch(
                 new SearchState(
-                    ScriptedSearch.settings(0), false, 0.25f, 1000, 10, Optional.empty()),
+                    ScriptedSearch.settings(0),
+                    false,
+                    0.25f,
+                    id -> new StreamCursor(id, 0, new float[0]),
+                    Optional.empty()),
                 1)
             .play();
 

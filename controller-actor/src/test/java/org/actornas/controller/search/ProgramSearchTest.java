@@ -18,6 +18,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +62,7 @@ class ProgramSearchTest {
                 .byProgram(),
             false,
             0,
-            new ControllerSettings.TextSizes(0, 1, 0),
+            new ControllerSettings.TrainingData(id -> new StreamCursor(id, 0, new float[0]), 0),
             new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
             Optional.empty()),

@@ -68,7 +68,8 @@ public final class ScriptedSearch {
   }
 
   static SearchState state(SearchSettings settings, boolean usesMemory) {
-    return new SearchState(settings, usesMemory, 0, 1000, 10, Optional.empty());
+    return new SearchState(
+        settings, usesMemory, 0, id -> new StreamCursor(id, 0, new float[0]), Optional.empty());
   }
 
   static SearchSettings settings(int lag) {

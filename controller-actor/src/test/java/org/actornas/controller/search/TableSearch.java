@@ -17,6 +17,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.slf4j.helpers.NOPLogger;
 
@@ -87,7 +88,7 @@ final class TableSearch {
             .byProgram(),
         false,
         0,
-        new ControllerSettings.TextSizes(0, 1, 0),
+        new ControllerSettings.TrainingData(id -> new StreamCursor(id, 0, new float[0]), 0),
         new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)

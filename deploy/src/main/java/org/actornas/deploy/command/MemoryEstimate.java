@@ -1,7 +1,7 @@
 package org.actornas.deploy.command;
 
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.worker.corpus.Corpus;
 
 /**
@@ -36,11 +36,8 @@ final class MemoryEstimate {
    */
   static long bytes(SearchConfig settings, int words, long tokens) {
     SearchConfig.Model model = settings.model();
-    WeightsShape shape = settings.shape(words);
     long weights =
-        shape.blocks().values().stream()
-            .mapToLong(block -> (long) block.rows() * block.columns())
-            .sum();
+        settings.shape(words).blocks().values().stream().mapToLong(BlockSize::size).sum();
     double positions = (double) model.batch() * model.bpttSteps();
     double step =
         positions

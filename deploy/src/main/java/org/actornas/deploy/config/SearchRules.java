@@ -10,7 +10,7 @@ import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.worker.cell.WeightsShape;
 import org.actornas.worker.corpus.Vocabulary;
 
 /** Validation rules that involve two search configuration keys. */

@@ -216,14 +216,14 @@ final class SubmittedRuns {
   private static void requireLeaseSize(SearchParts parts) throws SearchFailedException {
     SearchConfig config = parts.config();
     long cells = (long) config.search().shared().minibatchesPerLease() * BYTES_OF_A_CELL;
-    if (parts.hiddenStateBytes() + cells > MAX_LEASE_BYTES) {
+    if (parts.cursorBytes() + cells > MAX_LEASE_BYTES) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "model.batch-size %d and model.hidden-size %d make a hidden state of %,d bytes. With search.minibatches-per-lease %d, a cluster can send at most %,d bytes. Lower one of these settings"
               .formatted(
                   config.model().batch(),
                   config.model().hidden(),
-                  parts.hiddenStateBytes(),
+                  parts.cursorBytes(),
                   config.search().shared().minibatchesPerLease(),
                   MAX_LEASE_BYTES - cells));
     }
@@ -353,7 +353,7 @@ final class SubmittedRuns {
   TransferSettings transfer(SearchParts parts) {
     ClusterConfig.Tls tls = node.cluster().access().tls();
     return new TransferSettings(
-        Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.hiddenStateBytes())),
+        Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.cursorBytes())),
         TRANSFER_PIECE_TIMEOUT,
         parts.workerSettings().answerTimeout(),
         TRANSFER_RETRY,

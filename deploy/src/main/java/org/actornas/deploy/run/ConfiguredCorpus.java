@@ -8,7 +8,7 @@ import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.worker.cell.WeightsShape;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.CorpusException;
 import org.actornas.worker.corpus.CorpusFolder;

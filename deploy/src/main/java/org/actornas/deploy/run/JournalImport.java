@@ -14,8 +14,7 @@ import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.FinishedEpochs;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.weights.block.StalenessScaling;
 import org.slf4j.Logger;
@@ -37,8 +36,9 @@ final class JournalImport {
    */
   static void ifNeeded(SearchParts parts, Path run, Disk disk) throws IOException {
     JournalRun files = new JournalRun(run, disk);
-    Optional<WeightsShape> shape = parts.shape(); // every search with a journal has shared weights
-    if (shape.isEmpty() || !files.awaitsImport()) {
+    Optional<Supernet> supernet = parts.supernet(); // every search with a journal has one
+
+    if (supernet.isEmpty() || !files.awaitsImport()) {
       return;
     }
     RunStorage.requireOnlyFiles(run);
@@ -60,8 +60,7 @@ final class JournalImport {
       WeightsSnapshot weights =
           JournalWeights.read(
               files.weights(),
-              shape.get(),
-              new InitialWeights(parts.random(), config.model().initialRange()),
+              supernet.get(),
               new StalenessScaling(config.stalenessExponent()),
               finished.trainingTasks());
       files.save(parts.identity(), finished, policy, weights);

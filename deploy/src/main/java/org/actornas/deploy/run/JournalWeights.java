@@ -14,15 +14,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.wire.BlockStateRecord;
 import org.actornas.protocol.wire.DeltaRecord;
@@ -61,20 +62,13 @@ public final class JournalWeights {
    * @throws DamagedFileException if the files do not reach this number, or have other blocks
    */
   public static WeightsSnapshot read(
-      Path folder,
-      WeightsShape shape,
-      InitialWeights initial,
-      StalenessScaling scaling,
-      long pushes)
-      throws IOException {
+      Path folder, Supernet supernet, StalenessScaling scaling, long pushes) throws IOException {
     JournalWeights weights = new JournalWeights(folder);
-    shape
-        .blocks()
-        .forEach(
-            (name, size) ->
-                weights.blocks.put(
-                    name,
-                    BlockState.initial(size, new BlockValue(name, 0, initial.of(name, size)))));
+    Map<BlockName, BlockSize> sizes = supernet.blocks();
+    for (BlockValue value : supernet.initialValues()) {
+      BlockSize size = Objects.requireNonNull(sizes.get(value.name()));
+      weights.blocks.put(value.name(), BlockState.initial(size, value));
+    }
     try {
       weights.readSnapshot(folder.resolve("weights.json"));
       while (weights.version < pushes) {

@@ -26,8 +26,8 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.BlockSize;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.Device;
@@ -41,7 +41,9 @@ import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.EngineSettings;
 import org.actornas.worker.engine.WorkerEngine;
 import org.actornas.worker.lease.WorkerSettings;
+import org.actornas.worker.model.InitialWeights;
 import org.actornas.worker.model.ModelSettings;
+import org.actornas.worker.model.RecurrentSupernet;
 import org.actornas.worker.program.CheckedProgram;
 import org.actornas.worker.program.EvaluationMethod;
 import org.actornas.worker.program.PortableProgram;
@@ -147,13 +149,16 @@ public final class SearchParts {
     return new CounterRandom(config.run().seed());
   }
 
-  /** The shape of the shared weights; empty if there are none. */
-  public Optional<WeightsShape> shape() {
-    return sharedCorpus().map(text -> config.shape(text.vocabulary().size()));
+  /** The model whose weights are shared; empty if there is none. */
+  public Optional<Supernet> supernet() {
+    InitialWeights initial = new InitialWeights(random(), config.model().initialRange());
+    return sharedCorpus()
+        .map(text -> text.streams(Split.TRAIN, config.model().batch()))
+        .map(streams -> new RecurrentSupernet(model(), initial, streams.length()));
   }
 
-  private Map<BlockName, WeightsShape.Matrix> blocks() {
-    return shape().map(WeightsShape::blocks).orElse(Map.of());
+  private Map<BlockName, BlockSize> blocks() {
+    return supernet().map(Supernet::blocks).orElse(Map.of());
   }
 
   /** Returns the blocks of the shared weights that a worker needs for a piece of work. */
@@ -163,20 +168,17 @@ public final class SearchParts {
     }
     return work instanceof Work.Evaluate && config.run().strategy().learnsFromGradients()
         ? List.copyOf(blocks().keySet())
-        : shape().map(weights -> weights.touchedBy(work.architectures())).orElse(List.of());
+        : supernet().map(net -> net.touchedBy(work.architectures())).orElse(List.of());
   }
 
   /** The size of the shared weights, in bytes. */
   public long weightsBytes() {
-    return shape().map(WeightsShape::bytes).orElse(0L);
+    return supernet().map(Supernet::bytes).orElse(0L);
   }
 
-  /**
-   * The size in bytes of the hidden state that training carries between minibatches. Its shape is
-   * [batch size, hidden size].
-   */
-  public long hiddenStateBytes() {
-    return (long) Float.BYTES * config.model().batch() * config.model().hidden();
+  /** The largest size of what a cursor carries, in bytes. */
+  public long cursorBytes() {
+    return supernet().map(Supernet::cursorBytes).orElse(0L);
   }
 
   /**
@@ -194,11 +196,13 @@ public final class SearchParts {
    * @throws IllegalArgumentException if the saved weights have other sizes
    */
   public SharedWeights weights(Optional<WeightsSnapshot> saved) {
-    StalenessScaling scaling = new StalenessScaling(config.stalenessExponent());
-    return saved.isPresent()
-        ? SharedWeights.of(blocks(), saved.get(), scaling)
-        : SharedWeights.initial(
-            blocks(), new InitialWeights(random(), config.model().initialRange()), scaling);
+    return SharedWeights.of(
+        blocks(),
+        saved.orElseGet(
+            () ->
+                WeightsSnapshot.untrained(
+                    supernet().map(Supernet::initialValues).orElse(List.of()))),
+        new StalenessScaling(config.stalenessExponent()));
   }
 
   public ControllerSettings controllerSettings() {
@@ -208,11 +212,8 @@ public final class SearchParts {
         config.run().strategy().hasPolicy() && config.policy().entropy().use() == EntropyUse.REWARD
             ? config.policy().entropy().weight()
             : 0f,
-        new ControllerSettings.TextSizes(
-            sharedCorpus()
-                .map(text -> text.streams(Split.TRAIN, config.model().batch()).length())
-                .orElse(0),
-            config.model().bpttSteps(),
+        new ControllerSettings.TrainingData(
+            id -> supernet().orElseThrow().start(id),
             sharedCorpus().map(text -> text.vocabulary().size()).orElse(0)),
         new LeaseDesk.Rules(
             corpusHash(),
@@ -260,7 +261,7 @@ public final class SearchParts {
   /** Returns the settings of the shared model. The search must have a corpus. */
   public ModelSettings model() {
     return new ModelSettings(
-        shape().orElseThrow(),
+        config.shape(sharedCorpus().orElseThrow().vocabulary().size()),
         config.model().batch(),
         config.model().bpttSteps(),
         config.regularization());

@@ -51,18 +51,22 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.serialization.WireSerializer;
-import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.weights.block.StalenessScaling;
+import org.actornas.worker.cell.CellBlocks;
+import org.actornas.worker.cell.Regularization;
+import org.actornas.worker.cell.WeightsShape;
 import org.actornas.worker.corpus.CorpusException;
 import org.actornas.worker.corpus.CorpusFolder;
 import org.actornas.worker.corpus.Reading;
+import org.actornas.worker.model.InitialWeights;
+import org.actornas.worker.model.ModelSettings;
+import org.actornas.worker.model.RecurrentSupernet;
 
 /** The fuzz targets: code that reads bytes from a socket or a disk. */
 final class Targets {
@@ -149,7 +153,11 @@ final class Targets {
     String name = "weights-00000000000000000000.log";
     WeightsShape shape =
         new ConfigSources().run(run.resolve("config.conf")).resolve().settings().shape(24);
-    InitialWeights initial = new InitialWeights(new CounterRandom(1), 0.1f);
+    Supernet supernet =
+        new RecurrentSupernet(
+            new ModelSettings(shape, 1, 1, Regularization.none(1, 1)),
+            new InitialWeights(new CounterRandom(1), 0.1f),
+            1);
     return new Target(
         "the log of the shared weights",
         List.of(
@@ -158,7 +166,7 @@ final class Targets {
         Set.of(DamagedFileException.class),
         (kind, bytes) -> {
           Files.write(folder.resolve(name), bytes);
-          var unused = JournalWeights.read(folder, shape, initial, new StalenessScaling(0.5), 8);
+          var unused = JournalWeights.read(folder, supernet, new StalenessScaling(0.5), 8);
         });
   }
 
@@ -218,8 +226,7 @@ final class Targets {
                 new SearchSettings.Candidates(1, 1, 0)),
             true,
             0,
-            100_000,
-            10,
+            id -> new StreamCursor(id, 0, new float[0]),
             Optional.empty());
     var unused = search.apply(new SearchEvent.TrainingSampled(CELLS));
     Path manifest;
@@ -231,7 +238,7 @@ final class Targets {
               new BufferSnapshot(4, CELLS),
               new WeightsSnapshot(
                   1,
-                  List.of(new BlockValue(BlockName.INPUT, 1, new float[] {1, 2})),
+                  List.of(new BlockValue(CellBlocks.INPUT, 1, new float[] {1, 2})),
                   Map.of(5L, new Outcome.Trained(4.25, 30, 1, CURSOR))),
               false);
     }

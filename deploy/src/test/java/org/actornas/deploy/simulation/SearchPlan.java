@@ -15,7 +15,13 @@ import org.actornas.controller.search.SearchState;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.buffer.MemorySchedule;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.weights.Supernet;
+import org.actornas.worker.cell.Regularization;
+import org.actornas.worker.cell.WeightsShape;
+import org.actornas.worker.model.InitialWeights;
+import org.actornas.worker.model.ModelSettings;
+import org.actornas.worker.model.RecurrentSupernet;
 
 /**
  * Defines a small simulated search: its settings, the cells that it samples and their perplexities.
@@ -46,7 +52,7 @@ record SearchPlan(ControllerSettings settings) {
                     1 + (int) world.below(5), 1 + (int) world.below(3), (int) world.below(3))),
             true,
             0,
-            new ControllerSettings.TextSizes(STREAM, STEPS_OF_A_MINIBATCH, 2000),
+            new ControllerSettings.TrainingData(supernet(2)::start, 2000),
             new LeaseDesk.Rules(
                 CORPUS,
                 Duration.ofNanos(World.TIMEOUT),
@@ -94,9 +100,18 @@ record SearchPlan(ControllerSettings settings) {
     return (search().shared().minibatches() + perLease - 1) / perLease;
   }
 
-  /** Returns a shape whose softmax bias has one element per minibatch. */
-  WeightsShape weights() {
-    return new WeightsShape(Math.max(2, minibatches()), 1, 1, 3, NodeForm.PLAIN);
+  /** Returns a supernet whose softmax bias has one element per minibatch. */
+  Supernet weights() {
+    return supernet(Math.max(2, minibatches()));
+  }
+
+  /** Returns a supernet for cells of three nodes with one hidden unit. */
+  static Supernet supernet(int vocabulary) {
+    WeightsShape shape = new WeightsShape(vocabulary, 1, 1, 3, NodeForm.PLAIN);
+    return new RecurrentSupernet(
+        new ModelSettings(shape, 1, STEPS_OF_A_MINIBATCH, Regularization.none(1, 1)),
+        new InitialWeights(new CounterRandom(1), 1),
+        STREAM);
   }
 
   /** The cells that a version of the policy samples. */

@@ -30,14 +30,14 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Work;
 import org.actornas.weights.block.SharedWeights;
 import org.actornas.weights.block.StalenessScaling;
+import org.actornas.worker.cell.CellBlocks;
 import org.actornas.worker.lease.WorkerAction;
 import org.slf4j.helpers.NOPLogger;
 
@@ -47,7 +47,7 @@ import org.slf4j.helpers.NOPLogger;
  */
 final class SimulatedCore {
   /** Each minibatch of shared training changes a different element of this block. */
-  static final BlockName TRAINED = BlockName.SOFTMAX_BIAS;
+  static final BlockName TRAINED = CellBlocks.SOFTMAX_BIAS;
 
   private static final long TICK = World.TIMEOUT / 4;
   private static final ActorRef<Answer> NOBODY = TestInbox.<Answer>create().getRef();
@@ -90,10 +90,12 @@ final class SimulatedCore {
     this.plan = plan;
     StalenessScaling scaling = new StalenessScaling(0.5);
     this.weights =
-        saved.isPresent()
-            ? SharedWeights.of(plan.weights().blocks(), saved.get().weights(), scaling)
-            : SharedWeights.initial(
-                plan.weights().blocks(), new InitialWeights(RANDOM, 1), scaling);
+        SharedWeights.of(
+            plan.weights().blocks(),
+            saved
+                .map(Checkpoint::weights)
+                .orElseGet(() -> WeightsSnapshot.untrained(plan.weights().initialValues())),
+            scaling);
     BufferState empty = BufferState.empty(plan.search().memory().capacity(), RANDOM);
     this.buffer = saved.map(search -> empty.with(search.buffer())).orElse(empty);
     this.policyVersion = saved.map(Checkpoint::policyVersion).orElse(0L);
@@ -273,7 +275,7 @@ final class SimulatedCore {
 
   // ---- the store of weights
 
-  WeightsShape weightsShape() {
+  Supernet supernet() {
     return plan.weights();
   }
 

@@ -62,7 +62,7 @@ final class SimulatedWorker {
         new WorkerCore(
             id,
             SETTINGS,
-            work -> leader.weightsShape().touchedBy(work.architectures()),
+            work -> leader.supernet().touchedBy(work.architectures()),
             this::progress,
             () -> NOPLogger.NOP_LOGGER);
     handle(() -> {});

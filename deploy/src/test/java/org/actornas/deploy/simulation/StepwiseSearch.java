@@ -34,15 +34,14 @@ import org.actornas.controller.strategy.Learned;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WorkerProtocol;
-import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.Supernet;
+import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -61,7 +60,7 @@ final class StepwiseSearch implements AutoCloseable {
   private static final ActorRef<Answer> NOBODY = TestInbox.<Answer>create().getRef();
   private static final WorkerDescription WORKER = new WorkerDescription("worker", "cpu", "corpus");
   private static final CounterRandom RANDOM = new CounterRandom(1);
-  private static final WeightsShape SHAPE = new WeightsShape(2, 1, 1, 3, NodeForm.PLAIN);
+  private static final Supernet SUPERNET = SearchPlan.supernet(2);
   private static final StalenessScaling SCALING = new StalenessScaling(0.5);
   private static final ControllerSettings SETTINGS =
       new ControllerSettings(
@@ -74,7 +73,7 @@ final class StepwiseSearch implements AutoCloseable {
               new SearchSettings.Candidates(2, 1, 1)),
           true,
           0,
-          new ControllerSettings.TextSizes(1000, 10, 2000),
+          new ControllerSettings.TrainingData(SUPERNET::start, 2000),
           new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), 1, 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
           Optional.empty());
@@ -106,7 +105,7 @@ final class StepwiseSearch implements AutoCloseable {
         RunStorage.open(
             run,
             new Identity("corpus", Map.of()),
-            RecurrentCell.space(SHAPE.nodes()),
+            RecurrentCell.space(3),
             Map.of(),
             "host",
             InstantSource.fixed(Instant.EPOCH),
@@ -115,10 +114,13 @@ final class StepwiseSearch implements AutoCloseable {
     this.saved = storage.takeSaved();
     this.weights =
         saved
-            .map(search -> SharedWeights.of(SHAPE.blocks(), search.weights(), SCALING))
+            .map(search -> SharedWeights.of(SUPERNET.blocks(), search.weights(), SCALING))
             .orElseGet(
                 () ->
-                    SharedWeights.initial(SHAPE.blocks(), new InitialWeights(RANDOM, 1), SCALING));
+                    SharedWeights.of(
+                        SUPERNET.blocks(),
+                        WeightsSnapshot.untrained(SUPERNET.initialValues()),
+                        SCALING));
     saved.ifPresent(
         search -> {
           buffer = buffer.with(search.buffer());
@@ -166,7 +168,7 @@ final class StepwiseSearch implements AutoCloseable {
   // ---- the worker
 
   private Outcome work(Lease lease) {
-    List<BlockName> names = SHAPE.touchedBy(lease.work().architectures());
+    List<BlockName> names = SUPERNET.touchedBy(lease.work().architectures());
     List<BlockValue> blocks =
         weights.snapshot().blocks().stream().filter(block -> names.contains(block.name())).toList();
     double sum = 0;

@@ -44,8 +44,8 @@ import org.actornas.protocol.work.StreamCursor;
  * outcome := loss:float64 minibatches:int32 dropped:int32 cursor:int32 position:int32
  * </pre>
  *
- * Float arrays follow the fields. If the message has an outcome, the first array is {@code carry},
- * the hidden state after training. Push and Pulled messages also contain one array per block.
+ * Float arrays follow the fields. If the message has an outcome, the first array is the {@code
+ * carry} of its cursor. Push and Pulled messages also contain one array per block.
  */
 final class MessageFormat {
   private static final byte PULL = 1;

@@ -17,4 +17,9 @@ public record WeightsSnapshot(
     blocks = List.copyOf(blocks);
     lastPushes = Map.copyOf(lastPushes);
   }
+
+  /** The weights before the first push. */
+  public static WeightsSnapshot untrained(List<BlockValue> blocks) {
+    return new WeightsSnapshot(0, blocks, Map.of());
+  }
 }

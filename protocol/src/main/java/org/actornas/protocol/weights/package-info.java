@@ -1,4 +1,4 @@
-/** The names, shapes and initial values of the blocks of shared weights. */
+/** The blocks of shared weights, and the supernet that names them. */
 @NullMarked
 package org.actornas.protocol.weights;
 

@@ -3,13 +3,12 @@ package org.actornas.protocol.work;
 import java.util.Arrays;
 
 /**
- * A position in the training streams, with the hidden state at that position. Leases and outcomes
- * contain a cursor, so that any worker can continue where another one stopped.
+ * A place in the training data. Leases and outcomes contain a cursor, so that any worker can
+ * continue where another one stopped. Only the supernet interprets the position and the carry.
  *
  * @param id the number of the cursor, from 0
- * @param position the step at which training continues in every stream
- * @param carry the hidden state from which training continues. It is a row-major matrix with the
- *     shape [batch size, hidden size]. An empty array stands for all zeros
+ * @param position where training continues
+ * @param carry whatever else training needs to continue there
  */
 @SuppressWarnings("ArrayRecordComponent") // the array never changes once it is in a cursor
 public record StreamCursor(int id, int position, float[] carry) {

@@ -16,7 +16,7 @@ public sealed interface Work {
    * Train the shared weights on consecutive minibatches, each with its own cell.
    *
    * @param architectures the cells, one per minibatch
-   * @param cursor where in the training streams to begin
+   * @param cursor where in the training data to begin
    * @param learningRate the learning rate of SGD
    * @param firstStep how many minibatches the search has leased before this task. This count seeds
    *     the dropout masks

@@ -138,6 +138,18 @@ class MessageFormatTest {
   }
 
   @Test
+  void a_malformed_name_of_a_block_is_rejected() throws IOException {
+    Frame pulled = MessageFormat.write(SampleWeights.pulled(5, 20));
+    byte[] fields = pulled.head().fields().clone();
+    fields[fields.length - Long.BYTES - 1] = '\n'; // the name's last character, before the version
+    Frame changed = Frame.of(pulled.head().kind(), 5, fields, pulled.arrays());
+
+    assertThatThrownBy(() -> MessageFormat.readAnswer(changed))
+        .isInstanceOf(ProtocolException.class)
+        .hasMessageContaining("is not a block's name");
+  }
+
+  @Test
   void an_answer_is_not_read_as_a_request() throws IOException {
     Frame answer = MessageFormat.write(SampleWeights.pushed(5));
 

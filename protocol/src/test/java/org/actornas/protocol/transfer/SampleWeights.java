@@ -17,7 +17,7 @@ import org.actornas.protocol.work.StreamCursor;
 
 /** Messages to and from a store. */
 final class SampleWeights {
-  static final BlockName EDGE = BlockName.edge(0, 1);
+  static final BlockName EDGE = new BlockName("edge-0-1");
   static final Outcome.Trained OUTCOME =
       new Outcome.Trained(4.25, 10, 1, new StreamCursor(2, 140, new float[] {0.5f, -0f}));
 
@@ -32,7 +32,7 @@ final class SampleWeights {
   }
 
   static Pull pull(long request, ActorRef<Answer> replyTo) {
-    return new Pull(request, Map.of(EDGE, -1L, BlockName.INPUT, 7L), replyTo);
+    return new Pull(request, Map.of(EDGE, -1L, new BlockName("input"), 7L), replyTo);
   }
 
   static Pulled pulled(long request, int floats) {

@@ -3,44 +3,44 @@ package org.actornas.protocol.weights;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockNameTest {
-  @Test
-  void an_edge_is_named_by_the_node_read_and_its_reader() {
-    assertThat(BlockName.edge(3, 11).text()).isEqualTo("edge-3-11");
-    assertThat(new BlockName("edge-3-11")).isEqualTo(BlockName.edge(3, 11));
-    assertThat(BlockName.edge(3, 11)).hasToString("edge-3-11");
-  }
+  private static final JsonMapper JSON = new JsonMapper();
 
-  @Test
-  void edges_are_numbered_without_gaps() {
-    int next = 0;
-    for (int to = 1; to < 64; to++) {
-      for (int from = 0; from < to; from++) {
-        assertThat(BlockName.edgeId(from, to)).isEqualTo(next++);
-      }
-    }
+  @ParameterizedTest
+  @ValueSource(strings = {"edge-3-11", "layers.0.Conv_3x3.weight", "max pool/0", "\uD835\uDEFC"})
+  void a_name_is_stored_as_its_text(String text) throws IOException {
+    String stored = JSON.writeValueAsString(new BlockName(text));
+
+    assertThat(stored).isEqualTo('"' + text + '"');
+    assertThat(JSON.readValue(stored, BlockName.class)).hasToString(text);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "Embedding", "edge", "edge-1", "edge-2-2", "edge-3-1", "edge--1-2"})
-  void other_names_are_rejected(String text) {
+  @ValueSource(strings = {"", "a\n", "a\0b", "\033[2J", "a\u2028b", "\uD835"})
+  void an_empty_or_unprintable_name_is_rejected(String text) {
     assertThatThrownBy(() -> new BlockName(text))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("'" + text + "' is not a block of the shared weights");
+        .hasMessage("'%s' is not a block's name, which has 1 to 255 printable characters", text);
   }
 
   @Test
-  void an_edge_knows_its_nodes_and_other_blocks_have_none() {
-    assertThat(BlockName.edge(3, 11).isEdge()).isTrue();
-    assertThat(BlockName.edge(3, 11).from()).isEqualTo(3);
-    assertThat(BlockName.edge(3, 11).to()).isEqualTo(11);
-    assertThat(BlockName.EMBEDDING.isEdge()).isFalse();
-    assertThatThrownBy(BlockName.EMBEDDING::to)
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessage("embedding is not an edge");
+  void a_name_has_at_most_255_characters() {
+    assertThat(new BlockName("w".repeat(255)).text()).hasSize(255);
+    assertThatThrownBy(() -> new BlockName("w".repeat(256)))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void a_stored_name_is_checked_when_it_is_read() {
+    assertThatThrownBy(() -> JSON.readValue("\"a\\nb\"", BlockName.class))
+        .isInstanceOf(JsonMappingException.class)
+        .hasMessageContaining("is not a block's name");
   }
 }

@@ -1,6 +1,6 @@
 package org.actornas.weights.block;
 
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.BlockSize;
 
 /**
  * Merges two concurrent changes to a matrix, row by row. The result is roughly their sum, without
@@ -36,7 +36,7 @@ final class AdaptiveSum {
    * @param now the current values, base + m
    * @param delta the change x, which is not yet in the current values
    */
-  static AdaptiveSum of(WeightsShape.Matrix size, float[] base, float[] now, float[] delta) {
+  static AdaptiveSum of(BlockSize size, float[] base, float[] now, float[] delta) {
     AdaptiveSum sum = new AdaptiveSum(now);
     int row = size.columns() == 1 ? size.rows() : size.columns();
     for (int from = 0; from < now.length; from += row) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.WeightsShape;
 
 /**
  * One block of the shared weights: its values, its version, and the workers that changed it last.
@@ -21,7 +21,7 @@ import org.actornas.protocol.weights.WeightsShape;
  * @param recent the block's earlier versions, newest first
  */
 public record BlockState(
-    WeightsShape.Matrix size, BlockValue value, List<String> touchedBy, List<BlockValue> recent) {
+    BlockSize size, BlockValue value, List<String> touchedBy, List<BlockValue> recent) {
   /** The maximum length of {@code touchedBy}. */
   private static final int MEMORY = 256;
 
@@ -50,7 +50,7 @@ public record BlockState(
   }
 
   /** A block without earlier versions. */
-  public static BlockState initial(WeightsShape.Matrix size, BlockValue value) {
+  public static BlockState initial(BlockSize size, BlockValue value) {
     return new BlockState(size, value, List.of(), List.of());
   }
 

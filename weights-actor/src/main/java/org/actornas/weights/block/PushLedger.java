@@ -9,10 +9,10 @@ import org.actornas.protocol.work.Outcome;
  * Remembers the last pushes that the store has applied, so that a repeated task changes the weights
  * only once.
  *
- * <p>Each training task advances a cursor, which is a position in the training text. For each
- * cursor, the ledger stores only the last push and its outcome. That is enough, because a cursor
- * belongs to one task until the controller has accepted the outcome of this task. So only the last
- * task of a cursor can be repeated.
+ * <p>Each training task advances a cursor, which is a place in the training data. For each cursor,
+ * the ledger stores only the last push and its outcome. That is enough, because a cursor belongs to
+ * one task until the controller has accepted the outcome of this task. So only the last task of a
+ * cursor can be repeated.
  *
  * <p>A worker that was disconnected for a long time may still push an earlier task. The store
  * rejects that push. It recognizes an earlier task by its lower ID, because tasks receive cursors

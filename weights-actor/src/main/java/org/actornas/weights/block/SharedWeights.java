@@ -1,5 +1,6 @@
 package org.actornas.weights.block;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +12,8 @@ import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 
@@ -31,47 +31,30 @@ public final class SharedWeights {
   }
 
   /**
-   * Creates untrained weights.
+   * Creates the weights from saved or untrained values.
    *
    * @param sizes the size of each block
-   * @param scaling the rule for scaling deltas that are too stale to merge
-   */
-  public static SharedWeights initial(
-      Map<BlockName, WeightsShape.Matrix> sizes, InitialWeights initial, StalenessScaling scaling) {
-    List<BlockValue> blocks =
-        sizes
-            .entrySet()
-            .parallelStream() // one thread would need seconds to initialize large blocks
-            .map(
-                size ->
-                    new BlockValue(size.getKey(), 0, initial.of(size.getKey(), size.getValue())))
-            .toList();
-    return of(sizes, new WeightsSnapshot(0, blocks, Map.of()), scaling);
-  }
-
-  /**
-   * Restores saved weights.
-   *
-   * @param sizes the size of each block
-   * @param snapshot the saved weights, with a value for each block
+   * @param snapshot the weights, with a value for each block and for no other
    * @param scaling the rule for scaling deltas that are too stale to merge
    */
   public static SharedWeights of(
-      Map<BlockName, WeightsShape.Matrix> sizes,
-      WeightsSnapshot snapshot,
-      StalenessScaling scaling) {
+      Map<BlockName, BlockSize> sizes, WeightsSnapshot snapshot, StalenessScaling scaling) {
     Map<BlockName, BlockValue> values =
-        snapshot.blocks().stream().collect(Collectors.toMap(BlockValue::name, block -> block));
+        new HashMap<>(
+            snapshot.blocks().stream().collect(Collectors.toMap(BlockValue::name, block -> block)));
     Map<BlockName, BlockState> blocks = new LinkedHashMap<>();
     sizes.forEach(
         (name, size) -> {
-          BlockValue value = values.get(name);
+          BlockValue value = values.remove(name);
           if (value == null || value.values().length != size.size()) {
             throw new IllegalArgumentException(
                 "the snapshot has no block %s of %d values".formatted(name, size.size()));
           }
           blocks.put(name, BlockState.initial(size, value));
         });
+    if (!values.isEmpty()) {
+      throw new IllegalArgumentException("the snapshot has unknown blocks: " + values.keySet());
+    }
     return new SharedWeights(
         blocks, new PushLedger(snapshot.version(), snapshot.lastPushes()), scaling);
   }

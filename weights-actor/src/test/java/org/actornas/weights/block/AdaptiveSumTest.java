@@ -3,12 +3,12 @@ package org.actornas.weights.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.BlockSize;
 import org.junit.jupiter.api.Test;
 
 class AdaptiveSumTest {
   private static final float[] BASE = {1, 1, 1, 1};
-  private static final WeightsShape.Matrix TWO_ROWS = new WeightsShape.Matrix(2, 2);
+  private static final BlockSize TWO_ROWS = new BlockSize(2, 2);
 
   @Test
   void orthogonal_and_opposite_changes_are_added() {
@@ -37,7 +37,7 @@ class AdaptiveSumTest {
 
   @Test
   void a_bias_is_one_row() {
-    WeightsShape.Matrix bias = new WeightsShape.Matrix(4, 1);
+    BlockSize bias = new BlockSize(4, 1);
 
     AdaptiveSum sum = sum(bias, new float[] {2, 0, 0, 0}, new float[] {0, 2, 0, 0});
     AdaptiveSum same = sum(bias, new float[] {2, 1, 0, 0}, new float[] {2, 1, 0, 0});
@@ -54,7 +54,7 @@ class AdaptiveSumTest {
     assertThat(sum.share()).isEqualTo(1f);
   }
 
-  private static AdaptiveSum sum(WeightsShape.Matrix size, float[] move, float[] delta) {
+  private static AdaptiveSum sum(BlockSize size, float[] move, float[] delta) {
     float[] now = BASE.clone();
     for (int i = 0; i < now.length; i++) {
       now[i] += move[i];

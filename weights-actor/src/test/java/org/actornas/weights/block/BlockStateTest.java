@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.WeightsShape;
 import org.junit.jupiter.api.Test;
 
 class BlockStateTest {
@@ -21,7 +21,7 @@ class BlockStateTest {
     BlockState.Taken taken = INITIAL.take(delta(0, 0.2f, 1f), "a", SCALING);
 
     assertThat(taken.block().value())
-        .isEqualTo(new BlockValue(BlockName.INPUT, 1, new float[] {0.1f + 0.2f, -2f + 1f}));
+        .isEqualTo(new BlockValue(new BlockName("input"), 1, new float[] {0.1f + 0.2f, -2f + 1f}));
     assertThat(taken.share()).isEqualTo(1f);
     assertThat(INITIAL.value().values()).containsExactly(0.1f, -2f);
   }
@@ -94,7 +94,7 @@ class BlockStateTest {
 
   private static BlockState block(float... values) {
     return BlockState.initial(
-        new WeightsShape.Matrix(1, values.length), new BlockValue(BlockName.INPUT, 0, values));
+        new BlockSize(1, values.length), new BlockValue(new BlockName("input"), 0, values));
   }
 
   /** Returns the state after one worker pushes +1 and another pushes -1. */
@@ -112,6 +112,6 @@ class BlockStateTest {
   }
 
   private static BlockDelta delta(long baseVersion, float... values) {
-    return new BlockDelta(BlockName.INPUT, baseVersion, values);
+    return new BlockDelta(new BlockName("input"), baseVersion, values);
   }
 }

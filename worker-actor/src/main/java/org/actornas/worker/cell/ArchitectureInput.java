@@ -6,7 +6,6 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Activation;
 import org.actornas.protocol.architecture.RecurrentCell;
-import org.actornas.protocol.weights.BlockName;
 import org.tensorflow.Operand;
 import org.tensorflow.Operation;
 import org.tensorflow.ndarray.Shape;
@@ -86,7 +85,7 @@ public final class ArchitectureInput implements Wiring {
         .vector(parents.vector(), IntStream.range(1, nodes).map(cell::parent).toArray())
         .vector(
             edges.vector(),
-            IntStream.range(1, nodes).map(n -> BlockName.edgeId(cell.parent(n), n)).toArray())
+            IntStream.range(1, nodes).map(n -> CellBlocks.edgeId(cell.parent(n), n)).toArray())
         .vector(averaged, averagedNodes)
         .scalar(share, 1f / averagedNodes.length)
         .vector(gradientSlots.vector(), slots)

@@ -5,8 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.actornas.protocol.architecture.Activation;
 import org.actornas.protocol.architecture.RecurrentCell;
-import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
@@ -89,10 +87,10 @@ public final class ChoiceGraph {
     List<Double> gradients = new ArrayList<>();
     for (int node = 0; node < cell.nodes(); node++) {
       for (int parent = 0; parent < node; parent++) {
-        int row = 1 + BlockName.edgeId(parent, node);
+        int row = 1 + CellBlocks.edgeId(parent, node);
         gradients.add(byEdge[row * Activation.COUNT + cell.activation(node).decision()]);
       }
-      int row = node == 0 ? 0 : 1 + BlockName.edgeId(cell.parent(node), node);
+      int row = node == 0 ? 0 : 1 + CellBlocks.edgeId(cell.parent(node), node);
       for (int activation = 0; activation < Activation.COUNT; activation++) {
         gradients.add(byEdge[row * Activation.COUNT + activation]);
       }

@@ -1,6 +1,5 @@
 package org.actornas.worker.cell;
 
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;

@@ -5,7 +5,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
-import org.actornas.protocol.weights.WeightsShape;
 
 /**
  * The dropout masks of one minibatch. Each element is 0 with the probability {@code rate},

@@ -1,7 +1,6 @@
 package org.actornas.worker.cell;
 
 import java.util.List;
-import org.actornas.protocol.weights.WeightsShape;
 
 /**
  * A language model built on a recurrent cell. The embedding maps each token to an input x_t, from

@@ -1,6 +1,5 @@
 package org.actornas.worker.cell;
 
-import org.actornas.protocol.weights.WeightsShape;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;

@@ -3,7 +3,6 @@ package org.actornas.worker.cell;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;

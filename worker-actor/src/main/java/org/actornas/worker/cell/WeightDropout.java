@@ -3,7 +3,6 @@ package org.actornas.worker.cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.protocol.weights.WeightsShape;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;

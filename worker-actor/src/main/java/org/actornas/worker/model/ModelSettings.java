@@ -1,7 +1,7 @@
 package org.actornas.worker.model;
 
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.cell.Regularization;
+import org.actornas.worker.cell.WeightsShape;
 
 /**
  * The sizes of the shared model and of its training minibatches.

@@ -5,13 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.cell.ArchitectureInput;
+import org.actornas.worker.cell.CellBlocks;
 import org.actornas.worker.cell.CellVariables;
 import org.actornas.worker.cell.CellWeights;
 import org.actornas.worker.cell.Feeds;
 import org.actornas.worker.cell.Sgd;
 import org.actornas.worker.cell.Variable;
+import org.actornas.worker.cell.WeightsShape;
 import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
@@ -32,6 +33,7 @@ import org.tensorflow.types.family.TType;
 final class ModelWeights {
   private final WeightsShape shape;
   private final Map<BlockName, Variable> blocks = new LinkedHashMap<>();
+  private final List<BlockName> edgeNames;
   private final Operand<? extends TType> edges; // [edges, H, C]
   private final Op edgesAsZeros;
   private final Operand<TInt32> edgeId;
@@ -39,20 +41,21 @@ final class ModelWeights {
 
   ModelWeights(Ops tf, WeightsShape shape) {
     this.shape = shape;
+    this.edgeNames = shape.edges();
     shape
         .blocks()
         .forEach(
             (block, size) -> {
-              if (!block.isEdge()) {
+              if (!edgeNames.contains(block)) {
                 Shape dimensions =
-                    block.isBias()
+                    CellBlocks.isBias(block)
                         ? Shape.of(size.columns())
                         : Shape.of(size.rows(), size.columns());
                 blocks.put(block, Variable.create(tf, block.text(), dimensions));
               }
             });
     // Allocate one matrix even if the cell has no edges, because a variable cannot be empty.
-    int edgeCount = Math.max(1, shape.nodes() * (shape.nodes() - 1) / 2);
+    int edgeCount = Math.max(1, edgeNames.size());
     Shape size = Shape.of(edgeCount, shape.hidden(), shape.cellColumns());
     edges = tf.varHandleOp(TFloat32.class, size, VarHandleOp.sharedName("edges"));
     edgesAsZeros = tf.assignVariableOp(edges, tf.fill(tf.constant(size), tf.constant(0f)));
@@ -93,27 +96,27 @@ final class ModelWeights {
     @Override
     public CellWeights weights() {
       List<Operand<TFloat32>> byNode = new ArrayList<>();
-      byNode.add(value(BlockName.RECURRENT));
+      byNode.add(value(CellBlocks.RECURRENT));
       byNode.addAll(matrices);
       return new CellWeights(
-          value(BlockName.EMBEDDING),
-          value(BlockName.SOFTMAX_BIAS),
-          value(shape.tied() ? BlockName.EMBEDDING : BlockName.DECODER),
-          value(BlockName.INPUT),
-          value(BlockName.INPUT_BIAS),
+          value(CellBlocks.EMBEDDING),
+          value(CellBlocks.SOFTMAX_BIAS),
+          value(shape.tied() ? CellBlocks.EMBEDDING : CellBlocks.DECODER),
+          value(CellBlocks.INPUT),
+          value(CellBlocks.INPUT_BIAS),
           byNode);
     }
 
     @Override
     public void addTo(Sgd sgd, CellWeights gradients) {
       if (!shape.tied()) {
-        sgd.add(variable(BlockName.DECODER), gradients.decoder());
+        sgd.add(variable(CellBlocks.DECODER), gradients.decoder());
       }
-      sgd.add(variable(BlockName.EMBEDDING), gradients.embedding());
-      sgd.add(variable(BlockName.SOFTMAX_BIAS), gradients.softmaxBias());
-      sgd.add(variable(BlockName.INPUT), gradients.input());
-      sgd.add(variable(BlockName.INPUT_BIAS), gradients.inputBias());
-      sgd.add(variable(BlockName.RECURRENT), gradients.matrices().get(0));
+      sgd.add(variable(CellBlocks.EMBEDDING), gradients.embedding());
+      sgd.add(variable(CellBlocks.SOFTMAX_BIAS), gradients.softmaxBias());
+      sgd.add(variable(CellBlocks.INPUT), gradients.input());
+      sgd.add(variable(CellBlocks.INPUT_BIAS), gradients.inputBias());
+      sgd.add(variable(CellBlocks.RECURRENT), gradients.matrices().get(0));
       for (int i = 0; i < ids.size(); i++) {
         sgd.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
       }
@@ -121,8 +124,8 @@ final class ModelWeights {
   }
 
   private Variable variable(BlockName block) {
-    Variable variable = block.isEdge() ? edge : blocks.get(block);
-    if (variable == null || (block.isEdge() && block.to() >= shape.nodes())) {
+    Variable variable = edgeNames.contains(block) ? edge : blocks.get(block);
+    if (variable == null) {
       throw new IllegalArgumentException("these weights have no block " + block);
     }
     return variable;
@@ -134,9 +137,8 @@ final class ModelWeights {
    */
   private Feeds run(Session session, BlockName block) {
     Feeds run = new Feeds(session);
-    return block.isEdge()
-        ? run.vector(edgeId, new int[] {BlockName.edgeId(block.from(), block.to())})
-        : run;
+    int id = edgeNames.indexOf(block);
+    return id < 0 ? run : run.vector(edgeId, new int[] {id});
   }
 
   /** Sets all weights to zero. Must be called before all other methods that take a session. */

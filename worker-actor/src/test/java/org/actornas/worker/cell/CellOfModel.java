@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.corpus.Minibatch;
 import org.actornas.worker.model.ModelSettings;

@@ -12,7 +12,7 @@ import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.ReferenceModel.Detour;
@@ -81,7 +81,7 @@ class ChoiceGraphTest {
     double[] matrix =
         node == 0
             ? new double[0]
-            : ReferenceModel.doubles(weights(shape, BlockName.edge(parent, node)));
+            : ReferenceModel.doubles(weights(shape, CellBlocks.edge(parent, node)));
     return reference(shape, cell, new Detour(node, activation, parent, matrix, share)).loss();
   }
 
@@ -100,7 +100,7 @@ class ChoiceGraphTest {
   }
 
   private static float[] weights(WeightsShape shape, BlockName block) {
-    Map<BlockName, WeightsShape.Matrix> sizes = shape.blocks();
+    Map<BlockName, BlockSize> sizes = shape.blocks();
     return Drawn.weights(block.text().hashCode(), Objects.requireNonNull(sizes.get(block)).size());
   }
 }

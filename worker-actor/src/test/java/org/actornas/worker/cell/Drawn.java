@@ -6,7 +6,6 @@ import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
 
 /** Cells, weights, minibatches and states of a small model, drawn from one seed. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.weights.WeightsShape;
 import org.junit.jupiter.api.Test;
 
 class DropoutMasksTest {

@@ -18,7 +18,7 @@ import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.corpus.Minibatch;
@@ -99,7 +99,7 @@ class GradientTest {
   }
 
   private static List<float[]> weights(WeightsShape shape, RecurrentCell cell) {
-    Map<BlockName, WeightsShape.Matrix> sizes = shape.blocks();
+    Map<BlockName, BlockSize> sizes = shape.blocks();
     List<float[]> weights = new ArrayList<>();
     for (BlockName block : shape.touchedBy(List.of(cell.architecture()))) {
       weights.add(Drawn.weights(weights.size(), Objects.requireNonNull(sizes.get(block)).size()));

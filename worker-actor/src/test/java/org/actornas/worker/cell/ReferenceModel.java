@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Activation;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
 

@@ -22,22 +22,24 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.worker.cell.CellBlocks;
 import org.actornas.worker.cell.Dropouts;
 import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.cell.Penalties;
 import org.actornas.worker.cell.Regularization;
+import org.actornas.worker.cell.WeightsShape;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Corpus.Part;
 import org.actornas.worker.corpus.Split;
 import org.actornas.worker.corpus.Streams;
 import org.actornas.worker.corpus.Vocabulary;
+import org.actornas.worker.model.InitialWeights;
 import org.actornas.worker.model.ModelSettings;
 import org.actornas.worker.model.SharedModel;
 import org.actornas.worker.scratch.ScratchSettings;
@@ -178,7 +180,7 @@ class WorkerEngineTest {
 
   @Test
   void a_lease_of_which_no_step_could_be_applied_moves_nothing_but_the_cursor() {
-    List<BlockValue> base = withNaN(initial(CHAIN), BlockName.SOFTMAX_BIAS);
+    List<BlockValue> base = withNaN(initial(CHAIN), CellBlocks.SOFTMAX_BIAS);
     try (WorkerEngine engine = engine()) {
       engine.install(base);
 
@@ -197,7 +199,7 @@ class WorkerEngineTest {
   void a_step_that_could_not_be_applied_leaves_the_loss_of_the_others() {
     List<BlockValue> sound = initial(CHAIN);
     // an edge that only the second cell uses
-    List<BlockValue> base = withNaN(initial(CHAIN, STAR), BlockName.edge(0, 2));
+    List<BlockValue> base = withNaN(initial(CHAIN, STAR), CellBlocks.edge(0, 2));
     try (WorkerEngine engine = engine()) {
       engine.install(sound);
       double first = engine.train(work(start(), 0, CHAIN), sound, () -> {}).outcome().loss();
@@ -304,7 +306,7 @@ class WorkerEngineTest {
   @Test
   void weights_that_are_no_numbers_give_a_perplexity_that_is_none() {
     try (WorkerEngine engine = engine()) {
-      engine.install(withNaN(initial(CHAIN), BlockName.SOFTMAX_BIAS));
+      engine.install(withNaN(initial(CHAIN), CellBlocks.SOFTMAX_BIAS));
 
       assertThat(evaluate(engine, 0).perplexities()).containsExactly(Double.NaN);
     }
@@ -421,7 +423,7 @@ class WorkerEngineTest {
 
   private static List<BlockValue> initial(Architecture... cells) {
     InitialWeights initial = new InitialWeights(RANDOM, 0.5f);
-    Map<BlockName, WeightsShape.Matrix> sizes = SHAPE.blocks();
+    Map<BlockName, BlockSize> sizes = SHAPE.blocks();
     Map<BlockName, BlockValue> values = new LinkedHashMap<>();
     sizes.forEach(
         (name, size) -> values.put(name, new BlockValue(name, 0, initial.of(name, size))));

@@ -28,12 +28,13 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.worker.cell.CellBlocks;
+import org.actornas.worker.cell.WeightsShape;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.lease.WorkerAction.Compute;
 import org.actornas.worker.lease.WorkerAction.End;
@@ -118,7 +119,7 @@ class WorkerCoreTest {
   @Test
   void a_worker_pulls_the_blocks_that_its_cells_read() {
     assertThat(grant(training(1, CHAIN))).containsExactly(new Pull(1, versions(CHAIN_BLOCKS, -1)));
-    assertThat(CHAIN_BLOCKS).doesNotContain(BlockName.edge(0, 2));
+    assertThat(CHAIN_BLOCKS).doesNotContain(CellBlocks.edge(0, 2));
   }
 
   @Test
@@ -134,7 +135,7 @@ class WorkerCoreTest {
     finish(begin(training(1, CHAIN)), 6, 1f);
 
     Map<BlockName, Long> known = versions(SHAPE.touchedBy(List.of(STAR)), 6);
-    known.put(BlockName.edge(0, 2), -1L);
+    known.put(CellBlocks.edge(0, 2), -1L);
     assertThat(grant(training(2, STAR))).containsExactly(new Pull(3, known));
   }
 

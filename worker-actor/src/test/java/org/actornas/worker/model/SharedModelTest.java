@@ -13,15 +13,15 @@ import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.InitialWeights;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.worker.cell.CellBlocks;
 import org.actornas.worker.cell.Drawn;
 import org.actornas.worker.cell.Dropouts;
 import org.actornas.worker.cell.MinibatchScore;
 import org.actornas.worker.cell.Penalties;
 import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.cell.TrainingStep;
+import org.actornas.worker.cell.WeightsShape;
 import org.actornas.worker.corpus.Minibatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,9 +206,9 @@ class SharedModelTest {
   @ValueSource(floats = {Float.NaN, Float.POSITIVE_INFINITY, 3e38f})
   void a_step_that_is_not_finite_changes_no_weight(float wild) {
     try (SharedModel model = model(SHAPE)) {
-      float[] recurrent = model.read(BlockName.RECURRENT);
+      float[] recurrent = model.read(CellBlocks.RECURRENT);
       Arrays.fill(recurrent, wild);
-      model.write(BlockName.RECURRENT, recurrent);
+      model.write(CellBlocks.RECURRENT, recurrent);
       List<int[]> before = bits(model, SHAPE);
 
       TrainingStep step = model.train(CELL, Drawn.minibatch(0), Drawn.state(0), 1, 0);
@@ -271,10 +271,10 @@ class SharedModelTest {
 
     try (SharedModel model = model(SHAPE)) {
       float[] bias = new float[Drawn.VOCABULARY];
-      model.write(BlockName.SOFTMAX_BIAS, bias);
+      model.write(CellBlocks.SOFTMAX_BIAS, bias);
       double before = model.evaluate(CELL, minibatch, carry).totalLoss();
       bias[3] = -500;
-      model.write(BlockName.SOFTMAX_BIAS, bias);
+      model.write(CellBlocks.SOFTMAX_BIAS, bias);
 
       double total = model.evaluate(CELL, minibatch, carry).totalLoss();
 
@@ -297,12 +297,17 @@ class SharedModelTest {
           .hasMessage("the state has 4 values. 3 streams need 15.");
       assertThatThrownBy(() -> model.train(CELL, Drawn.minibatch(0, 4, 2), new float[10], 1, 0))
           .hasMessageContaining("2 streams of 4 steps. Training takes 3 streams of at most 4.");
-      assertThatThrownBy(() -> model.write(BlockName.RECURRENT, new float[3]))
+      assertThatThrownBy(() -> model.write(CellBlocks.RECURRENT, new float[3]))
           .hasMessage("3 values were given for block recurrent. It has 50.");
-      assertThatThrownBy(() -> model.read(BlockName.edge(4, 5)))
+      assertThatThrownBy(() -> model.read(CellBlocks.edge(4, 5)))
           .hasMessage("these weights have no block edge-4-5");
-      assertThatThrownBy(() -> model.read(BlockName.DECODER))
+      assertThatThrownBy(() -> model.read(CellBlocks.DECODER))
           .hasMessage("these weights have no block decoder");
+      for (String name :
+          List.of("Embedding", "edge", "edge-1", "edge-2-2", "edge-3-1", "edge--1-2")) {
+        assertThatThrownBy(() -> model.read(new BlockName(name)))
+            .hasMessage("these weights have no block " + name);
+      }
     }
   }
 }

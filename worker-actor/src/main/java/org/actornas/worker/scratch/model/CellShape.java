@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
-import org.actornas.protocol.weights.WeightsShape;
 import org.actornas.worker.cell.CellWeights;
+import org.actornas.worker.cell.WeightsShape;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.weights.WeightsShape;
+import org.actornas.worker.cell.WeightsShape;
 import org.junit.jupiter.api.Test;
 
 class CellShapeTest {

@@ -1,8 +1,14 @@
-package org.actornas.protocol.weights;
+package org.actornas.worker.model;
 
+import java.util.List;
 import java.util.random.RandomGenerator;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
+import org.actornas.protocol.weights.BlockValue;
+import org.actornas.worker.cell.CellBlocks;
+import org.actornas.worker.cell.WeightsShape;
 
 /**
  * The initial values of the shared weights: uniform in [-range, range], and zero for biases. The
@@ -13,10 +19,17 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
  */
 public record InitialWeights(CounterRandom random, float range) {
 
+  /** Every block at version 0. One thread would need seconds to initialize large blocks. */
+  public List<BlockValue> of(WeightsShape shape) {
+    return shape.blocks().entrySet().parallelStream()
+        .map(block -> new BlockValue(block.getKey(), 0, of(block.getKey(), block.getValue())))
+        .toList();
+  }
+
   /** A block's initial values, row-major. */
-  public float[] of(BlockName block, WeightsShape.Matrix size) {
+  public float[] of(BlockName block, BlockSize size) {
     float[] values = new float[size.size()];
-    if (block.isBias()) {
+    if (CellBlocks.isBias(block)) {
       return values;
     }
     RandomGenerator draws = random.at(Purpose.INITIAL_WEIGHTS, block.text().hashCode());

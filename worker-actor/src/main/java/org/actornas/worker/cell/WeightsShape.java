@@ -1,5 +1,6 @@
-package org.actornas.protocol.weights;
+package org.actornas.worker.cell;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Set;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 
 /**
  * The sizes that determine every block of the shared weights.
@@ -57,13 +60,6 @@ public record WeightsShape(
                 .formatted(block, form, rows, columns, MAX_VALUES));
   }
 
-  /** The size of a block. A bias has one row. */
-  public record Matrix(int rows, int columns) {
-    public int size() {
-      return Math.multiplyExact(rows, columns);
-    }
-  }
-
   /** Whether the softmax uses the embedding as its matrix. */
   public boolean tied() {
     return embedding == hidden;
@@ -82,32 +78,36 @@ public record WeightsShape(
    * Every block and its size, in a fixed order: first the blocks that all cells use, then the
    * edges.
    */
-  public Map<BlockName, Matrix> blocks() {
-    Map<BlockName, Matrix> blocks = new LinkedHashMap<>();
-    blocks.put(BlockName.EMBEDDING, new Matrix(vocabulary, embedding));
-    blocks.put(BlockName.SOFTMAX_BIAS, new Matrix(1, vocabulary));
+  public Map<BlockName, BlockSize> blocks() {
+    Map<BlockName, BlockSize> blocks = new LinkedHashMap<>();
+    blocks.put(CellBlocks.EMBEDDING, new BlockSize(vocabulary, embedding));
+    blocks.put(CellBlocks.SOFTMAX_BIAS, new BlockSize(1, vocabulary));
     if (!tied()) {
-      blocks.put(BlockName.DECODER, new Matrix(vocabulary, hidden));
+      blocks.put(CellBlocks.DECODER, new BlockSize(vocabulary, hidden));
     }
-    blocks.put(BlockName.INPUT, new Matrix(embedding, cellColumns()));
-    blocks.put(BlockName.INPUT_BIAS, new Matrix(1, cellColumns()));
-    blocks.put(BlockName.RECURRENT, new Matrix(hidden, cellColumns()));
-    for (int to = 1; to < nodes; to++) {
-      for (int from = 0; from < to; from++) {
-        blocks.put(BlockName.edge(from, to), new Matrix(hidden, cellColumns()));
-      }
-    }
+    blocks.put(CellBlocks.INPUT, new BlockSize(embedding, cellColumns()));
+    blocks.put(CellBlocks.INPUT_BIAS, new BlockSize(1, cellColumns()));
+    blocks.put(CellBlocks.RECURRENT, new BlockSize(hidden, cellColumns()));
+    edges().forEach(edge -> blocks.put(edge, new BlockSize(hidden, cellColumns())));
     return blocks;
   }
 
-  /** Size of all blocks in memory. */
-  public long bytes() {
-    return Float.BYTES * blocks().values().stream().mapToLong(Matrix::size).sum();
+  /**
+   * The matrices of all edges, ordered by the node that reads and then by the node that is read.
+   */
+  public List<BlockName> edges() {
+    List<BlockName> edges = new ArrayList<>();
+    for (int to = 1; to < nodes; to++) {
+      for (int from = 0; from < to; from++) {
+        edges.add(CellBlocks.edge(from, to));
+      }
+    }
+    return edges;
   }
 
   /** The blocks that these architectures read, in the order of {@link #blocks}. */
   public List<BlockName> touchedBy(Iterable<Architecture> architectures) {
-    Set<BlockName> touched = new HashSet<>();
+    Set<BlockName> unused = new HashSet<>(edges());
     for (Architecture architecture : architectures) {
       RecurrentCell cell = RecurrentCell.of(architecture.decisions());
       if (cell.nodes() != nodes) {
@@ -115,11 +115,9 @@ public record WeightsShape(
             "a cell of " + cell.nodes() + " nodes does not fit weights for " + nodes);
       }
       for (int node = 1; node < nodes; node++) {
-        touched.add(BlockName.edge(cell.parent(node), node));
+        unused.remove(CellBlocks.edge(cell.parent(node), node));
       }
     }
-    return blocks().keySet().stream()
-        .filter(block -> !block.isEdge() || touched.contains(block))
-        .toList();
+    return blocks().keySet().stream().filter(block -> !unused.contains(block)).toList();
   }
 }

@@ -1,4 +1,4 @@
-package org.actornas.protocol.weights;
+package org.actornas.worker.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,11 +6,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
-import org.actornas.protocol.weights.WeightsShape.Matrix;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
 import org.junit.jupiter.api.Test;
 
 class WeightsShapeTest {
   private static final WeightsShape TIED = new WeightsShape(2_000, 64, 64, 12, NodeForm.HIGHWAY);
+
+  @Test
+  void an_edge_is_named_by_the_node_read_and_its_reader() {
+    assertThat(CellBlocks.edge(3, 11)).isEqualTo(new BlockName("edge-3-11"));
+  }
+
+  @Test
+  void edges_are_numbered_without_gaps() {
+    List<BlockName> edges = new WeightsShape(2, 1, 1, 64, NodeForm.PLAIN).edges();
+    int next = 0;
+    for (int to = 1; to < 64; to++) {
+      for (int from = 0; from < to; from++) {
+        assertThat(edges.get(next)).isEqualTo(CellBlocks.edge(from, to));
+        assertThat(CellBlocks.edgeId(from, to)).isEqualTo(next++);
+      }
+    }
+    assertThat(edges).hasSize(next);
+  }
 
   @Test
   void twelve_nodes_have_five_common_blocks_and_66_edges() {
@@ -19,14 +38,14 @@ class WeightsShapeTest {
     assertThat(names).hasSize(5 + 66);
     assertThat(names.subList(0, 5))
         .containsExactly(
-            BlockName.EMBEDDING,
-            BlockName.SOFTMAX_BIAS,
-            BlockName.INPUT,
-            BlockName.INPUT_BIAS,
-            BlockName.RECURRENT);
+            CellBlocks.EMBEDDING,
+            CellBlocks.SOFTMAX_BIAS,
+            CellBlocks.INPUT,
+            CellBlocks.INPUT_BIAS,
+            CellBlocks.RECURRENT);
     for (int to = 1; to < 12; to++) {
       for (int from = 0; from < to; from++) {
-        assertThat(names.get(5 + BlockName.edgeId(from, to))).isEqualTo(BlockName.edge(from, to));
+        assertThat(names.get(5 + CellBlocks.edgeId(from, to))).isEqualTo(CellBlocks.edge(from, to));
       }
     }
   }
@@ -34,21 +53,21 @@ class WeightsShapeTest {
   @Test
   void highway_blocks_have_2h_columns() {
     assertThat(TIED.blocks())
-        .containsEntry(BlockName.EMBEDDING, new Matrix(2_000, 64))
-        .containsEntry(BlockName.SOFTMAX_BIAS, new Matrix(1, 2_000))
-        .containsEntry(BlockName.INPUT, new Matrix(64, 128))
-        .containsEntry(BlockName.INPUT_BIAS, new Matrix(1, 128))
-        .containsEntry(BlockName.RECURRENT, new Matrix(64, 128))
-        .containsEntry(BlockName.edge(0, 11), new Matrix(64, 128));
+        .containsEntry(CellBlocks.EMBEDDING, new BlockSize(2_000, 64))
+        .containsEntry(CellBlocks.SOFTMAX_BIAS, new BlockSize(1, 2_000))
+        .containsEntry(CellBlocks.INPUT, new BlockSize(64, 128))
+        .containsEntry(CellBlocks.INPUT_BIAS, new BlockSize(1, 128))
+        .containsEntry(CellBlocks.RECURRENT, new BlockSize(64, 128))
+        .containsEntry(CellBlocks.edge(0, 11), new BlockSize(64, 128));
   }
 
   @Test
   void plain_blocks_have_h_columns() {
     assertThat(new WeightsShape(100, 8, 8, 2, NodeForm.PLAIN).blocks())
-        .containsEntry(BlockName.INPUT, new Matrix(8, 8))
-        .containsEntry(BlockName.INPUT_BIAS, new Matrix(1, 8))
-        .containsEntry(BlockName.RECURRENT, new Matrix(8, 8))
-        .containsEntry(BlockName.edge(0, 1), new Matrix(8, 8));
+        .containsEntry(CellBlocks.INPUT, new BlockSize(8, 8))
+        .containsEntry(CellBlocks.INPUT_BIAS, new BlockSize(1, 8))
+        .containsEntry(CellBlocks.RECURRENT, new BlockSize(8, 8))
+        .containsEntry(CellBlocks.edge(0, 1), new BlockSize(8, 8));
   }
 
   @Test
@@ -57,11 +76,11 @@ class WeightsShapeTest {
 
     assertThat(untied.tied()).isFalse();
     assertThat(untied.blocks())
-        .containsEntry(BlockName.EMBEDDING, new Matrix(100, 16))
-        .containsEntry(BlockName.DECODER, new Matrix(100, 8))
-        .containsEntry(BlockName.INPUT, new Matrix(16, 16));
+        .containsEntry(CellBlocks.EMBEDDING, new BlockSize(100, 16))
+        .containsEntry(CellBlocks.DECODER, new BlockSize(100, 8))
+        .containsEntry(CellBlocks.INPUT, new BlockSize(16, 16));
     assertThat(TIED.tied()).isTrue();
-    assertThat(TIED.blocks()).doesNotContainKey(BlockName.DECODER);
+    assertThat(TIED.blocks()).doesNotContainKey(CellBlocks.DECODER);
   }
 
   @Test
@@ -70,14 +89,14 @@ class WeightsShapeTest {
 
     assertThat(shape.touchedBy(List.of(Architecture.of(0, 0, 0, 1, 0, 0, 0))))
         .containsExactly(
-            BlockName.EMBEDDING,
-            BlockName.SOFTMAX_BIAS,
-            BlockName.INPUT,
-            BlockName.INPUT_BIAS,
-            BlockName.RECURRENT,
-            BlockName.edge(0, 1),
-            BlockName.edge(1, 2),
-            BlockName.edge(0, 3));
+            CellBlocks.EMBEDDING,
+            CellBlocks.SOFTMAX_BIAS,
+            CellBlocks.INPUT,
+            CellBlocks.INPUT_BIAS,
+            CellBlocks.RECURRENT,
+            CellBlocks.edge(0, 1),
+            CellBlocks.edge(1, 2),
+            CellBlocks.edge(0, 3));
   }
 
   @Test
@@ -87,7 +106,7 @@ class WeightsShapeTest {
     assertThat(
             shape.touchedBy(
                 List.of(Architecture.of(0, 0, 0, 1, 0), Architecture.of(1, 0, 1, 0, 1))))
-        .endsWith(BlockName.edge(0, 1), BlockName.edge(0, 2), BlockName.edge(1, 2))
+        .endsWith(CellBlocks.edge(0, 1), CellBlocks.edge(0, 2), CellBlocks.edge(1, 2))
         .doesNotHaveDuplicates();
   }
 

@@ -1,4 +1,4 @@
-package org.actornas.protocol.weights;
+package org.actornas.worker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.weights.WeightsShape.Matrix;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
+import org.actornas.worker.cell.CellBlocks;
+import org.actornas.worker.cell.WeightsShape;
 import org.junit.jupiter.api.Test;
 
 class InitialWeightsTest {
@@ -17,7 +20,7 @@ class InitialWeightsTest {
 
   @Test
   void values_are_uniform_in_the_range() {
-    float[] values = INITIAL.of(BlockName.EMBEDDING, new Matrix(1_000, 100));
+    float[] values = INITIAL.of(CellBlocks.EMBEDDING, new BlockSize(1_000, 100));
     double[] doubles = IntStream.range(0, values.length).mapToDouble(i -> values[i]).toArray();
     double variance = Arrays.stream(doubles).map(x -> x * x).average().orElseThrow();
 
@@ -30,20 +33,20 @@ class InitialWeightsTest {
 
   @Test
   void biases_are_zero() {
-    assertThat(INITIAL.of(BlockName.SOFTMAX_BIAS, new Matrix(1, 10))).containsOnly(0f);
-    assertThat(INITIAL.of(BlockName.INPUT_BIAS, new Matrix(1, 10))).containsOnly(0f);
+    assertThat(INITIAL.of(CellBlocks.SOFTMAX_BIAS, new BlockSize(1, 10))).containsOnly(0f);
+    assertThat(INITIAL.of(CellBlocks.INPUT_BIAS, new BlockSize(1, 10))).containsOnly(0f);
   }
 
   @Test
   void the_values_depend_on_the_seed() {
-    Matrix size = new Matrix(3, 4);
+    BlockSize size = new BlockSize(3, 4);
     InitialWeights again = new InitialWeights(new CounterRandom(1), 0.04f);
     InitialWeights other = new InitialWeights(new CounterRandom(2), 0.04f);
 
-    float[] values = INITIAL.of(BlockName.RECURRENT, size);
+    float[] values = INITIAL.of(CellBlocks.RECURRENT, size);
 
-    assertThat(again.of(BlockName.RECURRENT, size)).isEqualTo(values);
-    assertThat(other.of(BlockName.RECURRENT, size)).isNotEqualTo(values);
+    assertThat(again.of(CellBlocks.RECURRENT, size)).isEqualTo(values);
+    assertThat(other.of(CellBlocks.RECURRENT, size)).isNotEqualTo(values);
   }
 
   @Test
@@ -51,9 +54,9 @@ class InitialWeightsTest {
     Set<Integer> starts = new HashSet<>();
     int blocks = 0;
     for (BlockName block : new WeightsShape(100, 8, 8, 64, NodeForm.PLAIN).blocks().keySet()) {
-      if (!block.equals(BlockName.SOFTMAX_BIAS) && !block.equals(BlockName.INPUT_BIAS)) {
+      if (!block.equals(CellBlocks.SOFTMAX_BIAS) && !block.equals(CellBlocks.INPUT_BIAS)) {
         blocks++;
-        starts.add(Arrays.hashCode(INITIAL.of(block, new Matrix(1, 4))));
+        starts.add(Arrays.hashCode(INITIAL.of(block, new BlockSize(1, 4))));
       }
     }
 
