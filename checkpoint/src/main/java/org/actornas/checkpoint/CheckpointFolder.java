@@ -230,6 +230,9 @@ public final class CheckpointFolder {
       throw new UnfitFilesException(
           "%s was written by another version of the program".formatted(file), e);
     }
+    if (manifest == null) {
+      throw new DamagedFileException(file, "it is null, not a JSON object");
+    }
     if (manifest.format() != format) {
       throw new UnfitFilesException(
           "%s has format %d, but this version of the program reads format %d"

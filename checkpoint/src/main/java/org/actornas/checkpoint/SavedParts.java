@@ -70,7 +70,11 @@ public final class SavedParts {
   /** Reads a part that is JSON. */
   public <T> T json(String name, JsonMapper mapper, Class<T> type) throws IOException {
     try {
-      return mapper.readValue(new String(bytes(name), StandardCharsets.UTF_8), type);
+      T value = mapper.readValue(new String(bytes(name), StandardCharsets.UTF_8), type);
+      if (value == null) {
+        throw new DamagedFileException(manifest, "its part '%s' is null".formatted(name));
+      }
+      return value;
     } catch (JsonProcessingException e) {
       throw new DamagedFileException(
           manifest, "its part '%s' is wrong: %s".formatted(name, e.getOriginalMessage()), e);

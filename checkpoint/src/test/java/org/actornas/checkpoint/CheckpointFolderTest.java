@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,6 +203,17 @@ class CheckpointFolderTest {
         .hasMessage("Read-only file system");
 
     assertThat(restored(folder()).value()).isEqualTo("number 1");
+  }
+
+  @Test
+  void a_manifest_or_a_part_that_is_null_is_damaged() throws IOException {
+    byte[] nothing = "null".getBytes(UTF_8);
+    SavedParts parts = folder().save(Map.of("text", Content.of(nothing)), FileChanges.unfenced());
+    Files.write(dir.resolve("checkpoint-000002-" + Sha256.of(nothing) + ".json"), nothing);
+
+    assertThat(folder().restore(any -> "read").orElseThrow().damaged()).hasSize(1);
+    assertThatThrownBy(() -> parts.json("text", new JsonMapper(), Map.class))
+        .isInstanceOf(DamagedFileException.class);
   }
 
   @Test
