@@ -33,6 +33,7 @@ public final class GrowingLines<T> {
   private List<T> snapshot = List.of();
   private long end;
   private byte[] last = {};
+  private boolean torn;
 
   /**
    * @param parser a function that parses one line. It throws {@link IllegalArgumentException} if a
@@ -56,11 +57,17 @@ public final class GrowingLines<T> {
       while (channel.size() > end && readChunk(channel)) {
         // readChunk does the work
       }
+      torn = channel.size() > end;
     }
     if (snapshot.size() != values.size()) {
       snapshot = List.copyOf(values);
     }
     return snapshot;
+  }
+
+  /** Whether the latest {@link #read} has left out a last line without a line feed. */
+  public synchronized boolean isTorn() {
+    return torn;
   }
 
   /**

@@ -3,7 +3,7 @@ package org.actornas.deploy.command;
 import org.actornas.deploy.client.ClusterException;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.evidence.IncomparableRunsException;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.run.OutOfMemoryEnd;
 import org.actornas.deploy.run.SearchFailedException;
 

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunOutline;
-import org.actornas.deploy.evidence.RunsFolder;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunOutline;
+import org.actornas.deploy.folder.RunsFolder;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.protocol.status.NumberText;
@@ -57,7 +57,7 @@ final class ListCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private static List<String> row(RecordedRun run) {
+  private static List<String> row(Run run) {
     String age = Numbers.duration(Duration.between(run.changed(), Instant.now()));
     try {
       RunOutline outline = run.outline(Instant.now());

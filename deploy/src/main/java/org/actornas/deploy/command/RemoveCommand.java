@@ -10,9 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.checkpoint.Disk;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunState;
-import org.actornas.deploy.run.FolderLock;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.terminal.FailureText;
@@ -56,8 +55,8 @@ final class RemoveCommand implements Callable<Integer> {
   private static void requireIdle(Path run)
       throws CommandException, SearchFailedException, IOException {
     RunDirectory.config(run);
-    RunState state = RecordedRun.in(run).state();
-    if (FolderLock.isTaken(run) || state == RunState.RUNNING || state == RunState.PAUSED) {
+    RunState state = Run.in(run).state();
+    if (RunState.isLocked(run) || state == RunState.RUNNING || state == RunState.PAUSED) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
           "a process is using %s, so it was not deleted. Stop the search or the training first"

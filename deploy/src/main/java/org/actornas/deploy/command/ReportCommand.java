@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.deploy.evidence.IncomparableRunsException;
 import org.actornas.deploy.evidence.RunReport;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.terminal.FailureText;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.jspecify.annotations.Nullable;

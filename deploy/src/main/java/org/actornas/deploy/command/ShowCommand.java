@@ -19,11 +19,11 @@ import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.ProgramResults;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.config.SearchConfig.EvaluationKind;
-import org.actornas.deploy.evidence.Note;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunOutline;
-import org.actornas.deploy.evidence.RunRecord;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.Note;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunOutline;
+import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.terminal.Numbers;
@@ -56,10 +56,10 @@ final class ShowCommand implements Callable<Integer> {
     Path run = RunDirectory.config(folder).resolveSibling("");
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
-    if (RecordedRun.isTraining(run)) {
+    if (Run.isTraining(run)) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {
-      showSearch(RecordedRun.in(run).read(), probe, console);
+      showSearch(Run.in(run).read(), probe, console);
       Optional<TrainingSummary> trained = TrainingRun.summary(run);
       if (trained.isPresent()) {
         console.println();
@@ -70,7 +70,7 @@ final class ShowCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private static void showSearch(RunRecord record, TerminalProbe probe, PrintWriter console) {
+  private static void showSearch(RunSnapshot record, TerminalProbe probe, PrintWriter console) {
     TextTable.lines(facts(record, probe.style())).forEach(console::println);
     if (!record.epochs().isEmpty()) {
       console.println();
@@ -84,7 +84,7 @@ final class ShowCommand implements Callable<Integer> {
     probe.wrapped(Note.about(record).stream().map(Note::text).toList()).forEach(console::println);
   }
 
-  private static List<List<String>> facts(RunRecord record, Style style) {
+  private static List<List<String>> facts(RunSnapshot record, Style style) {
     SearchConfig config = record.config();
     RunOutline outline = RunOutline.of(record, Instant.now());
     List<List<String>> facts = new ArrayList<>();
@@ -146,7 +146,7 @@ final class ShowCommand implements Callable<Integer> {
    * Returns a row for each of the best architectures: its reward, its choices and the folder of its
    * output. A hyphen means that the decision does not apply to the architecture.
    */
-  private static List<List<String>> architectures(RunRecord record) {
+  private static List<List<String>> architectures(RunSnapshot record) {
     SearchSpace space = record.config().space();
     List<String> names = space.names();
     List<List<String>> rows = new ArrayList<>();
@@ -171,14 +171,14 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   /** Returns the evaluation program's output folder. Java evaluators have none. */
-  private static String output(RunRecord record, long step) {
+  private static String output(RunSnapshot record, long step) {
     return record.config().evaluation().kind() == EvaluationKind.JAVA
         ? "-"
         : RunFile.EVALUATIONS + "/" + step;
   }
 
   /** Returns a row for each epoch, with the columns that {@code nas run} shows. */
-  private static List<List<String>> epochs(RunRecord record) {
+  private static List<List<String>> epochs(RunSnapshot record) {
     List<List<String>> rows = new ArrayList<>();
     List<Metric> columns = Metric.ofStatus(record.config().evaluation().isByProgram());
     rows.add(row(columns, "epoch", Metric::heading, "time"));

@@ -23,7 +23,8 @@ import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.evidence.EvidenceReader;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.FoundDevices;
@@ -265,7 +266,7 @@ final class StudyCommand implements Callable<Integer> {
 
   private RunEvidence read(Path directory) throws CommandException {
     try {
-      return new EvidenceReader(err::println).read(directory);
+      return new EvidenceReader(err::println).read(Run.in(directory));
     } catch (UnreadableRunException e) {
       throw new CommandException(ExitCode.UNREADABLE_RUN, e);
     }

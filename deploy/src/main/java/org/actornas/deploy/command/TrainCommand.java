@@ -17,7 +17,8 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.evidence.RecordedRun;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.ConfiguredCorpus;
@@ -161,7 +162,7 @@ final class TrainCommand implements Callable<Integer> {
    * may still be training the same cell.
    */
   private FolderLock lock(Path folder) throws SearchFailedException, InterruptedException {
-    while (json && FolderLock.isTaken(folder)) {
+    while (json && RunState.isLocked(folder)) {
       Thread.sleep(LOCK_CHECK.toMillis());
     }
     return FolderLock.take(folder);
@@ -200,7 +201,7 @@ final class TrainCommand implements Callable<Integer> {
             ? GivenArchitecture.best(run)
             : GivenArchitecture.read(String.valueOf(architecture));
     ArchitectureJson cell = given.or(settings.model());
-    if (best && run != null && !RecordedRun.isTraining(run)) {
+    if (best && run != null && !Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
     Corpus corpus = ConfiguredCorpus.load(settings.corpus());

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.deploy.evidence.TrainedResult;
-import org.actornas.deploy.run.FolderLock;
+import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.folder.TrainedResult;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
@@ -40,7 +40,7 @@ final class TrainingRun {
     if (summary.isPresent()) {
       return summary.get().lines(probe);
     }
-    boolean running = FolderLock.isTaken(run);
+    boolean running = RunState.isLocked(run);
     return TextTable.lines(
         List.of(
             List.of("state", running ? "running" : "unfinished"),

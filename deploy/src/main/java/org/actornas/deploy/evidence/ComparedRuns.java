@@ -17,8 +17,10 @@ import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchEvidence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.CorpusFacts;
-import org.actornas.deploy.run.RunFacts;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunFacts;
+import org.actornas.deploy.folder.UnreadableRunException;
 
 /** Reads the runs of one report and checks that they can be compared. */
 final class ComparedRuns {
@@ -53,8 +55,7 @@ final class ComparedRuns {
       throws UnreadableRunException, IncomparableRunsException {
     List<String> evaluations = new ArrayList<>();
     for (Path run : runs) {
-      evaluations.add(
-          EvidenceReader.config(run).evaluation().isByProgram() ? "a program" : "shared weights");
+      evaluations.add(config(run).evaluation().isByProgram() ? "a program" : "shared weights");
     }
     requireSame("evaluations", runs, evaluations);
     return evaluations.contains("a program");
@@ -70,14 +71,14 @@ final class ComparedRuns {
       throws UnreadableRunException, IncomparableRunsException {
     List<ProgramEvidence> evidence = new ArrayList<>();
     for (Path run : runs) {
-      evidence.add(reader.readByProgram(run));
+      evidence.add(reader.readByProgram(Run.in(run)));
     }
     requireSame("programs", runs, texts(evidence, run -> run.provenance().corpus()));
     requireSame("search spaces", runs, texts(evidence, run -> run.space().decisions().toString()));
     requireSameCorpus(runs);
     List<SearchConfig> configs = new ArrayList<>();
     for (Path run : runs) {
-      configs.add(EvidenceReader.config(run));
+      configs.add(config(run));
     }
     for (String key : configs.get(0).rewardSettings().keySet()) {
       requireSame(
@@ -97,7 +98,7 @@ final class ComparedRuns {
       throws UnreadableRunException, IncomparableRunsException {
     List<RunEvidence> evidence = new ArrayList<>();
     for (Path run : runs) {
-      evidence.add(reader.read(run));
+      evidence.add(reader.read(Run.in(run)));
     }
     requireSameCorpus(runs);
     requireSame(
@@ -150,6 +151,10 @@ final class ComparedRuns {
     } catch (IOException e) {
       throw new UnreadableRunException(folder, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private static SearchConfig config(Path run) throws UnreadableRunException {
+    return Run.in(run).finished((facts, config) -> config);
   }
 
   private static RunFacts facts(Path run) throws UnreadableRunException {

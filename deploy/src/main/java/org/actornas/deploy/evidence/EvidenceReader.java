@@ -2,8 +2,6 @@ package org.actornas.deploy.evidence;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,28 +28,24 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.recorder.HistoryFile;
-import org.actornas.controller.recorder.PolicyFile;
-import org.actornas.controller.recorder.RecordedLines;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SampledDecisions;
 import org.actornas.controller.strategy.StrategyName;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.CorpusFacts;
-import org.actornas.deploy.run.RunFacts;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunFacts;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.Device;
 
 /**
- * Reads the folder of a finished run for the analysis. If the run searched for cells, the reader
- * also restores the policy network. It replays each candidate through the network to obtain the
- * hidden states and the probabilities of the choices.
+ * Turns a finished {@link Run} into evidence for the analysis. If the run searched for cells, the
+ * reader also restores the policy network. It replays each candidate through the network to obtain
+ * the hidden states and the probabilities of the choices.
  */
 public final class EvidenceReader {
   private final Consumer<String> warnings;
@@ -64,24 +58,16 @@ public final class EvidenceReader {
     this.warnings = warnings;
   }
 
-  /** Reads the files of a finished run. */
-  @FunctionalInterface
-  private interface Reading<R> {
-    R of(RunFacts facts, SearchConfig config)
-        throws IOException, InvalidConfigException, UnreadableRunException;
-  }
-
   /**
    * Reads a run that searched for recurrent cells.
    *
    * @throws UnreadableRunException if the run did not finish, or a file is missing or damaged
    */
-  public RunEvidence read(Path directory) throws UnreadableRunException {
-    return read(
-        directory,
+  public RunEvidence read(Run run) throws UnreadableRunException {
+    return run.finished(
         (facts, config) ->
             cells(
-                directory,
+                run,
                 facts,
                 config,
                 facts
@@ -90,7 +76,7 @@ public final class EvidenceReader {
                     .orElseThrow(
                         () ->
                             new UnreadableRunException(
-                                directory, "a program has evaluated its architectures"))));
+                                run.folder(), "a program has evaluated its architectures"))));
   }
 
   /**
@@ -98,68 +84,20 @@ public final class EvidenceReader {
    *
    * @throws UnreadableRunException if the run did not finish, or a file is missing or damaged
    */
-  public ProgramEvidence readByProgram(Path directory) throws UnreadableRunException {
-    return read(directory, (facts, config) -> byProgram(directory, facts, config));
+  public ProgramEvidence readByProgram(Run run) throws UnreadableRunException {
+    return run.finished((facts, config) -> byProgram(run, facts, config));
   }
 
-  /** Reads the configuration of a finished run. */
-  static SearchConfig config(Path directory) throws UnreadableRunException {
-    return read(directory, (facts, config) -> config);
-  }
-
-  private static <R> R read(Path directory, Reading<R> reading) throws UnreadableRunException {
-    if (!Files.isDirectory(directory)) {
-      throw new UnreadableRunException(directory, "the folder does not exist");
-    }
-    if (!RunFacts.exist(directory)) {
-      throw new UnreadableRunException(
-          directory,
-          "it has no run.json. Either it is not the folder of a run, or the run has not ended");
-    }
-    try {
-      RunStorage.requireOnlyFiles(directory);
-      RunFacts facts = RunFacts.read(directory);
-      if (!facts.complete()) {
-        throw new UnreadableRunException(
-            directory,
-            "the run was stopped after %d epochs. nas run --resume completes it"
-                .formatted(facts.epochs()));
-      }
-      return reading.of(
-          facts,
-          new ConfigSources()
-              .run(RunFile.CONFIG.in(directory))
-              .resolve()
-              .on(Runtime.getRuntime().availableProcessors())
-              .settings());
-    } catch (InvalidConfigException e) {
-      throw new UnreadableRunException(directory, String.valueOf(e.getMessage()), e);
-    } catch (IOException e) {
-      throw new UnreadableRunException(directory, problem(e), e);
-    } catch (IllegalArgumentException e) {
-      // the policy or the cells do not match the configuration, so the files come from different
-      // runs
-      throw new UnreadableRunException(
-          directory, "its files are of different runs: " + e.getMessage(), e);
-    }
-  }
-
-  private static String problem(IOException e) {
-    return e instanceof NoSuchFileException
-        ? e.getMessage() + " is missing"
-        : String.valueOf(e.getMessage());
-  }
-
-  private ProgramEvidence byProgram(Path directory, RunFacts facts, SearchConfig config)
+  private ProgramEvidence byProgram(Run run, RunFacts facts, SearchConfig config)
       throws IOException {
-    List<EvaluatedArchitecture> history = history(directory, config);
+    List<EvaluatedArchitecture> history = run.history(config, warnings);
     String evaluatedBy =
         facts
             .corpus()
             .map(text -> "training from scratch on " + corpusText(text))
             .orElse("program " + config.evaluation().programText());
     return new ProgramEvidence(
-        run(directory, facts, config, evaluatedBy, Map.of()),
+        search(run, facts, config, evaluatedBy, Map.of()),
         config.space(),
         history.stream()
             .flatMap(
@@ -175,14 +113,14 @@ public final class EvidenceReader {
             .toList());
   }
 
-  private RunEvidence cells(Path directory, RunFacts facts, SearchConfig config, CorpusFacts corpus)
+  private RunEvidence cells(Run run, RunFacts facts, SearchConfig config, CorpusFacts corpus)
       throws IOException, UnreadableRunException {
     List<EvaluatedArchitecture> end =
-        history(directory, config).stream()
+        run.history(config, warnings).stream()
             .filter(line -> line.epoch() == facts.epochs() && line.stage() != Phase.CONTROLLER)
             .sorted(Comparator.comparingLong(EvaluatedArchitecture::step))
             .toList();
-    List<Candidate> candidates = candidates(directory, config, end);
+    List<Candidate> candidates = candidates(run, config, end);
     List<Architecture> cells = candidates.stream().map(Candidate::architecture).toList();
     ControllerTrace untrained;
     ControllerTrace trained;
@@ -196,28 +134,18 @@ public final class EvidenceReader {
             strategy.auxiliaryTask())) {
       untrained = trace(policy.sample(0, config.search().candidates().count()));
       if (strategy.hasPolicy()) { // strategies without a policy leave the network untrained
-        policy.restore(new PolicyFile(directory).read());
+        policy.restore(run.policy());
       }
       trained = trace(policy.trace(cells));
     }
     return new RunEvidence(
-        run(directory, facts, config, corpusText(corpus), cellFacts(corpus, config)),
+        search(run, facts, config, corpusText(corpus), cellFacts(corpus, config)),
         new CorpusEvidence(corpus.vocabulary(), corpus.unigramPerplexity(), corpus.unknownWords()),
         config.model().cells().output(),
         candidates,
         new RunEvidence.Traces(untrained, trained),
         retrained(end),
-        TrainedResult.read(directory));
-  }
-
-  private List<EvaluatedArchitecture> history(Path directory, SearchConfig config)
-      throws IOException {
-    Path file = RunFile.HISTORY.in(directory);
-    RecordedLines<EvaluatedArchitecture> history = HistoryFile.read(file, config.space());
-    if (history.torn()) {
-      warnings.accept(file + ": the last line is incomplete and was left out");
-    }
-    return history.lines();
+        run.trained());
   }
 
   /** The candidates that were trained from scratch. */
@@ -239,19 +167,18 @@ public final class EvidenceReader {
         .toList();
   }
 
-  private List<Candidate> candidates(
-      Path directory, SearchConfig config, List<EvaluatedArchitecture> end)
+  private List<Candidate> candidates(Run run, SearchConfig config, List<EvaluatedArchitecture> end)
       throws UnreadableRunException {
     List<EvaluatedArchitecture> sampled =
         end.stream().filter(line -> line.stage() == Phase.DERIVATION).toList();
     int expected = config.search().candidates().count();
     if (sampled.isEmpty()) {
-      throw new UnreadableRunException(directory, "history.jsonl has no candidates");
+      throw new UnreadableRunException(run.folder(), "history.jsonl has no candidates");
     }
     if (sampled.size() < expected) {
       warnings.accept(
           "%s: its history.jsonl has %d of %d candidates"
-              .formatted(directory, sampled.size(), expected));
+              .formatted(run.folder(), sampled.size(), expected));
     }
     return distinct(sampled);
   }
@@ -298,15 +225,6 @@ public final class EvidenceReader {
         : Optional.empty();
   }
 
-  private List<EpochPoint> epochs(Path directory) throws IOException {
-    Path file = RunFile.EPOCHS.in(directory);
-    RecordedLines<EpochsFile.Epoch> epochs = EpochsFile.read(file);
-    if (epochs.torn()) {
-      warnings.accept(file + ": the last row is incomplete and was left out");
-    }
-    return epochs.lines().stream().map(EvidenceReader::point).toList();
-  }
-
   private static EpochPoint point(EpochsFile.Epoch epoch) {
     return new EpochPoint(
         epoch.epoch(),
@@ -326,12 +244,8 @@ public final class EvidenceReader {
    *     the architectures
    * @param more additional facts to show, by name
    */
-  private SearchEvidence.Run run(
-      Path directory,
-      RunFacts facts,
-      SearchConfig config,
-      String evaluatedBy,
-      Map<String, String> more)
+  private SearchEvidence.Run search(
+      Run run, RunFacts facts, SearchConfig config, String evaluatedBy, Map<String, String> more)
       throws IOException {
     Map<String, String> shown = new LinkedHashMap<>();
     shown.put("run", facts.id());
@@ -354,8 +268,8 @@ public final class EvidenceReader {
         facts.strategy(),
         reconstruction(config),
         facts.seed(),
-        epochs(directory),
-        new Provenance(evaluatedBy, shown, Files.readString(RunFile.CONFIG.in(directory))));
+        run.epochs(warnings).stream().map(EvidenceReader::point).toList(),
+        new Provenance(evaluatedBy, shown, Files.readString(RunFile.CONFIG.in(run.folder()))));
   }
 
   private static Map<String, String> cellFacts(CorpusFacts corpus, SearchConfig config) {

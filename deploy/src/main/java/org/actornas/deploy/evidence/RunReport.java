@@ -9,6 +9,7 @@ import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.ProgramFindings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.ReportFiles;
+import org.actornas.deploy.folder.UnreadableRunException;
 
 /**
  * The report on finished runs.

@@ -1,4 +1,4 @@
-/** Reads run folders for listings, the web page and reports. Reports use only finished runs. */
+/** Turns finished runs into the evidence for a report. */
 @NullMarked
 package org.actornas.deploy.evidence;
 

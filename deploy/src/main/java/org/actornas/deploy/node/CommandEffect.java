@@ -1,7 +1,8 @@
 package org.actornas.deploy.node;
 
 import java.util.Optional;
-import org.actornas.deploy.node.HostedSearch.Hosting;
+import org.actornas.deploy.folder.HostedSearch;
+import org.actornas.deploy.folder.HostedSearch.Hosting;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;

@@ -26,6 +26,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.actornas.checkpoint.FencedOffException;
 import org.actornas.controller.recorder.RunStorage;
+import org.actornas.deploy.folder.HostedSearch;
+import org.actornas.deploy.folder.SearchBook;
 import org.actornas.deploy.terminal.FailureText;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.deploy.run.RemainingTime;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.actornas.controller.Controller;
 import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.FinishedRun;
 import org.actornas.deploy.run.RemainingTime;

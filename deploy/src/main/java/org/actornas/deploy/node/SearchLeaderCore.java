@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.Controller.Ended;
 import org.actornas.controller.search.SearchEnd;
+import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.deploy.node.SearchLeader.HandOver;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.cluster.SearchStage;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.SearchStage;

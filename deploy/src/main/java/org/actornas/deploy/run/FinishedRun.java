@@ -18,12 +18,16 @@ import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
-import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Effort;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunFacts;
+import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.deploy.terminal.ShownPhase;
 import org.actornas.deploy.terminal.Summary;
@@ -73,27 +77,17 @@ public final class FinishedRun {
       int workers,
       List<String> devices)
       throws SearchFailedException {
-    Optional<EvaluatedArchitecture> best;
-    List<EvaluatedArchitecture> candidates;
-    if (ended.how() instanceof SearchEnd.Completed end) {
-      best = Optional.of(end.best());
-      candidates = end.candidates();
-    } else if (ended.how() instanceof SearchEnd.Stopped end) {
-      best = end.best();
-      candidates = end.candidates();
-    } else {
-      String reason = ((SearchEnd.Failed) ended.how()).reason();
-      throw new SearchFailedException(Reason.SEARCH, "the search failed: " + reason);
+    if (ended.how() instanceof SearchEnd.Failed end) {
+      throw new SearchFailedException(Reason.SEARCH, "the search failed: " + end.reason());
     }
+    Optional<EvaluatedArchitecture> best =
+        ended.how() instanceof SearchEnd.Completed end
+            ? Optional.of(end.best())
+            : ((SearchEnd.Stopped) ended.how()).best();
     if (best.isPresent()) {
       writeBest(best.get().architecture());
     }
-    Summary summary =
-        summary(
-            ended,
-            best,
-            parts.config().evaluation().isByProgram() ? history() : candidates,
-            preparing);
+    Summary summary = summary(ended, best, preparing);
     writeFacts(summary, started, workers, devices);
     if (summary.run().complete() && best.isPresent()) {
       LogEvent.SEARCH_FINISHED.log(
@@ -119,27 +113,28 @@ public final class FinishedRun {
     return summary;
   }
 
-  private List<EvaluatedArchitecture> history() throws SearchFailedException {
-    Path file = RunFile.HISTORY.in(fence.run());
+  private RunSnapshot read(RunState state) throws SearchFailedException {
     try {
-      return HistoryFile.read(file, parts.config().space()).lines();
+      return Run.in(fence.run()).ended(state, parts.config());
     } catch (IOException e) {
-      throw new SearchFailedException(Reason.SEARCH, "%s can't be read: %s".formatted(file, e), e);
+      throw new SearchFailedException(
+          Reason.SEARCH, "%s can't be read: %s".formatted(fence.run(), e), e);
     }
   }
 
   private Summary summary(
-      Controller.Ended ended,
-      Optional<EvaluatedArchitecture> best,
-      List<EvaluatedArchitecture> candidates,
-      Duration preparing) {
+      Controller.Ended ended, Optional<EvaluatedArchitecture> best, Duration preparing)
+      throws SearchFailedException {
+    boolean complete = ended.how() instanceof SearchEnd.Completed;
+    RunSnapshot run = read(complete ? RunState.FINISHED : RunState.STOPPED);
+    List<EvaluatedArchitecture> candidates = run.results();
     return new Summary(
         new Summary.Run(
             id,
             parts.config().run().strategy().label(),
             parts.config().run().seed(),
             ended.epochs(),
-            ended.how() instanceof SearchEnd.Completed,
+            complete,
             fence.run()),
         best,
         Summary.Trials.of(candidates, parts.config().space()),

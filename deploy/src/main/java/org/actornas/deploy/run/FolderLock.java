@@ -50,21 +50,6 @@ public final class FolderLock implements AutoCloseable {
     }
   }
 
-  /**
-   * Whether a command is using a folder. Synchronized, because the check briefly takes the lock,
-   * which would mislead a concurrent caller.
-   */
-  public static synchronized boolean isTaken(Path folder) {
-    try (FileChannel channel = FileChannel.open(RunFile.LOCK.in(folder), StandardOpenOption.READ);
-        FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
-      return free == null;
-    } catch (OverlappingFileLockException e) {
-      return true; // this process has the lock
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
   private static @Nullable FileLock locked(FileChannel channel) throws IOException {
     try {
       return channel.tryLock();

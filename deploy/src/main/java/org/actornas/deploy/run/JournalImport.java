@@ -13,6 +13,8 @@ import org.actornas.controller.recorder.JournalRun;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.FinishedEpochs;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.RunFacts;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;

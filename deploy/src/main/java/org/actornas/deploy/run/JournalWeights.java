@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.SavedParts;
+import org.actornas.deploy.folder.RunFacts;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;

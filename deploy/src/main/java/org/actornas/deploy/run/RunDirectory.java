@@ -20,6 +20,7 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.deploy.terminal.FailureText;
 

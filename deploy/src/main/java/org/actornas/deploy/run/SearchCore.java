@@ -24,6 +24,8 @@ import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.recorder.SavedSearch;
 import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.RunFacts;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;

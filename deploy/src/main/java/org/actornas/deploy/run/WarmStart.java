@@ -14,14 +14,14 @@ import java.util.stream.IntStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
-import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -148,7 +148,7 @@ public final class WarmStart {
       require(
           setting.getKey(), before.values().getOrDefault(setting.getKey(), ""), setting.getValue());
     }
-    Optional<CorpusFacts> text = CorpusFacts.read(earlier);
+    Optional<CorpusFacts> text = Run.in(earlier).corpus();
     try {
       if (text.isPresent()
           && !text.get().hash().equals(ConfiguredCorpus.load(now.corpus()).hash())) {
@@ -186,7 +186,7 @@ public final class WarmStart {
 
   private static PolicySnapshot policyOf(Path run) throws IOException {
     try {
-      return new PolicyFile(run).read().restarted();
+      return Run.in(run).policy().restarted();
     } catch (NoSuchFileException e) {
       throw new IOException("expected a finished search", e);
     }
@@ -257,7 +257,7 @@ public final class WarmStart {
 
   private static SearchConfig settings(Path run) throws IOException {
     try {
-      return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings();
+      return Run.in(run).config();
     } catch (InvalidConfigException e) {
       throw new IOException("expected the folder of a search: " + e.getMessage(), e);
     }

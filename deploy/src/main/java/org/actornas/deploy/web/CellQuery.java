@@ -11,7 +11,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
-import org.actornas.deploy.evidence.RunRecord;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
@@ -130,7 +130,7 @@ record CellQuery(
             && (highest.isEmpty() || value.applyAsDouble(row) <= highest.get());
   }
 
-  Result on(RunRecord record) {
+  Result on(RunSnapshot record) {
     List<EvaluatedArchitecture> history = record.history();
     Standings standings = new Standings(record);
     int[] rows =

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.deploy.evidence.RunRecord;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -31,7 +31,7 @@ record CellView(
    */
   record Cell(
       int nodes, String node, String output, List<String> activations, List<Integer> parents) {
-    static Cell of(RecurrentCell cell, RunRecord record) {
+    static Cell of(RecurrentCell cell, RunSnapshot record) {
       return new Cell(
           cell.nodes(),
           record.config().model().cells().nodeForm().label(),
@@ -41,7 +41,7 @@ record CellView(
     }
   }
 
-  static CellView of(Architecture architecture, RunRecord record) {
+  static CellView of(Architecture architecture, RunSnapshot record) {
     List<EvaluatedArchitecture> history = record.history();
     Standings standings = new Standings(record);
     return new CellView(

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunState;
-import org.actornas.deploy.evidence.RunsFolder;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.folder.RunsFolder;
 import org.actornas.deploy.json.JsonText;
 
 /** Tells a browser which runs have changed, so that it fetches them again. */
@@ -37,7 +37,7 @@ final class Changes {
    * @param changed the time of the last result
    */
   private record Sign(Optional<RunState> state, Instant changed) {
-    static Sign of(RecordedRun run) {
+    static Sign of(Run run) {
       try {
         return new Sign(Optional.of(run.state()), run.changed());
       } catch (IOException e) {
@@ -47,8 +47,8 @@ final class Changes {
   }
 
   private final RunsFolder folder;
-  private final Rota<Path, List<RecordedRun>> places;
-  private final Rota<RecordedRun, Sign> runs =
+  private final Rota<Path, List<Run>> places;
+  private final Rota<Run, Sign> runs =
       new Rota<>(Sign::of, sign -> sign.state.equals(Optional.of(RunState.RUNNING)));
   private Map<String, Sign> signs = Map.of();
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.controller.search.SampledDecisions;
-import org.actornas.deploy.evidence.RunRecord;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
@@ -18,7 +18,7 @@ record ControllerView(List<String> names, List<Integer> choices, List<Epoch> epo
   /** An epoch, possibly still in progress. */
   record Epoch(int epoch, @JsonUnwrapped SampledDecisions decisions) {}
 
-  static ControllerView of(RunRecord record) {
+  static ControllerView of(RunSnapshot record) {
     SearchSpace space = record.config().space();
     return new ControllerView(
         IntStream.range(0, space.size()).mapToObj(space::label).toList(),

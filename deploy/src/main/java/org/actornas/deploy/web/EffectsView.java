@@ -8,7 +8,7 @@ import org.actornas.analysis.measure.ChoiceEffect;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.ProgramResults;
-import org.actornas.deploy.evidence.RunRecord;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
@@ -27,7 +27,7 @@ record EffectsView(long cells, List<Effect> effects) {
    */
   record Effect(String name, String label, @JsonUnwrapped ChoiceEffect effect) {}
 
-  static EffectsView of(RunRecord record) {
+  static EffectsView of(RunSnapshot record) {
     SearchSpace space = record.config().space();
     List<ChoiceEffect> effects =
         record.isByProgram()
@@ -45,7 +45,7 @@ record EffectsView(long cells, List<Effect> effects) {
             .toList());
   }
 
-  private static List<List<Candidate>> perplexities(RunRecord record) {
+  private static List<List<Candidate>> perplexities(RunSnapshot record) {
     // Group by stage as well as by epoch. The final candidates are scored on more text than the
     // other cells, so their perplexities are not comparable.
     return List.copyOf(

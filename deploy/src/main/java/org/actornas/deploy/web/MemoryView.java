@@ -1,12 +1,12 @@
 package org.actornas.deploy.web;
 
-import java.nio.file.Path;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.ControllerState;
 import org.actornas.deploy.evidence.EvidenceReader;
-import org.actornas.deploy.evidence.RunRecord;
-import org.actornas.deploy.evidence.RunState;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +23,14 @@ record MemoryView(@Nullable State untrained, @Nullable State trained) {
     }
   }
 
-  static MemoryView of(Path folder, RunRecord record) throws UnreadableRunException {
+  static MemoryView of(Run run) throws UnreadableRunException {
+    RunSnapshot record = run.read();
     if (record.state() != RunState.FINISHED
         || record.isByProgram()
         || !record.config().run().strategy().hasPolicy()) {
       return new MemoryView(null, null);
     }
-    RunEvidence evidence = new EvidenceReader(warning -> {}).read(folder);
+    RunEvidence evidence = new EvidenceReader(warning -> {}).read(run);
     ControllerState untrained = ControllerState.untrained(evidence.traces().untrained());
     return new MemoryView(
         State.of(untrained),

@@ -8,7 +8,7 @@ import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.checkpoint.Disk;
 import org.actornas.deploy.evidence.IncomparableRunsException;
 import org.actornas.deploy.evidence.RunReport;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.UnreadableRunException;
 
 /** Renders a report on the given runs as an HTML page, without leaving files behind. */
 final class ReportPage {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.actornas.deploy.evidence.IncomparableRunsException;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 

@@ -16,13 +16,13 @@ import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.evidence.Note;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunOutline;
-import org.actornas.deploy.evidence.RunRecord;
-import org.actornas.deploy.evidence.RunState;
-import org.actornas.deploy.evidence.UnreadableRunException;
-import org.actornas.deploy.run.CorpusFacts;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Note;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunOutline;
+import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
@@ -68,7 +68,7 @@ record RunDetails(
    * @param fraction the elapsed share of the estimated total time, 0 to 1; NaN if unknown
    */
   record Progress(String phase, int done, int total, double fraction) {
-    static Progress of(RunRecord record, RunSummary summary) {
+    static Progress of(RunSnapshot record, RunSummary summary) {
       SearchSettings search = record.config().search();
       double fraction =
           record.state() == RunState.FINISHED
@@ -131,7 +131,7 @@ record RunDetails(
       String measuredOn,
       @Nullable Report report,
       int repeats) {
-    static Best of(EvaluatedArchitecture cell, RunRecord record) {
+    static Best of(EvaluatedArchitecture cell, RunSnapshot record) {
       return new Best(
           IntStream.of(cell.architecture().decisions()).boxed().toList(),
           cell.architecture().text(),
@@ -144,8 +144,8 @@ record RunDetails(
     }
   }
 
-  static RunDetails of(RecordedRun run, Instant now) throws UnreadableRunException {
-    RunRecord record = run.read();
+  static RunDetails of(Run run, Instant now) throws UnreadableRunException {
+    RunSnapshot record = run.read();
     RunSummary summary = RunSummary.of(run.name(), RunOutline.of(record, now));
     return new RunDetails(
         summary,
@@ -184,7 +184,7 @@ record RunDetails(
     return epochs.stream().map(value).toList();
   }
 
-  private static List<List<String>> factsOfProgram(RunRecord record) {
+  private static List<List<String>> factsOfProgram(RunSnapshot record) {
     SearchConfig config = record.config();
     long failed = record.history().stream().filter(line -> !line.succeeded()).count();
     return List.of(
@@ -197,7 +197,7 @@ record RunDetails(
             "controller steps per epoch", Integer.toString(config.search().controller().steps())));
   }
 
-  private static List<List<String>> facts(RunRecord record) {
+  private static List<List<String>> facts(RunSnapshot record) {
     List<List<String>> facts = new ArrayList<>();
     record
         .corpus()

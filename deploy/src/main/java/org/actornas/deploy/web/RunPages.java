@@ -23,9 +23,9 @@ import java.util.concurrent.Executors;
 import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellSvg;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunRecord;
-import org.actornas.deploy.evidence.RunsFolder;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.RunsFolder;
 import org.actornas.deploy.web.Requests.MissingException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.ArchitectureForm;
@@ -67,7 +67,7 @@ public final class RunPages extends AllDirectives {
   /** Computes an answer from a run. */
   @FunctionalInterface
   private interface RunAnswer {
-    Object of(RunRecord record, Parameters parameters) throws Exception;
+    Object of(RunSnapshot record, Parameters parameters) throws Exception;
   }
 
   /**
@@ -106,12 +106,7 @@ public final class RunPages extends AllDirectives {
         ofRun(
             "cell", (record, parameters) -> CellView.of(architecture(parameters, record), record)),
         ofRun("controller", (record, parameters) -> ControllerView.of(record)),
-        requests.json(
-            "memory",
-            parameters -> {
-              RecordedRun run = run(parameters.required("run"));
-              return MemoryView.of(run.folder(), run.read());
-            }),
+        requests.json("memory", parameters -> MemoryView.of(run(parameters.required("run")))),
         ofRun("effects", (record, parameters) -> EffectsView.of(record)),
         requests.json("log", this::log),
         path("drawing", () -> requests.response(this::drawing)),
@@ -135,7 +130,7 @@ public final class RunPages extends AllDirectives {
 
   /** Summarizes the named runs that exist, or else all runs, the latest first. */
   private List<RunSummary> summaries(List<String> names) throws IOException {
-    List<RecordedRun> listed = new ArrayList<>();
+    List<Run> listed = new ArrayList<>();
     if (names.isEmpty()) {
       listed.addAll(runs.runs());
       Collections.reverse(listed);
@@ -145,7 +140,7 @@ public final class RunPages extends AllDirectives {
     return listed.stream().map(run -> RunSummary.of(run, clock.instant())).toList();
   }
 
-  private RecordedRun run(String name) throws MissingException {
+  private Run run(String name) throws MissingException {
     return runs.run(name)
         .orElseThrow(() -> new MissingException("%s has no run '%s'".formatted(folder, name)));
   }
@@ -166,7 +161,7 @@ public final class RunPages extends AllDirectives {
         : LogView.read(nodeLogs, String.valueOf(run.getFileName()), parameters);
   }
 
-  private static Architecture architecture(Parameters parameters, RunRecord record) {
+  private static Architecture architecture(Parameters parameters, RunSnapshot record) {
     return Parameters.parsed(
         "decisions",
         parameters.required("decisions"),
@@ -179,7 +174,7 @@ public final class RunPages extends AllDirectives {
             .formatted(record.config().space().size()));
   }
 
-  private static RecurrentCell cell(Parameters parameters, RunRecord record) {
+  private static RecurrentCell cell(Parameters parameters, RunSnapshot record) {
     return Parameters.parsed(
         "decisions",
         parameters.required("decisions"),
@@ -188,12 +183,12 @@ public final class RunPages extends AllDirectives {
   }
 
   private HttpResponse drawing(Parameters parameters) throws Exception {
-    RunRecord record = run(parameters.required("run")).read();
+    RunSnapshot record = run(parameters.required("run")).read();
     return Requests.file("image/svg+xml", CellSvg.draw(cell(parameters, record)));
   }
 
   private HttpResponse export(Parameters parameters) throws Exception {
-    RunRecord record = run(parameters.required("run")).read();
+    RunSnapshot record = run(parameters.required("run")).read();
     if (record.isByProgram()) {
       throw new UnrepresentableArchitectureException(
           "The architectures of this run are not recurrent cells, so they have no other forms.");

@@ -3,9 +3,9 @@ package org.actornas.deploy.web;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunOutline;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunOutline;
+import org.actornas.deploy.folder.UnreadableRunException;
 
 /**
  * A run in the page's list.
@@ -42,7 +42,7 @@ record RunSummary(
     double bestReward,
     boolean byProgram) {
 
-  static RunSummary of(RecordedRun run, Instant now) {
+  static RunSummary of(Run run, Instant now) {
     try {
       return of(run.name(), run.outline(now));
     } catch (UnreadableRunException e) {

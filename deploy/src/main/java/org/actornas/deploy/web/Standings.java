@@ -11,19 +11,19 @@ import java.util.stream.IntStream;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.ProgramResults;
-import org.actornas.deploy.evidence.RunRecord;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
 
 /** Orders the lines of a history so that the run's best architecture comes first. */
 final class Standings {
-  private final RunRecord record;
+  private final RunSnapshot record;
   private final Map<Architecture, Place> places = new HashMap<>();
 
   private record Place(int rank, Ranking.Entry entry) {}
 
-  Standings(RunRecord record) {
+  Standings(RunSnapshot record) {
     this.record = record;
     for (Ranking.Entry entry : ProgramResults.of(record.history()).ranking().all()) {
       places.put(entry.architecture(), new Place(places.size(), entry));

@@ -15,6 +15,8 @@ import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.deploy.command.SmallSearch;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,6 +165,6 @@ class EvidenceReaderTest {
   }
 
   private RunEvidence read() throws UnreadableRunException {
-    return new EvidenceReader(warnings::add).read(run);
+    return new EvidenceReader(warnings::add).read(Run.in(run));
   }
 }

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.deploy.folder.HostedSearch;
+import org.actornas.deploy.folder.SearchBook;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.actornas.controller.Controller.Ended;
 import org.actornas.controller.search.Effort;
 import org.actornas.controller.search.SearchEnd;
+import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.deploy.node.SearchLeader.HandOver;
 import org.actornas.deploy.node.SearchLeaderCore.Confirm;
 import org.actornas.deploy.node.SearchLeaderCore.ReportFailure;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.deploy.config.ConfigSources;
+import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.cluster.SearchStage;
 import org.junit.jupiter.api.AfterEach;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.junit.jupiter.api.Test;

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.deploy.command.SmallSearch;
+import org.actornas.deploy.folder.RunFacts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

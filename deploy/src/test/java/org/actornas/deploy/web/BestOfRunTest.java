@@ -12,11 +12,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.actornas.deploy.command.SmallSearch;
-import org.actornas.deploy.evidence.Note;
-import org.actornas.deploy.evidence.RecordedRun;
-import org.actornas.deploy.evidence.RunRecord;
-import org.actornas.deploy.evidence.RunsFolder;
-import org.actornas.deploy.evidence.UnreadableRunException;
+import org.actornas.deploy.folder.Note;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.RunsFolder;
+import org.actornas.deploy.folder.UnreadableRunException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,14 +27,14 @@ class BestOfRunTest {
   @TempDir private Path folder;
 
   private static List<CellRow> ranked(Path run) throws UnreadableRunException {
-    RunRecord record = RecordedRun.in(run).read();
+    RunSnapshot record = Run.in(run).read();
     return CellQuery.of(new Parameters(Map.of("sort", List.of("rank"))), record.config().space())
         .on(record)
         .cells();
   }
 
   private static RunSummary listed(Path run) {
-    return RunSummary.of(RecordedRun.in(run), Instant.EPOCH);
+    return RunSummary.of(Run.in(run), Instant.EPOCH);
   }
 
   @Test
@@ -45,7 +45,7 @@ class BestOfRunTest {
             SPACE,
             List.of("3 failed", "2 99 stopped", "0 9", "1 5", "0 1", "1 7", "1 50 stopped"));
 
-    RunDetails details = RunDetails.of(RecordedRun.in(run), Instant.EPOCH);
+    RunDetails details = RunDetails.of(Run.in(run), Instant.EPOCH);
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(4, 6, 3, 5, 2, 7, 1);
     assertThat(ranked(run)).extracting(CellRow::repeats).containsExactly(2, 2, 2, 2, 1, 0, 0);
@@ -64,9 +64,9 @@ class BestOfRunTest {
   void a_program_that_always_failed_has_no_best() throws Exception {
     Path run = WrittenRuns.byProgram(folder.resolve("a"), SPACE, List.of("3 failed", "0 failed"));
 
-    assertThat(RunDetails.of(RecordedRun.in(run), Instant.EPOCH).best()).isNull();
+    assertThat(RunDetails.of(Run.in(run), Instant.EPOCH).best()).isNull();
     assertThat(listed(run).bestReward()).isNaN();
-    assertThat(EffectsView.of(RecordedRun.in(run).read()).effects()).isEmpty();
+    assertThat(EffectsView.of(Run.in(run).read()).effects()).isEmpty();
     assertThat(SmallSearch.plain("show", run.toString()).out()).doesNotContain("evaluations/");
   }
 
@@ -88,7 +88,7 @@ class BestOfRunTest {
             folder.resolve("a"), List.of("controller 1 20", "controller 2 45", "controller 2 44"));
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(3, 2, 1);
-    assertThat(RunDetails.of(RecordedRun.in(run), Instant.EPOCH).best())
+    assertThat(RunDetails.of(Run.in(run), Instant.EPOCH).best())
         .extracting("perplexity")
         .isEqualTo(44.0);
   }

@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,6 @@ import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.ProgramResults;
 import org.actornas.controller.search.SearchHealth;
 import org.actornas.controller.strategy.StrategyName;
-import org.actornas.deploy.run.CorpusFacts;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.UnknownWords;
@@ -23,7 +22,7 @@ import org.actornas.protocol.work.Report;
  */
 public record Note(String kind, String text) {
   /** Returns notes on a run's results, most important first. */
-  public static List<Note> about(RunRecord record) {
+  public static List<Note> about(RunSnapshot record) {
     List<Note> notes = new ArrayList<>();
     record.sharedCorpus().ifPresent(text -> quality(record, text).ifPresent(notes::add));
     List<EpochsFile.Epoch> measured = // a program's epoch may have no complete evaluation
@@ -71,7 +70,7 @@ public record Note(String kind, String text) {
     return notes;
   }
 
-  private static Optional<Note> quality(RunRecord record, CorpusFacts text) {
+  private static Optional<Note> quality(RunSnapshot record, CorpusFacts text) {
     return record
         .best()
         .map(
@@ -112,7 +111,7 @@ public record Note(String kind, String text) {
                 .formatted(failed.size(), evaluations.size(), reason)));
   }
 
-  private static Note learning(RunRecord record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
+  private static Note learning(RunSnapshot record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
     double first = from.value(record.quality());
     double last = to.value(record.quality());
     double entropy = record.latest(Metric.MEAN_ENTROPY);

@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import java.io.IOException;
 import java.lang.ref.SoftReference;
@@ -9,25 +9,30 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.recorder.GrowingLines;
 import org.actornas.controller.recorder.HistoryFile;
+import org.actornas.controller.recorder.PolicyFile;
+import org.actornas.controller.recorder.RecordedLines;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.CorpusFacts;
-import org.actornas.deploy.run.RunFacts;
-import org.actornas.protocol.architecture.SearchSpace;
 import org.jspecify.annotations.Nullable;
 
-/** A run on disk, which can be read while its search is running. Thread-safe. */
-public final class RecordedRun {
+/**
+ * The reader of a run's folder. It works while the search is running, and reads only what its
+ * caller asks for. Thread-safe.
+ */
+public final class Run {
 
   private final String name;
   private final Path folder;
@@ -40,14 +45,14 @@ public final class RecordedRun {
    */
   private SoftReference<GrowingLines<EvaluatedArchitecture>> history = new SoftReference<>(null);
 
-  RecordedRun(String name, Path folder) {
+  Run(String name, Path folder) {
     this.name = name;
     this.folder = folder;
   }
 
   /** Returns the run in a folder, named after that folder. */
-  public static RecordedRun in(Path folder) {
-    return new RecordedRun(String.valueOf(folder.getFileName()), folder);
+  public static Run in(Path folder) {
+    return new Run(String.valueOf(folder.getFileName()), folder);
   }
 
   /** Whether {@code nas train --architecture} made the folder, so that it has no search. */
@@ -76,12 +81,12 @@ public final class RecordedRun {
    *
    * @throws UnreadableRunException if a file is missing or damaged
    */
-  public synchronized RunRecord read() throws UnreadableRunException {
+  public synchronized RunSnapshot read() throws UnreadableRunException {
     return reading(
         () -> {
           RunState state = state(); // first, so that a finished run has all its lines
-          List<EvaluatedArchitecture> evaluated = history();
-          return record(state, epochs(), evaluated);
+          List<EvaluatedArchitecture> evaluated = history(config(), warning -> {});
+          return snapshot(state, config(), epochs(warning -> {}), evaluated);
         });
   }
 
@@ -95,39 +100,105 @@ public final class RecordedRun {
     return reading(
         () -> {
           RunState state = state();
-          List<EpochsFile.Epoch> epochs = epochs();
+          List<EpochsFile.Epoch> epochs = epochs(warning -> {});
           if (state == RunState.FINISHED && RunFacts.exist(folder)) {
             return RunOutline.finished(
-                RunFacts.read(folder), epochs, ranked(epochs.size()), changed());
+                RunFacts.read(folder), epochs, after(epochs.size()), changed());
           }
-          boolean isByProgram = config().evaluation().isByProgram();
-          return RunOutline.of(
-              record(state, epochs, isByProgram ? history() : ranked(epochs.size())), now);
+          return RunOutline.of(recent(state, config(), epochs, epochs.size()), now);
         });
   }
 
-  private List<EpochsFile.Epoch> epochs() throws IOException {
-    return EpochsFile.read(RunFile.EPOCHS.in(folder)).lines();
+  /**
+   * Reads the results of a search that this process has just ended. The caller knows the state, and
+   * a look at the lock would release the caller's own.
+   */
+  public RunSnapshot ended(RunState state, SearchConfig config) throws IOException {
+    List<EpochsFile.Epoch> epochs = epochs(warning -> {});
+    return recent(state, config, epochs, epochs.size() - 1);
   }
 
-  /** The end of the history: all lines of a program, or the cells after the finished epochs. */
-  private List<EvaluatedArchitecture> ranked(int epochs) throws IOException {
+  /** Computes something from the files of a finished search. */
+  @FunctionalInterface
+  public interface OfFinished<T> {
+    T of(RunFacts facts, SearchConfig config) throws IOException, UnreadableRunException;
+  }
+
+  /**
+   * Checks that the search has finished, and passes its facts and its settings for this machine to
+   * a function.
+   *
+   * @throws UnreadableRunException if the run did not finish, or a file is missing or damaged
+   */
+  public <T> T finished(OfFinished<T> function) throws UnreadableRunException {
+    if (!Files.isDirectory(folder)) {
+      throw new UnreadableRunException(folder, "the folder does not exist");
+    }
+    if (!RunFacts.exist(folder)) {
+      throw new UnreadableRunException(
+          folder,
+          "it has no run.json. Either it is not the folder of a run, or the run has not ended");
+    }
+    try {
+      return reading(
+          () -> {
+            RunFacts facts = RunFacts.read(folder);
+            if (!facts.complete()) {
+              throw new UnreadableRunException(
+                  folder,
+                  "the run was stopped after %d epochs. nas run --resume completes it"
+                      .formatted(facts.epochs()));
+            }
+            int cores = Runtime.getRuntime().availableProcessors();
+            return function.of(facts, stored().on(cores).settings());
+          });
+    } catch (IllegalArgumentException e) {
+      // the policy or the cells do not match the configuration
+      throw new UnreadableRunException(
+          folder, "its files are of different runs: " + e.getMessage(), e);
+    }
+  }
+
+  /** The finished epochs. An incomplete last row is left out, with a warning. */
+  public List<EpochsFile.Epoch> epochs(Consumer<String> warnings) throws IOException {
+    Path file = RunFile.EPOCHS.in(folder);
+    RecordedLines<EpochsFile.Epoch> epochs = EpochsFile.read(file);
+    if (epochs.torn()) {
+      warnings.accept(file + ": the last row is incomplete and was left out");
+    }
+    return epochs.lines();
+  }
+
+  /** The end of the history: all lines of a program, or the cells after some epochs. */
+  private List<EvaluatedArchitecture> after(int epochs) throws IOException {
     return HistoryFile.end(
         RunFile.HISTORY.in(folder),
         line ->
             line.report().isPresent() || line.stage() != Phase.CONTROLLER || line.epoch() > epochs);
   }
 
-  private RunRecord record(
-      RunState state, List<EpochsFile.Epoch> epochs, List<EvaluatedArchitecture> evaluated)
-      throws IOException, InvalidConfigException {
+  /** A snapshot that lacks the cells of the first {@code skipped} epochs. */
+  private RunSnapshot recent(
+      RunState state, SearchConfig config, List<EpochsFile.Epoch> epochs, int skipped)
+      throws IOException {
+    boolean isByProgram = config.evaluation().isByProgram();
+    return snapshot(
+        state, config, epochs, isByProgram ? history(config, warning -> {}) : after(skipped));
+  }
+
+  private RunSnapshot snapshot(
+      RunState state,
+      SearchConfig config,
+      List<EpochsFile.Epoch> epochs,
+      List<EvaluatedArchitecture> evaluated)
+      throws IOException {
     boolean hasFailed =
-        config().evaluation().isByProgram()
+        config.evaluation().isByProgram()
             && !evaluated.isEmpty()
             && evaluated.stream().noneMatch(EvaluatedArchitecture::succeeded);
-    return new RunRecord(
+    return new RunSnapshot(
         state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state,
-        config(),
+        config,
         corpus(),
         epochs,
         evaluated,
@@ -137,7 +208,7 @@ public final class RecordedRun {
 
   @FunctionalInterface
   private interface Reading<T> {
-    T read() throws IOException, InvalidConfigException;
+    T read() throws IOException, InvalidConfigException, UnreadableRunException;
   }
 
   private <T> T reading(Reading<T> reading) throws UnreadableRunException {
@@ -166,7 +237,7 @@ public final class RecordedRun {
   /**
    * The facts about the run's corpus. Earlier versions of the program wrote them only to run.json.
    */
-  private Optional<CorpusFacts> corpus() throws IOException {
+  public Optional<CorpusFacts> corpus() throws IOException {
     Optional<CorpusFacts> own = CorpusFacts.read(folder);
     return own.isEmpty() && RunFacts.exist(folder) ? RunFacts.read(folder).corpus() : own;
   }
@@ -193,21 +264,36 @@ public final class RecordedRun {
     }
   }
 
-  private SearchConfig config() throws InvalidConfigException {
+  public synchronized SearchConfig config() throws InvalidConfigException {
     FileTime written = time(RunFile.CONFIG);
     if (config == null || !written.equals(configWritten)) {
-      config = new ConfigSources().run(RunFile.CONFIG.in(folder)).resolve().settings();
+      config = stored().settings();
       configWritten = written;
     }
     return config;
   }
 
-  private List<EvaluatedArchitecture> history() throws IOException, InvalidConfigException {
-    SearchSpace space = config().space();
+  private ResolvedConfig stored() throws InvalidConfigException {
+    return new ConfigSources().run(RunFile.CONFIG.in(folder)).resolve();
+  }
+
+  /** All evaluated architectures. An incomplete last line is left out, with a warning. */
+  public synchronized List<EvaluatedArchitecture> history(
+      SearchConfig config, Consumer<String> warnings) throws IOException {
+    Path file = RunFile.HISTORY.in(folder);
     GrowingLines<EvaluatedArchitecture> lines =
         Optional.ofNullable(history.get())
-            .orElseGet(() -> HistoryFile.growing(RunFile.HISTORY.in(folder), space));
+            .orElseGet(() -> HistoryFile.growing(file, config.space()));
     history = new SoftReference<>(lines);
-    return lines.read();
+    List<EvaluatedArchitecture> evaluated = lines.read();
+    if (lines.isTorn()) {
+      warnings.accept(file + ": the last line is incomplete and was left out");
+    }
+    return evaluated;
+  }
+
+  /** The policy network at the end of the search. */
+  public PolicySnapshot policy() throws IOException {
+    return new PolicyFile(folder).read();
   }
 }

@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package org.actornas.deploy.run;
+package org.actornas.deploy.folder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -49,10 +49,10 @@ public record RunFacts(
     String started,
     Map<String, Double> seconds) {
   /** The version of the format that this program writes and reads. */
-  static final int VERSION = 1;
+  public static final int VERSION = 1;
 
   private static final String UNKNOWN_WORDS = "unknown_words";
-  static final JsonMapper JSON =
+  public static final JsonMapper JSON =
       JsonMapper.builder()
           .addModule(new Jdk8Module())
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -80,13 +80,13 @@ public record RunFacts(
   }
 
   /** Writes the file, unless another leader has taken over the run. */
-  void write(Path directory, FileChanges changes) throws IOException {
+  public void write(Path directory, FileChanges changes) throws IOException {
     String text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
     changes.write(RunFile.FACTS.in(directory), text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Deletes the file, because the search is resumed. */
-  static void delete(Fence fence) throws IOException {
+  public static void delete(Fence fence) throws IOException {
     fence.delete(RunFile.FACTS.in(fence.run()));
   }
 

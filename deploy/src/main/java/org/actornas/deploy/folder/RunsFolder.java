@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -22,16 +22,16 @@ public final class RunsFolder {
   private static final Set<String> NO_NAMES = Set.of("", ".", "..");
 
   private final Path folder;
-  private final ConcurrentMap<Path, RecordedRun> known = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Path, Run> known = new ConcurrentHashMap<>();
 
   public RunsFolder(Path folder) {
     this.folder = folder;
   }
 
   /** Returns the runs, least recently updated first. Empty if the folder does not exist. */
-  public List<RecordedRun> runs() throws IOException {
+  public List<Run> runs() throws IOException {
     // read the times before sorting, because running searches change them
-    Map<RecordedRun, Instant> times = new HashMap<>();
+    Map<Run, Instant> times = new HashMap<>();
     for (Path place : places()) {
       runsAt(place).forEach(run -> times.put(run, run.changed()));
     }
@@ -50,7 +50,7 @@ public final class RunsFolder {
   }
 
   /** Returns the runs at one of the {@link #places}. */
-  public List<RecordedRun> runsAt(Path place) {
+  public List<Run> runsAt(Path place) {
     List<Path> inner = place.equals(folder) ? List.of() : children(place);
     return Stream.concat(Stream.of(place), inner.stream())
         .flatMap(path -> runIn(path).stream())
@@ -66,14 +66,14 @@ public final class RunsFolder {
     }
   }
 
-  private Optional<RecordedRun> runIn(Path path) {
+  private Optional<Run> runIn(Path path) {
     return Files.isRegularFile(RunFile.HISTORY.in(path), NOFOLLOW_LINKS)
-        ? Optional.of(known.computeIfAbsent(path, run -> new RecordedRun(name(run), run)))
+        ? Optional.of(known.computeIfAbsent(path, run -> new Run(name(run), run)))
         : Optional.empty();
   }
 
   /** Finds one of the {@link #runs} by its name, without looking at the others. */
-  public Optional<RecordedRun> run(String name) {
+  public Optional<Run> run(String name) {
     List<String> parts = List.of(name.split("/", -1));
     boolean isInside =
         name.indexOf(0) < 0
@@ -81,7 +81,7 @@ public final class RunsFolder {
             && (parts.size() == 1
                 || (parts.size() == 2
                     && Files.isDirectory(folder.resolve(parts.get(0)), NOFOLLOW_LINKS)));
-    return (isInside ? runIn(folder.resolve(name)) : Optional.<RecordedRun>empty())
+    return (isInside ? runIn(folder.resolve(name)) : Optional.<Run>empty())
         .or(() -> runIn(folder).filter(run -> run.name().equals(name)));
   }
 

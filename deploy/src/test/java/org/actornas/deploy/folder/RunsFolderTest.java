@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ class RunsFolderTest {
 
     assertThat(folder.runs())
         .allSatisfy(run -> assertThat(folder.run(run.name())).containsSame(run))
-        .extracting(RecordedRun::name)
+        .extracting(Run::name)
         .containsExactlyInAnyOrder("runs", "a", "study/b");
     assertThat(
             List.of("", ".", "..", "a/", "a/.", "study", "x/y/deep", "link/c", "a\0", "/" + root))

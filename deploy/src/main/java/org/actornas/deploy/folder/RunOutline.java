@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -9,8 +9,6 @@ import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.CorpusFacts;
-import org.actornas.deploy.run.RunFacts;
 
 /**
  * The facts about a run that a list of runs shows.
@@ -37,7 +35,7 @@ public record RunOutline(
    */
   public record Plan(String strategy, long seed, String corpus, int epochs) {}
 
-  public static RunOutline of(RunRecord record, Instant now) {
+  public static RunOutline of(RunSnapshot record, Instant now) {
     SearchConfig config = record.config();
     return new RunOutline(
         record.state(),

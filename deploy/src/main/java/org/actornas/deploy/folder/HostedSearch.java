@@ -1,4 +1,4 @@
-package org.actornas.deploy.node;
+package org.actornas.deploy.folder;
 
 import java.util.Comparator;
 import org.actornas.protocol.cluster.SearchStage;
@@ -18,7 +18,7 @@ import org.actornas.protocol.cluster.SearchStage;
  * @param stop why the user stopped the search; empty if not stopped
  * @param message a summary of the result; empty until the search ends
  */
-record HostedSearch(
+public record HostedSearch(
     int version,
     String run,
     SearchStage stage,
@@ -28,46 +28,46 @@ record HostedSearch(
     String config,
     String stop,
     String message) {
-  static final int VERSION = 3;
+  public static final int VERSION = 3;
 
   /**
    * The queue order: highest priority first, then earliest submission. Paused searches come last.
    */
-  static final Comparator<HostedSearch> TURN =
+  public static final Comparator<HostedSearch> TURN =
       Comparator.comparing((HostedSearch search) -> search.stage() == SearchStage.PAUSED)
           .thenComparing(HostedSearch::priority, Comparator.reverseOrder())
           .thenComparing(HostedSearch::accepted)
           .thenComparing(HostedSearch::run);
 
   /** Returns a new search with weight 1. */
-  static HostedSearch accepted(String run, int priority, String accepted, String config) {
+  public static HostedSearch accepted(String run, int priority, String accepted, String config) {
     return new HostedSearch(
         VERSION, run, SearchStage.RUNNING, priority, 1, accepted, config, "", "");
   }
 
-  HostedSearch at(SearchStage next) {
+  public HostedSearch at(SearchStage next) {
     return new HostedSearch(version, run, next, priority, weight, accepted, config, stop, message);
   }
 
-  HostedSearch withPriority(int next) {
+  public HostedSearch withPriority(int next) {
     return new HostedSearch(version, run, stage, next, weight, accepted, config, stop, message);
   }
 
-  HostedSearch withWeight(int next) {
+  public HostedSearch withWeight(int next) {
     return new HostedSearch(version, run, stage, priority, next, accepted, config, stop, message);
   }
 
-  HostedSearch stopping(String reason) {
+  public HostedSearch stopping(String reason) {
     return new HostedSearch(
         version, run, stage, priority, weight, accepted, config, reason, message);
   }
 
-  HostedSearch over(SearchStage how, String result) {
+  public HostedSearch over(SearchStage how, String result) {
     return new HostedSearch(version, run, how, priority, weight, accepted, config, stop, result);
   }
 
   /** What the host is currently doing with the search. */
-  enum Hosting {
+  public enum Hosting {
     /** The search waits for its turn. */
     QUEUED,
     /** The leader reads the search's files and its corpus. */
@@ -81,7 +81,7 @@ record HostedSearch(
   }
 
   /** Returns the stage that users see. */
-  SearchStage shown(Hosting now) {
+  public SearchStage shown(Hosting now) {
     if (!stage.isOpen()) {
       return stage;
     }
@@ -98,7 +98,7 @@ record HostedSearch(
    *
    * @param trouble why the last attempt to lead the search failed; empty if it did not fail
    */
-  String statusText(Hosting now, String trouble) {
+  public String statusText(Hosting now, String trouble) {
     if (!stage.isOpen()) {
       return message;
     }

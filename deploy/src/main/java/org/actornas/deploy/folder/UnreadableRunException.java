@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import java.nio.file.Path;
 
@@ -6,11 +6,11 @@ import java.nio.file.Path;
 public final class UnreadableRunException extends Exception {
   private static final long serialVersionUID = 1;
 
-  UnreadableRunException(Path directory, String problem) {
+  public UnreadableRunException(Path directory, String problem) {
     super(directory + ": " + problem);
   }
 
-  UnreadableRunException(Path directory, String problem, Throwable cause) {
+  public UnreadableRunException(Path directory, String problem, Throwable cause) {
     super(directory + ": " + problem, cause);
   }
 }

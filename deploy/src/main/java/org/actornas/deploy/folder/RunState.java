@@ -1,12 +1,14 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.deploy.node.SearchBook;
-import org.actornas.deploy.run.FolderLock;
-import org.actornas.deploy.run.RunFacts;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.Labelled;
 
@@ -43,6 +45,21 @@ public enum RunState implements Labelled {
         case NONE, FAILED -> FAILED;
       };
     }
-    return FolderLock.isTaken(run) ? RUNNING : UNFINISHED;
+    return isLocked(run) ? RUNNING : UNFINISHED;
+  }
+
+  /**
+   * Whether a command is using a folder. Synchronized, because the check briefly takes the lock,
+   * which would mislead a concurrent caller.
+   */
+  public static synchronized boolean isLocked(Path folder) {
+    try (FileChannel channel = FileChannel.open(RunFile.LOCK.in(folder), StandardOpenOption.READ);
+        FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
+      return free == null;
+    } catch (OverlappingFileLockException e) {
+      return true; // this process has the lock
+    } catch (IOException e) {
+      return false;
+    }
   }
 }

@@ -1,4 +1,4 @@
-package org.actornas.deploy.run;
+package org.actornas.deploy.folder;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public record CorpusFacts(
     double unigramPerplexity,
     UnknownWords unknownWords) {
 
-  static CorpusFacts of(Corpus corpus) {
+  public static CorpusFacts of(Corpus corpus) {
     return new CorpusFacts(
         corpus.name(),
         corpus.hash(),
@@ -68,7 +68,7 @@ public record CorpusFacts(
   }
 
   /** Writes the file into a run's folder atomically. */
-  void write(Fence fence) throws IOException {
+  public void write(Fence fence) throws IOException {
     String text = RunFacts.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
     fence.write(RunFile.CORPUS.in(fence.run()), text.getBytes(StandardCharsets.UTF_8));
   }
@@ -76,7 +76,7 @@ public record CorpusFacts(
   /**
    * Reads a run's corpus.json. Empty if the search has not started yet, or if it needs no corpus.
    */
-  public static Optional<CorpusFacts> read(Path run) throws IOException {
+  static Optional<CorpusFacts> read(Path run) throws IOException {
     Path file = RunFile.CORPUS.in(run);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();

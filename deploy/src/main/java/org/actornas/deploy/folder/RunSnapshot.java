@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -16,12 +16,11 @@ import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.CorpusFacts;
 import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
 
 /**
- * A snapshot of a run's files.
+ * What {@link Run} has read at one moment.
  *
  * @param corpus the facts about the corpus; empty until the search has read it
  * @param epochs the finished epochs
@@ -30,7 +29,7 @@ import org.actornas.protocol.work.Report;
  *     started
  * @param changed when the search wrote its last result
  */
-public record RunRecord(
+public record RunSnapshot(
     RunState state,
     SearchConfig config,
     Optional<CorpusFacts> corpus,
@@ -79,6 +78,13 @@ public record RunRecord(
   public Stream<EvaluatedArchitecture> candidates() {
     return history.stream()
         .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == epochs.size());
+  }
+
+  /**
+   * The evaluations that the result rests on: all of a program, or else the {@link #candidates}.
+   */
+  public List<EvaluatedArchitecture> results() {
+    return isByProgram() ? history : candidates().toList();
   }
 
   /**

@@ -1,4 +1,4 @@
-package org.actornas.deploy.node;
+package org.actornas.deploy.folder;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -66,13 +66,13 @@ public final class SearchBook {
    *
    * @param runs the folder of all runs
    */
-  static SearchBook open(Path runs) throws IOException {
+  public static SearchBook open(Path runs) throws IOException {
     return new SearchBook(
         runs, Fence.take(Files.createDirectories(runs.resolve(HOST)), Disk.local()));
   }
 
   /** Returns all searches, in the order of their submission. */
-  List<HostedSearch> searches() throws IOException {
+  public List<HostedSearch> searches() throws IOException {
     List<HostedSearch> searches = new ArrayList<>();
     for (Path folder : Disk.list(runs)) {
       Path file = folder.resolve(FILE);
@@ -114,7 +114,7 @@ public final class SearchBook {
    *
    * @throws FencedOffException if another host has opened it
    */
-  void require() throws FencedOffException {
+  public void require() throws FencedOffException {
     fence.require();
   }
 
@@ -124,7 +124,7 @@ public final class SearchBook {
    *
    * @throws FencedOffException if another host has opened the book
    */
-  void save(HostedSearch search) throws IOException {
+  public void save(HostedSearch search) throws IOException {
     if (!search.stage().isOpen() && Files.notExists(runs.resolve(search.run()))) {
       fence.require();
       return; // the cluster forgets the search

@@ -1,4 +1,4 @@
-package org.actornas.deploy.evidence;
+package org.actornas.deploy.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,18 +16,17 @@ import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
-import org.actornas.deploy.run.CorpusFacts;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.UnknownWords;
 import org.junit.jupiter.api.Test;
 
-class RunRecordTest {
+class RunSnapshotTest {
   private static final Instant EPOCH_ENDED = Instant.parse("2026-01-01T00:00:00Z");
   private static final int CANDIDATES = 10;
   private static final int SECONDS = 100;
 
   /** A search of four epochs with 1,000 tokens of validation text. */
-  private static RunRecord record(int epochs, List<EvaluatedArchitecture> history)
+  private static RunSnapshot record(int epochs, List<EvaluatedArchitecture> history)
       throws InvalidConfigException {
     List<EpochsFile.Epoch> finished =
         IntStream.rangeClosed(1, epochs)
@@ -42,7 +41,7 @@ class RunRecordTest {
                             Metric.EVALUATIONS, 0.0),
                         SECONDS))
             .toList();
-    return new RunRecord(
+    return new RunSnapshot(
         RunState.RUNNING,
         new ConfigSources()
             .assignment("search.epochs=4")
