@@ -49,7 +49,7 @@ public record RunOutline(
         record.isByProgram(),
         record.epochs(),
         best(record.isByProgram(), record.history(), record.epochs().size()),
-        record.remaining(now),
+        RemainingTime.of(record, now),
         record.changed());
   }
 

@@ -1,6 +1,5 @@
 package org.actornas.deploy.folder;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +13,6 @@ import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
@@ -37,12 +35,6 @@ public record RunSnapshot(
     List<EvaluatedArchitecture> history,
     Instant epochEnded,
     Instant changed) {
-  /**
-   * How many times faster scoring is than training. Scoring needs no backward pass, which takes
-   * about twice as long as the forward pass.
-   */
-  private static final int SCORING_SPEEDUP = 3;
-
   /**
    * Whether a program evaluates the architectures. Otherwise they are evaluated with shared
    * weights.
@@ -67,7 +59,7 @@ public record RunSnapshot(
 
   /** Returns a metric of the last finished epoch; NaN if no epoch has finished. */
   public double latest(Metric metric) {
-    return epochs.isEmpty() ? Double.NaN : last().value(metric);
+    return epochs.isEmpty() ? Double.NaN : epochs.get(epochs.size() - 1).value(metric);
   }
 
   /**
@@ -166,47 +158,8 @@ public record RunSnapshot(
     return state == RunState.FINISHED ? epochs.size() : config.search().epochs();
   }
 
-  /**
-   * Estimates the time until a running search ends. Assumes that each remaining epoch takes as long
-   * as the last finished one. Empty if the search is not running or no epoch has finished.
-   */
-  public Optional<Duration> remaining(Instant now) {
-    if (state != RunState.RUNNING || epochs.isEmpty()) {
-      return Optional.empty();
-    }
-    double since = Duration.between(epochEnded, now).toMillis() / 1000.0;
-    int epochsLeft = config.search().epochs() - epochs.size();
-    double inEpochs = epochsLeft * last().seconds() - Math.min(since, last().seconds());
-    double afterEpochs =
-        sharedCorpus().map(text -> secondsPerToken() * tokensAfterEpochs(text)).orElse(0.0);
-    return Optional.of(Duration.ofMillis((long) (1000 * (Math.max(0, inEpochs) + afterEpochs))));
-  }
-
   /** The fraction of the candidates that are not scored yet. */
-  private double scoringLeft() {
+  double scoringLeft() {
     return 1 - (double) candidates().count() / config.search().candidates().count();
-  }
-
-  /**
-   * The remaining work on candidates, in tokens. A token to be scored counts as a third of a
-   * training token, because scoring is faster.
-   */
-  private double tokensAfterEpochs(CorpusFacts text) {
-    SearchSettings.Candidates planned = config.search().candidates();
-    double scored = scoringLeft() * planned.passes() * text.validTokens() / SCORING_SPEEDUP;
-    int retrainings = Math.max(0, cellsToRetrain() - retrained());
-    return scored + (double) retrainings * config.study().retrainEpochs() * text.trainTokens();
-  }
-
-  private double secondsPerToken() {
-    double tokens =
-        config.model().bpttSteps()
-            * (last().value(Metric.MINIBATCHES) * config.model().batch()
-                + last().value(Metric.EVALUATIONS) * config.evaluation().batch());
-    return last().seconds() / Math.max(1, tokens);
-  }
-
-  private EpochsFile.Epoch last() {
-    return epochs.get(epochs.size() - 1);
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.deploy.folder.HostedSearch.Hosting;
-import org.actornas.deploy.run.RemainingTime;
+import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.NodeProtocol;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.actornas.deploy.folder.HostedSearch;
-import org.actornas.deploy.run.RemainingTime;
+import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.NodeProtocol;

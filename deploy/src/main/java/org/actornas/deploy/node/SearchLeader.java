@@ -27,9 +27,9 @@ import java.util.function.LongSupplier;
 import org.actornas.controller.Controller;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.folder.HostedSearch;
+import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.FinishedRun;
-import org.actornas.deploy.run.RemainingTime;
 import org.actornas.deploy.run.SearchCore;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.terminal.Summary;
@@ -188,7 +188,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                 opened.config(),
                 actors.controller(),
                 weights.address()),
-            RemainingTime.of(opened.parts())));
+            opened.parts().remainingTime()));
     return this;
   }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.actornas.controller.Controller;
 import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.deploy.terminal.Progress;
 import org.actornas.deploy.terminal.ProgressListener;
 import org.actornas.protocol.ControllerProtocol.Status;
@@ -29,7 +30,7 @@ final class ProgressReport {
     this.listener = listener;
     this.parts = parts;
     this.started = started;
-    this.remaining = RemainingTime.of(parts);
+    this.remaining = parts.remainingTime();
   }
 
   /** The controller has sent its status. Called several times a second. */

@@ -23,6 +23,8 @@ import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.weights.BlockName;
@@ -137,6 +139,11 @@ public final class SearchParts {
   /** The corpus for training the shared weights; empty if a program evaluates the architectures. */
   Optional<Corpus> sharedCorpus() {
     return config.evaluation().isByProgram() ? Optional.empty() : corpus;
+  }
+
+  /** Creates the estimate for a search that begins or is resumed now. */
+  public RemainingTime remainingTime() {
+    return RemainingTime.of(config, sharedCorpus().map(CorpusFacts::of));
   }
 
   /** The hash of the corpus that each worker must have; empty without a corpus. */

@@ -74,17 +74,17 @@ class RunSnapshotTest {
     // that time
     Duration twoEpochs = Duration.ofMillis((long) (1000 * (2 * SECONDS + CANDIDATES * 100 / 3.0)));
 
-    assertThat(record(2, List.of()).remaining(EPOCH_ENDED)).contains(twoEpochs);
-    assertThat(record(2, List.of()).remaining(EPOCH_ENDED.plusSeconds(30)))
+    assertThat(RemainingTime.of(record(2, List.of()), EPOCH_ENDED)).contains(twoEpochs);
+    assertThat(RemainingTime.of(record(2, List.of()), EPOCH_ENDED.plusSeconds(30)))
         .contains(twoEpochs.minusSeconds(30));
-    assertThat(record(0, List.of()).remaining(EPOCH_ENDED)).isEmpty();
+    assertThat(RemainingTime.of(record(0, List.of()), EPOCH_ENDED)).isEmpty();
   }
 
   @Test
   void scored_candidates_take_no_more_time() throws Exception {
     List<EvaluatedArchitecture> scored = Collections.nCopies(4, cell(Phase.DERIVATION, 4, 50));
 
-    assertThat(record(4, scored).remaining(EPOCH_ENDED.plusSeconds(20)))
+    assertThat(RemainingTime.of(record(4, scored), EPOCH_ENDED.plusSeconds(20)))
         .contains(Duration.ofSeconds((CANDIDATES - 4) * 100 / 3));
   }
 

@@ -1,5 +1,7 @@
 package org.actornas.deploy.run;
 
+import org.actornas.deploy.folder.RemainingTime;
+
 /** Estimates of the remaining time, for tests in other packages. */
 public final class Estimates {
   private Estimates() {}

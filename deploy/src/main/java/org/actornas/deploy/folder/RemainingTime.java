@@ -1,10 +1,12 @@
-package org.actornas.deploy.run;
+package org.actornas.deploy.folder;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.Phase;
-import org.actornas.controller.search.SearchSettings;
+import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.status.Standing;
-import org.actornas.worker.corpus.Split;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +21,8 @@ public final class RemainingTime {
    */
   private static final int SCORING_SPEEDUP = 3;
 
-  private final long scoringTokens;
-  private final long retrainingTokens;
+  private final double scoringTokens;
+  private final double retrainingTokens;
   private @Nullable Duration lastEpoch;
   private Duration epochBegan = Duration.ZERO;
 
@@ -41,23 +43,56 @@ public final class RemainingTime {
    * @param scoringTokens the number of tokens needed to score all candidates
    * @param retrainingTokens the number of tokens needed to train candidates from scratch
    */
-  RemainingTime(long scoringTokens, long retrainingTokens) {
+  public RemainingTime(double scoringTokens, double retrainingTokens) {
     this.scoringTokens = scoringTokens;
     this.retrainingTokens = retrainingTokens;
   }
 
-  /** Creates the estimate for a search that begins or is resumed now. */
-  public static RemainingTime of(SearchParts parts) {
-    SearchSettings.Candidates candidates = parts.config().search().candidates();
-    long retrainedEpochs = (long) candidates.retrained() * parts.config().study().retrainEpochs();
-    return parts
-        .sharedCorpus()
-        .map(
-            text ->
-                new RemainingTime(
-                    (long) text.tokens(Split.VALID).length * candidates.passes(),
-                    text.tokens(Split.TRAIN).length * retrainedEpochs))
-        .orElse(new RemainingTime(0, 0));
+  /**
+   * Creates the estimate for a search that has all its candidates before it.
+   *
+   * @param corpus the corpus of the shared weights; empty if there are none
+   */
+  public static RemainingTime of(SearchConfig config, Optional<CorpusFacts> corpus) {
+    return of(config, corpus, 1, config.search().candidates().retrained());
+  }
+
+  private static RemainingTime of(
+      SearchConfig config, Optional<CorpusFacts> corpus, double unscored, int retrainings) {
+    return new RemainingTime(
+        unscored
+            * config.search().candidates().passes()
+            * corpus.map(CorpusFacts::validTokens).orElse(0),
+        (double) retrainings
+            * config.study().retrainEpochs()
+            * corpus.map(CorpusFacts::trainTokens).orElse(0));
+  }
+
+  /**
+   * Estimates from the files of a run, which give the speed of the last epoch. Empty if the search
+   * is not running or no epoch has finished.
+   */
+  static Optional<Duration> of(RunSnapshot run, Instant now) {
+    if (run.state() != RunState.RUNNING || run.epochs().isEmpty()) {
+      return Optional.empty();
+    }
+    SearchConfig config = run.config();
+    double millis = 1000 * run.epochs().get(run.epochs().size() - 1).seconds();
+    double tokens =
+        config.model().bpttSteps()
+            * (run.latest(Metric.MINIBATCHES) * config.model().batch()
+                + run.latest(Metric.EVALUATIONS) * config.evaluation().batch());
+    return Optional.of(
+        of(
+                config,
+                run.sharedCorpus(),
+                run.scoringLeft(),
+                Math.max(0, run.cellsToRetrain() - run.retrained()))
+            .left(
+                config.search().epochs() - run.epochs().size(),
+                Duration.ofMillis(Math.round(millis)),
+                Duration.between(run.epochEnded(), now),
+                millis / Math.max(1, tokens)));
   }
 
   /**
@@ -79,23 +114,27 @@ public final class RemainingTime {
    * @param tokens the number of tokens processed in that time
    */
   public @Nullable Duration estimate(Standing now, Duration elapsed, long tokens) {
-    Duration inEpoch = elapsed.minus(epochBegan);
     double perToken = (double) elapsed.toMillis() / Math.max(1, tokens);
-    Duration retraining = Duration.ofMillis((long) (perToken * retrainingTokens));
     Phase phase = Phase.labelled(now.phase());
     if (phase.compareTo(Phase.DERIVATION) >= 0) {
       Duration left = restOfPhase(now, elapsed);
-      return left != null && phase == Phase.DERIVATION ? left.plus(retraining) : left;
+      return left != null && phase == Phase.DERIVATION
+          ? left.plusMillis((long) (perToken * retrainingTokens))
+          : left;
     }
-    if (lastEpoch == null) {
-      return null;
-    }
-    Duration restOfEpoch = lastEpoch.minus(inEpoch);
-    return lastEpoch
-        .multipliedBy(now.epochs() - now.epoch())
-        .plus(restOfEpoch.isNegative() ? Duration.ZERO : restOfEpoch)
-        .plusMillis((long) (perToken * scoringTokens / SCORING_SPEEDUP))
-        .plus(retraining);
+    return lastEpoch == null
+        ? null
+        : left(now.epochs() - now.epoch() + 1, lastEpoch, elapsed.minus(epochBegan), perToken);
+  }
+
+  /**
+   * The time of the unfinished epochs, the first of which has run for a while, and of the
+   * candidates.
+   */
+  private Duration left(int epochs, Duration each, Duration inEpoch, double millisPerToken) {
+    long inEpochs = epochs * each.toMillis() - Math.min(inEpoch.toMillis(), each.toMillis());
+    double tokens = scoringTokens / SCORING_SPEEDUP + retrainingTokens;
+    return Duration.ofMillis(Math.max(0, inEpochs) + (long) (millisPerToken * tokens));
   }
 
   private @Nullable Duration restOfPhase(Standing now, Duration elapsed) {

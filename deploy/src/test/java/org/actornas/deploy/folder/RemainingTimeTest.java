@@ -1,4 +1,4 @@
-package org.actornas.deploy.run;
+package org.actornas.deploy.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.run.ConfiguredCorpus;
+import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.status.Standing;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -36,8 +38,8 @@ class RemainingTimeTest {
     SearchConfig config =
         new ConfigSources().assignment("evaluation.kind=scratch").resolve().settings();
     RemainingTime scratch =
-        RemainingTime.of(
-            new SearchParts(config, Path.of(""), ConfiguredCorpus.loadForSearch(config)));
+        new SearchParts(config, Path.of(""), ConfiguredCorpus.loadForSearch(config))
+            .remainingTime();
     scratch.epochEnded(Duration.ofSeconds(100), Duration.ofSeconds(400));
 
     assertThat(scratch.estimate(standing(EPOCHS, "controller", 0, 10), Duration.ofSeconds(400), 0))
