@@ -1,7 +1,9 @@
 package org.actornas.deploy.folder;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.controller.recorder.EpochsFile;
@@ -10,9 +12,11 @@ import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.ProgramResults;
 import org.actornas.controller.search.SearchHealth;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -21,21 +25,41 @@ import org.actornas.protocol.work.Report;
  * @param kind {@code good}, {@code bad} or {@code info}
  */
 public record Note(String kind, String text) {
+  /**
+   * Returns the reasons to doubt a run's result, as the summary lists them. They are the bad notes
+   * {@linkplain #about about} the run, except the trend of its means, which may be chance.
+   */
+  public static List<String> doubts(RunSnapshot record) {
+    return notes(record, Optional.empty()).stream()
+        .filter(note -> note.kind.equals("bad"))
+        .map(Note::text)
+        .toList();
+  }
+
   /** Returns notes on a run's results, most important first. */
   public static List<Note> about(RunSnapshot record) {
+    return notes(record, trend(record));
+  }
+
+  private static List<Note> notes(RunSnapshot record, Optional<Note> trend) {
     List<Note> notes = new ArrayList<>();
     record.sharedCorpus().ifPresent(text -> quality(record, text).ifPresent(notes::add));
-    List<EpochsFile.Epoch> measured = // a program's epoch may have no complete evaluation
-        record.epochs().stream()
-            .filter(epoch -> !Double.isNaN(epoch.value(record.quality())))
-            .toList();
-    if (measured.size() > 1) {
-      notes.add(learning(record, measured.get(0), measured.get(measured.size() - 1)));
+    if (measured(record).size() > 1
+        && SearchHealth.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
+      notes.add(
+          new Note("bad", "The policy has collapsed: it samples almost only one architecture."));
+    } else {
+      trend.ifPresent(notes::add);
     }
     if (record.isByProgram()) {
       failures(record.history()).ifPresent(notes::add);
-      if (record.state() == RunState.FINISHED
-          && ProgramResults.of(record.history()).covers(record.config().space())) {
+      ProgramResults results = ProgramResults.of(record.history());
+      results
+          .ranking()
+          .best()
+          .flatMap(Note::incomplete)
+          .ifPresent(text -> notes.add(new Note("bad", text)));
+      if (record.state() == RunState.FINISHED && results.covers(record.config().space())) {
         notes.add(
             new Note(
                 "info", "The search space is exhausted: each of its architectures was evaluated."));
@@ -49,16 +73,23 @@ public record Note(String kind, String text) {
                     .formatted(stopped, record.history().size())));
       }
     }
-    List<EvaluatedArchitecture> candidates = record.candidates().toList();
-    Candidate.repetition(
-            candidates.size(),
-            (int) candidates.stream().map(EvaluatedArchitecture::architecture).distinct().count())
+    Map<Architecture, Double> cells = new HashMap<>();
+    record.candidates().forEach(cell -> cells.put(cell.architecture(), cell.perplexity()));
+    Candidate.repetition((int) record.candidates().count(), cells.size())
         .ifPresent(text -> notes.add(new Note("bad", sentence(text))));
+    long infinite = cells.values().stream().filter(value -> !Double.isFinite(value)).count();
+    if (infinite > 0) {
+      notes.add(
+          new Note(
+              "bad",
+              "%d of %d cells have an infinite perplexity. The mean leaves them out."
+                  .formatted(infinite, cells.size())));
+    }
     record
         .corpus()
         .map(CorpusFacts::unknownWords)
         .flatMap(UnknownWords::warning)
-        .ifPresent(text -> notes.add(new Note("bad", text)));
+        .ifPresent(text -> notes.add(new Note("bad", sentence(text))));
     if (!notes.isEmpty()
         && !record.isByProgram()
         && record.config().run().strategy() != StrategyName.RANDOM) {
@@ -68,6 +99,17 @@ public record Note(String kind, String text) {
               "Only a comparison with random search shows whether the controller finds better cells. Run nas study."));
     }
     return notes;
+  }
+
+  private static Optional<String> incomplete(Ranking.Entry best) {
+    if (best.report().isPartial()) {
+      return Optional.of("No evaluation ran to its end. The best reward is an early one.");
+    }
+    return best.counted() < best.evaluations()
+        ? Optional.of(
+            "Only %d of the %d evaluations of the best architecture ran to their end. The others do not count in its mean."
+                .formatted(best.counted(), best.evaluations()))
+        : Optional.empty();
   }
 
   private static Optional<Note> quality(RunSnapshot record, CorpusFacts text) {
@@ -111,13 +153,23 @@ public record Note(String kind, String text) {
                 .formatted(failed.size(), evaluations.size(), reason)));
   }
 
+  /** The epochs that have a mean. A program's epoch may have no complete evaluation. */
+  private static List<EpochsFile.Epoch> measured(RunSnapshot record) {
+    return record.epochs().stream()
+        .filter(epoch -> !Double.isNaN(epoch.value(record.quality())))
+        .toList();
+  }
+
+  private static Optional<Note> trend(RunSnapshot record) {
+    List<EpochsFile.Epoch> measured = measured(record);
+    return measured.size() > 1
+        ? Optional.of(learning(record, measured.get(0), measured.get(measured.size() - 1)))
+        : Optional.empty();
+  }
+
   private static Note learning(RunSnapshot record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
     double first = from.value(record.quality());
     double last = to.value(record.quality());
-    double entropy = record.latest(Metric.MEAN_ENTROPY);
-    if (SearchHealth.hasCollapsed(entropy)) {
-      return new Note("bad", "The policy has collapsed: it samples almost only one architecture.");
-    }
     if (record.isByProgram()) {
       return new Note(
           last > first ? "good" : "bad",

@@ -24,6 +24,7 @@ import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.RunSnapshot;
@@ -135,7 +136,8 @@ public final class FinishedRun {
             parts.config().run().seed(),
             ended.epochs(),
             complete,
-            fence.run()),
+            fence.run(),
+            files(best)),
         best,
         Summary.Trials.of(candidates, parts.config().space()),
         Summary.Samples.of(
@@ -152,7 +154,7 @@ public final class FinishedRun {
                         corpus.unigramPerplexity(Split.VALID),
                         corpus.unknownWords())),
         new Summary.Cost(tokens(ended.effort()), phases(ended, preparing)),
-        files(best));
+        Note.doubts(run));
   }
 
   /** The number of training and evaluation tokens processed. */

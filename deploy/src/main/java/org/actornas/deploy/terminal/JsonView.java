@@ -108,6 +108,7 @@ final class JsonView {
     summary.cost().phases().forEach((phase, spent) -> phases.put(phase.key(), seconds(spent)));
     Map<String, String> files = new LinkedHashMap<>();
     summary
+        .run()
         .files()
         .forEach(
             (name, path) ->

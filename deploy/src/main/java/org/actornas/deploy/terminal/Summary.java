@@ -2,7 +2,6 @@ package org.actornas.deploy.terminal;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,15 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.actornas.analysis.evidence.Candidate;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.ProgramResults;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.work.Ranking;
 import org.actornas.protocol.work.Report;
@@ -33,7 +29,7 @@ import org.actornas.protocol.work.Report;
  * @param samples the statistics of the cells that were sampled at the end. If a program evaluates
  *     the architectures, the statistics cover all of them
  * @param corpus the corpus details; empty if a program evaluates the architectures
- * @param files the main output files, keyed by label, in display order
+ * @param doubts a sentence for each reason to doubt the result. Some also say what to change
  */
 public record Summary(
     Run run,
@@ -42,7 +38,7 @@ public record Summary(
     Samples samples,
     Optional<CorpusEvidence> corpus,
     Cost cost,
-    Map<String, Path> files) {
+    List<String> doubts) {
 
   /**
    * The work and the time that a search took.
@@ -68,9 +64,20 @@ public record Summary(
    * @param strategy the name of the strategy, as in the configuration
    * @param epochs the number of finished epochs
    * @param complete true if the search ran to its end; false if it was stopped
+   * @param files the main output files, keyed by label, in display order
    */
   public record Run(
-      String id, String strategy, long seed, int epochs, boolean complete, Path folder) {}
+      String id,
+      String strategy,
+      long seed,
+      int epochs,
+      boolean complete,
+      Path folder,
+      Map<String, Path> files) {
+    public Run {
+      files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+    }
+  }
 
   /**
    * An architecture that a program has evaluated.
@@ -186,7 +193,7 @@ public record Summary(
   }
 
   public Summary {
-    files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+    doubts = List.copyOf(doubts);
   }
 
   /** Rates the best cell by its perplexity; empty if there is no cell. */
@@ -196,48 +203,6 @@ public record Summary(
             best.map(
                 cell ->
                     Quality.of(cell.perplexity(), text.unigramPerplexity(), text.vocabulary())));
-  }
-
-  /**
-   * Returns a sentence for each reason to doubt the result. Some sentences also say what to change.
-   */
-  List<String> doubts() {
-    if (corpus.isEmpty()) {
-      return doubtsOfProgram();
-    }
-    Optional<String> leftOut =
-        samples.infinite() == 0
-            ? Optional.empty()
-            : Optional.of(
-                "%d of %d cells have an infinite perplexity. The mean leaves them out."
-                    .formatted(samples.infinite(), samples.distinct()));
-    return Stream.of(
-            corpus.get().unknownWords().warning(),
-            quality().flatMap(found -> found.doubt(NumberText.perplexity(bestPerplexity()))),
-            Candidate.repetition(samples.scored(), samples.distinct()),
-            leftOut)
-        .flatMap(Optional::stream)
-        .map(doubt -> Character.toUpperCase(doubt.charAt(0)) + doubt.substring(1))
-        .toList();
-  }
-
-  private List<String> doubtsOfProgram() {
-    List<String> doubts = new ArrayList<>();
-    if (samples.infinite() > 0) {
-      doubts.add(
-          "The program failed for %d of %d architectures. The log says why."
-              .formatted(samples.infinite(), samples.distinct()));
-    }
-    for (Ranked first : trials.ranked().stream().limit(1).toList()) {
-      if (first.report().isPartial()) {
-        doubts.add("No evaluation ran to its end. The best reward is an early one.");
-      } else if (first.counted() < first.evaluations()) {
-        doubts.add(
-            "Only %d of the %d evaluations of the best architecture ran to their end. The others do not count in its mean."
-                .formatted(first.counted(), first.evaluations()));
-      }
-    }
-    return doubts;
   }
 
   /**

@@ -204,7 +204,7 @@ final class SummaryView {
       lines.add("");
       lines.add("  " + style.warning("Reasons to doubt this result"));
       for (String doubt : summary.doubts()) {
-        lines.addAll(WordWrap.lines("  - " + doubt, style.width(), 4));
+        lines.addAll(WordWrap.lines("  - " + Printable.of(doubt), style.width(), 4));
       }
     }
   }
@@ -239,9 +239,9 @@ final class SummaryView {
   }
 
   private void files() {
-    if (!summary.files().isEmpty()) {
+    if (!summary.run().files().isEmpty()) {
       title("Files");
-      summary.files().forEach((name, path) -> lines.add(named(name) + path));
+      summary.run().files().forEach((name, path) -> lines.add(named(name) + path));
     }
   }
 
@@ -254,7 +254,7 @@ final class SummaryView {
       commands.put(
           "compare all results",
           SuggestedCommand.of("web", String.valueOf(run.folder().toAbsolutePath().getParent())));
-      if (summary.files().containsKey(Summary.CELL_PICTURE)) {
+      if (summary.run().files().containsKey(Summary.CELL_PICTURE)) {
         commands.put("train the best cell", SuggestedCommand.of("train", "--run", folder));
       }
     } else if (run.complete()) {

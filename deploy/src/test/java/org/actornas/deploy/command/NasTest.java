@@ -40,13 +40,13 @@ class NasTest {
     @Override
     public Summary await() {
       return new Summary(
-          new Summary.Run("a", "enas", 1, 2, true, Path.of("runs/a")),
+          new Summary.Run("a", "enas", 1, 2, true, Path.of("runs/a"), Map.of()),
           Optional.empty(),
           Summary.Trials.NONE,
           new Summary.Samples(100, 100, 100, 0, new Summary.Results(44, 43, 41.27, 58), false),
           Optional.of(new CorpusEvidence(2000, 100.1, new UnknownWords(0, 0, 0))),
           new Summary.Cost(1000, Map.of(ShownPhase.SHARED, Duration.ofSeconds(5))),
-          Map.of());
+          List.of());
     }
 
     @Override

@@ -112,4 +112,18 @@ class RunSnapshotTest {
     assertThat(same.get(0).text()).contains("worse than word frequencies alone");
     assertThat(same.get(2).text()).contains("All 5 candidates are the same cell");
   }
+
+  @Test
+  void the_summary_and_the_page_have_the_same_doubts() throws Exception {
+    RunSnapshot run =
+        record(4, Collections.nCopies(2, cell(Phase.DERIVATION, 4, Double.POSITIVE_INFINITY)));
+
+    assertThat(Note.doubts(run))
+        .hasSize(3)
+        .endsWith("1 of 1 cells have an infinite perplexity. The mean leaves them out.");
+    assertThat(Note.about(run))
+        .filteredOn(note -> note.kind().equals("bad"))
+        .extracting(Note::text)
+        .isEqualTo(Note.doubts(run));
+  }
 }

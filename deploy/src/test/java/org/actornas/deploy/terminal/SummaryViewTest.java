@@ -4,9 +4,11 @@ import static java.lang.Double.NaN;
 import static org.actornas.controller.search.Phase.CONTROLLER;
 import static org.actornas.controller.search.Phase.DERIVATION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,8 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.actornas.analysis.evidence.CorpusEvidence;
+import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Phase;
+import org.actornas.deploy.config.ConfigSources;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Note;
+import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.RunState;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.work.Report;
@@ -26,6 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SummaryViewTest {
   private static final Map<ShownPhase, Duration> PHASES = new LinkedHashMap<>();
   private static final Map<String, Path> FILES = new LinkedHashMap<>();
+
+  private static final String CELLS = "search-space.nodes=2";
 
   private static final Path RUN = Path.of("runs/a");
 
@@ -53,7 +63,7 @@ class SummaryViewTest {
 
   private static Summary summary(Optional<EvaluatedArchitecture> best, int samples) {
     return new Summary(
-        new Summary.Run("a", "enas-memory", 7, 15, samples == 100, RUN),
+        new Summary.Run("a", "enas-memory", 7, 15, samples == 100, RUN, FILES),
         best,
         Summary.Trials.NONE,
         samples == 0
@@ -62,7 +72,7 @@ class SummaryViewTest {
                 samples, 100, samples, 0, new Summary.Results(44.1, 43, 41.27, 58.91), false),
         Optional.of(TEXT),
         new Summary.Cost(12_345_678, PHASES),
-        FILES);
+        List.of());
   }
 
   @Test
@@ -106,7 +116,7 @@ class SummaryViewTest {
   void the_result_of_programs_is_the_best_architecture_with_its_numbers() {
     Summary summary =
         new Summary(
-            new Summary.Run("a", "enas", 7, 10, true, RUN),
+            new Summary.Run("a", "enas", 7, 10, true, RUN, Map.of()),
             Optional.of(reported(-0.25)),
             new Summary.Trials(
                 List.of(
@@ -121,7 +131,7 @@ class SummaryViewTest {
             Summary.Samples.of(List.of(reported(-0.25), reported(Double.NaN)), 0, false),
             Optional.empty(),
             new Summary.Cost(0, Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9))),
-            Map.of());
+            doubts("evaluation.kind=scratch", List.of(reported(-0.25), reported(Double.NaN))));
 
     assertThat(SummaryView.lines(summary, new Style(80, false, false)))
         .containsExactly(
@@ -137,7 +147,7 @@ class SummaryViewTest {
             "  mean of 1               -0.2500  -0.2500 to -0.2500",
             "",
             "  Reasons to doubt this result",
-            "  - The program failed for 1 of 2 architectures. The log says why.",
+            "  - The program failed in 1 of 2 evaluations. The log says why.",
             "",
             "  Time",
             "  controller                   9s  100 %");
@@ -167,13 +177,13 @@ class SummaryViewTest {
   void a_stopped_search_says_how_to_continue() {
     Summary stopped =
         new Summary(
-            new Summary.Run("b", "enas", 1, 3, false, Path.of("my runs/b")),
+            new Summary.Run("b", "enas", 1, 3, false, Path.of("my runs/b"), FILES),
             Optional.empty(),
             Summary.Trials.NONE,
             Summary.Samples.of(List.of(), 100, false),
             Optional.of(TEXT),
             new Summary.Cost(0, PHASES),
-            FILES);
+            List.of());
 
     assertThat(SummaryView.nextSteps(stopped, Style.PLAIN))
         .containsExactly("", "  Next", "  continue the search   nas run --resume 'my runs/b'");
@@ -214,15 +224,12 @@ class SummaryViewTest {
 
   @Test
   void copies_of_a_cell_and_infinite_perplexities_do_not_count_in_the_mean() {
-    Summary.Samples samples =
-        Summary.Samples.of(
-            List.of(cell("0 0 1", 40), cell("0 0 1", 40), cell("1 0 1", 70), cell("2 0 1", NaN)),
-            4,
-            false);
+    List<EvaluatedArchitecture> cells =
+        List.of(cell("0 0 1", 40), cell("0 0 1", 40), cell("1 0 1", 70), cell("2 0 1", NaN));
 
-    assertThat(samples)
+    assertThat(Summary.Samples.of(cells, 4, false))
         .isEqualTo(new Summary.Samples(4, 4, 3, 1, new Summary.Results(55, 55, 40, 70), false));
-    assertThat(lines(best(40, DERIVATION), samples))
+    assertThat(lines(cells, false))
         .contains(
             "  mean of 2 cells           55.00  ##############  40.00 to 70.00",
             "  Reasons to doubt this result",
@@ -232,10 +239,7 @@ class SummaryViewTest {
 
   @Test
   void a_collapsed_policy_is_named() {
-    Summary.Samples samples =
-        Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7, false);
-
-    assertThat(lines(best(40, DERIVATION), samples))
+    assertThat(lines(Collections.nCopies(7, cell("0 0 1", 40)), false))
         .contains(
             "  - All 7 candidates are the same cell, so the policy has collapsed. Raise",
             "    nas.policy.entropy-weight or lower nas.policy.learning-rate.");
@@ -243,9 +247,7 @@ class SummaryViewTest {
 
   @Test
   void a_diverged_search_is_named_with_the_keys_to_lower() {
-    Summary.Samples samples = Summary.Samples.of(List.of(cell("0 0 1", 1.49e39)), 1, false);
-
-    assertThat(lines(best(1.49e39, DERIVATION), samples))
+    assertThat(lines(List.of(cell("0 0 1", 1.49e39)), false))
         .contains(
             "  best cell              1.49e+39  #########################",
             "  - The best cell (perplexity 1.49e+39) is no better than guessing, so the",
@@ -256,8 +258,7 @@ class SummaryViewTest {
 
   @Test
   void a_cell_that_is_worse_than_word_frequencies_is_named() {
-    assertThat(
-            String.join(" ", lines(best(101, DERIVATION), Summary.Samples.of(List.of(), 1, false))))
+    assertThat(String.join(" ", lines(List.of(cell("0 0 1", 101)), false)))
         .contains("(perplexity 101.00) is worse than word frequencies alone");
   }
 
@@ -266,29 +267,51 @@ class SummaryViewTest {
   void no_word_is_cut(int width) {
     Summary summary =
         new Summary(
-            new Summary.Run("a", "enas-memory", 123_456_789, 150, true, RUN),
+            new Summary.Run("a", "enas-memory", 123_456_789, 150, true, RUN, FILES),
             best(1e39, DERIVATION),
             Summary.Trials.NONE,
             Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7, false),
             Optional.of(TEXT),
             new Summary.Cost(12_345_678, PHASES),
-            FILES);
+            doubts(CELLS, Collections.nCopies(7, cell("0 0 1", 1e39))));
 
     assertThat(SummaryView.lines(summary, new Style(width, false, false)))
         .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(width));
   }
 
-  private static List<String> lines(Optional<EvaluatedArchitecture> best, Summary.Samples samples) {
+  private static List<String> lines(List<EvaluatedArchitecture> cells, boolean estimated) {
     return SummaryView.lines(
         new Summary(
-            new Summary.Run("a", "enas", 7, 15, true, RUN),
-            best,
+            new Summary.Run("a", "enas", 7, 15, true, RUN, FILES),
+            cells.stream().min(EvaluatedArchitecture.BEST_FIRST),
             Summary.Trials.NONE,
-            samples,
+            Summary.Samples.of(cells, cells.size(), estimated),
             Optional.of(TEXT),
             new Summary.Cost(12, PHASES),
-            FILES),
+            doubts(CELLS, cells)),
         new Style(80, false, false));
+  }
+
+  /** The doubts about a search of 15 epochs on {@link #TEXT}. */
+  private static List<String> doubts(String setting, List<EvaluatedArchitecture> history) {
+    return Note.doubts(
+        new RunSnapshot(
+            RunState.STOPPED,
+            assertDoesNotThrow(() -> new ConfigSources().assignment(setting).resolve().settings()),
+            Optional.of(
+                new CorpusFacts(
+                    "text",
+                    "hash",
+                    9,
+                    9,
+                    9,
+                    TEXT.vocabulary(),
+                    TEXT.unigramPerplexity(),
+                    TEXT.unknownWords())),
+            Collections.nCopies(15, new EpochsFile.Epoch(1, Map.of(), 1)),
+            history,
+            Instant.EPOCH,
+            Instant.EPOCH));
   }
 
   private static EvaluatedArchitecture cell(String text, double perplexity) {
@@ -331,8 +354,7 @@ class SummaryViewTest {
         List.of(cell("0 0 1", 40), cell("1 0 1", 45), cell("2 0 1", 50));
     String note = "  Cells that could not win have estimated perplexities.";
 
-    assertThat(lines(best(40, DERIVATION), Summary.Samples.of(cells, 3, true))).contains(note);
-    assertThat(lines(best(40, DERIVATION), Summary.Samples.of(cells, 3, false)))
-        .doesNotContain(note);
+    assertThat(lines(cells, true)).contains(note);
+    assertThat(lines(cells, false)).doesNotContain(note);
   }
 }
