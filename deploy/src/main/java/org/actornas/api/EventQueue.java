@@ -8,8 +8,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.terminal.Progress;
-import org.actornas.deploy.terminal.ProgressListener;
+import org.actornas.deploy.run.Progress;
+import org.actornas.deploy.run.ProgressListener;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.work.Report;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.RunningSearch;
-import org.actornas.deploy.terminal.Summary;
+import org.actornas.deploy.run.Summary;
 
 /**
  * A running search. The search writes its files when it ends. {@link #close} stops a search that

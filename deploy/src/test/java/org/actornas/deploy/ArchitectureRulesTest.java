@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /** The allowed dependencies between modules, and what the pure core must not use. */
 @AnalyzeClasses(packages = "org.actornas", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -92,6 +93,32 @@ class ArchitectureRulesTest {
           .mayNotAccessAnyLayer()
           .whereLayer("protocol")
           .mayNotAccessAnyLayer();
+
+  @ArchTest
+  static final ArchRule the_reader_of_runs_needs_only_the_configuration =
+      noClasses()
+          .that()
+          .resideInAnyPackage(deploy("folder", "evidence"))
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("org.actornas.deploy..")
+                  .and(
+                      resideOutsideOfPackages(
+                          deploy("folder", "evidence", "config", "json", "text"))))
+          .because("runs are read without a search or a cluster");
+
+  @ArchTest
+  static final ArchRule only_the_commands_and_their_client_use_the_terminal =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(deploy("terminal", "command", "client"))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(deploy("terminal"));
+
+  private static String[] deploy(String... packages) {
+    return Stream.of(packages).map(name -> "org.actornas.deploy." + name).toArray(String[]::new);
+  }
 
   @ArchTest
   static final ArchRule the_core_has_no_akka =

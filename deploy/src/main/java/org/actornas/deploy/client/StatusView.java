@@ -8,12 +8,12 @@ import org.actornas.deploy.client.ClusterStatus.Details;
 import org.actornas.deploy.client.ClusterStatus.Leased;
 import org.actornas.deploy.client.ClusterStatus.NodeRow;
 import org.actornas.deploy.client.ClusterStatus.WorkerRow;
-import org.actornas.deploy.terminal.FailureText;
-import org.actornas.deploy.terminal.Progress;
+import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.terminal.ProgressView;
-import org.actornas.deploy.terminal.Style;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TextTable;
+import org.actornas.deploy.text.FailureText;
+import org.actornas.deploy.text.Style;
 
 /** Shows the status of a cluster as text. */
 public final class StatusView {

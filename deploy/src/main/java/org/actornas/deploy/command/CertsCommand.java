@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.security.CertificateFolder;
 import org.actornas.deploy.security.UnusableCertificateException;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

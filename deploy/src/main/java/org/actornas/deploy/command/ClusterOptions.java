@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.client.Token;
 import org.actornas.deploy.node.HttpToken;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.SearchFailedException;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.CorpusFolder;
 import org.actornas.worker.corpus.Split;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.deploy.config.Spelling;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.actornas.protocol.architecture.ArchitectureJson;
 import org.actornas.protocol.architecture.ArchitectureText;
 import org.actornas.protocol.architecture.InvalidArchitectureException;

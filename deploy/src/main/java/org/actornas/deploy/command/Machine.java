@@ -13,7 +13,7 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchProgram;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Devices;

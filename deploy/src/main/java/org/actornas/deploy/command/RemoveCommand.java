@@ -14,7 +14,7 @@ import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.SearchFailedException;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

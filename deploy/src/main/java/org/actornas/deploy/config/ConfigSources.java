@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.actornas.worker.corpus.Utf8;
 import org.jspecify.annotations.Nullable;
 

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.deploy.config.HoconScan.Typed;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.actornas.worker.corpus.TextFile;
 import org.jspecify.annotations.Nullable;
 

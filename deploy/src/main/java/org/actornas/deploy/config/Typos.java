@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.deploy.config.HoconScan.Role;
 import org.actornas.deploy.config.HoconScan.Typed;
-import org.actornas.deploy.terminal.Printable;
+import org.actornas.deploy.text.Printable;
 import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace;
 

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.actornas.deploy.terminal.Printable;
+import org.actornas.deploy.text.Printable;
 
 /** One entry of {@code search-space.decisions}, with a valid name and valid choices. */
 final class WrittenDecision {

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.terminal.Style;
+import org.actornas.deploy.text.Style;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 

@@ -2,7 +2,7 @@ package org.actornas.deploy.node;
 
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 
 /** Explains why a server cannot listen on an address. */
 public final class ListenFailure {

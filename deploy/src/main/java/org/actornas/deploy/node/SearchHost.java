@@ -28,7 +28,7 @@ import org.actornas.checkpoint.FencedOffException;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.deploy.folder.SearchBook;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;

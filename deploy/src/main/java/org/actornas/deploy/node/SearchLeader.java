@@ -32,7 +32,7 @@ import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.FinishedRun;
 import org.actornas.deploy.run.SearchCore;
 import org.actornas.deploy.run.SearchFailedException;
-import org.actornas.deploy.terminal.Summary;
+import org.actornas.deploy.run.Summary;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.SearchStage;

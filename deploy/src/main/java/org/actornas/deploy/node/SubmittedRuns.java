@@ -34,7 +34,7 @@ import org.actornas.deploy.run.SettingNotes;
 import org.actornas.deploy.run.StartFolder;
 import org.actornas.deploy.run.WarmStart;
 import org.actornas.deploy.run.WorkerCrew;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.transfer.FolderCopier;

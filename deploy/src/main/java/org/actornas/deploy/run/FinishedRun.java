@@ -30,8 +30,6 @@ import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.run.SearchFailedException.Reason;
-import org.actornas.deploy.terminal.ShownPhase;
-import org.actornas.deploy.terminal.Summary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.log.LogEvent;

@@ -10,7 +10,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.run.SearchFailedException.Reason;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,8 +5,6 @@ import java.util.List;
 import org.actornas.controller.Controller;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.folder.RemainingTime;
-import org.actornas.deploy.terminal.Progress;
-import org.actornas.deploy.terminal.ProgressListener;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;

@@ -22,7 +22,7 @@ import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.run.SearchFailedException.Reason;
-import org.actornas.deploy.terminal.FailureText;
+import org.actornas.deploy.text.FailureText;
 
 /**
  * The folder of a new or a resumed run, on one machine or on a cluster.

@@ -9,7 +9,6 @@ import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchFailedException.Reason;
-import org.actornas.deploy.terminal.Summary;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;

@@ -1,7 +1,5 @@
 package org.actornas.deploy.run;
 
-import org.actornas.deploy.terminal.Summary;
-
 public interface RunningSearch {
   /**
    * Waits until the search has ended, all files are written and all resources are released.

@@ -3,7 +3,6 @@ package org.actornas.deploy.run;
 import com.typesafe.config.Config;
 import java.util.Optional;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.terminal.ProgressListener;
 import org.actornas.worker.corpus.Corpus;
 
 /**

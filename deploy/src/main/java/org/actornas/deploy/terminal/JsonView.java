@@ -12,6 +12,8 @@ import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.json.JsonText;
+import org.actornas.deploy.run.Progress;
+import org.actornas.deploy.run.Summary;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.UnknownWords;

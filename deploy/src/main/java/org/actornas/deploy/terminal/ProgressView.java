@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.actornas.controller.search.Metric;
+import org.actornas.deploy.run.Progress;
+import org.actornas.deploy.text.Style;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Standing;
 import org.jspecify.annotations.Nullable;

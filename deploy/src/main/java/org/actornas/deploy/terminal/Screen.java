@@ -1,5 +1,8 @@
 package org.actornas.deploy.terminal;
 
+import org.actornas.deploy.run.ProgressListener;
+import org.actornas.deploy.run.Summary;
+
 /** Shows the progress, the log and the summary of a search. */
 public interface Screen extends ProgressListener, AutoCloseable {
   void log(String line);

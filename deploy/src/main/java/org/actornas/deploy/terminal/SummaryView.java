@@ -10,6 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.deploy.run.ShownPhase;
+import org.actornas.deploy.run.Summary;
+import org.actornas.deploy.text.Printable;
+import org.actornas.deploy.text.Style;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.work.Work;
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import org.actornas.deploy.text.Style;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.worker.scratch.TrainingListener;
 import org.jspecify.annotations.Nullable;

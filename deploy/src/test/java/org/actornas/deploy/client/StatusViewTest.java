@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.actornas.deploy.json.JsonText;
-import org.actornas.deploy.terminal.Style;
+import org.actornas.deploy.text.Style;
 import org.junit.jupiter.api.Test;
 
 class StatusViewTest {

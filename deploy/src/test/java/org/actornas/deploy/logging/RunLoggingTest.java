@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.terminal.Style;
+import org.actornas.deploy.text.Style;
 import org.actornas.protocol.log.LogEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

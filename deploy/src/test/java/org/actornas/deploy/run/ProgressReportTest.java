@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.terminal.Progress;
-import org.actornas.deploy.terminal.ProgressListener;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;

@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.terminal.Progress;
-import org.actornas.deploy.terminal.ProgressListener;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Vocabulary;
 import org.junit.jupiter.api.AfterEach;

@@ -4,6 +4,7 @@ import static java.lang.Double.NaN;
 
 import java.time.Duration;
 import java.util.Map;
+import org.actornas.deploy.run.Progress;
 import org.actornas.protocol.status.Standing;
 
 /** Sample progress values for tests. */

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.actornas.deploy.text.Style;
 import org.actornas.worker.scratch.TrainingListener;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.text;
 
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;

@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.text;
 
 /**
  * The capabilities of a terminal.
@@ -17,15 +17,15 @@ public record Style(int width, boolean colour, boolean unicode) {
     return new Style(columns, colour, unicode);
   }
 
-  String bold(String text) {
+  public String bold(String text) {
     return in("\033[1m", text);
   }
 
-  String dim(String text) {
+  public String dim(String text) {
     return in("\033[2m", text);
   }
 
-  String good(String text) {
+  public String good(String text) {
     return in("\033[32m", text);
   }
 
@@ -38,7 +38,7 @@ public record Style(int width, boolean colour, boolean unicode) {
   }
 
   /** Returns a horizontal bar that is filled from the left. */
-  String bar(double fraction, int columns) {
+  public String bar(double fraction, int columns) {
     int filled = (int) Math.floor(Math.max(0, Math.min(1, fraction)) * columns);
     String full = unicode ? "━" : "#";
     String empty = unicode ? "─" : "-";

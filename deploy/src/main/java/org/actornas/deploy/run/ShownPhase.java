@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.run;
 
 import java.util.Locale;
 import org.actornas.controller.search.Phase;
@@ -39,7 +39,7 @@ public enum ShownPhase {
   }
 
   /** The name on the console. */
-  String label() {
+  public String label() {
     return label;
   }
 

@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.run;
 
 import java.util.List;
 import org.actornas.controller.search.EvaluatedArchitecture;

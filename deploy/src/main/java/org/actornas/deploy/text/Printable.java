@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.text;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.run;
 
 import java.time.Duration;
 import org.actornas.controller.search.Phase;
@@ -22,12 +22,12 @@ public record Progress(
     int workers,
     int busyWorkers,
     double tokensPerSecond) {
-  ShownPhase phase() {
+  public ShownPhase phase() {
     return ShownPhase.of(Phase.labelled(standing.phase()));
   }
 
   /** The completed fraction of the phase, from 0 to 1. */
-  double fraction() {
+  public double fraction() {
     return standing.total() <= 0 ? 0 : Math.min(1, (double) standing.done() / standing.total());
   }
 }

@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.run;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -213,7 +213,7 @@ public record Summary(
     return trials.ranked().isEmpty() ? Map.of() : trials.ranked().get(0).choices();
   }
 
-  double bestPerplexity() {
+  public double bestPerplexity() {
     return best.map(EvaluatedArchitecture::perplexity).orElse(Double.NaN);
   }
 

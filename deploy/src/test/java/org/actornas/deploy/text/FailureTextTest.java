@@ -1,4 +1,4 @@
-package org.actornas.deploy.terminal;
+package org.actornas.deploy.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
