@@ -99,7 +99,9 @@ public final class CheckpointFolder {
    * @return the parts as they were saved
    */
   public SavedParts save(Map<String, Content> parts, FileChanges changes) throws IOException {
-    Files.createDirectories(folder);
+    if (!Files.isDirectory(folder)) {
+      Files.createDirectory(folder); // not its parents: a run that was moved away must not reappear
+    }
     try {
       SortedMap<String, String> hashes = new TreeMap<>();
       for (Map.Entry<String, Content> part : parts.entrySet()) {

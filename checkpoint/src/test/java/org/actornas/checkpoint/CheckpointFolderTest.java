@@ -217,6 +217,14 @@ class CheckpointFolderTest {
   }
 
   @Test
+  void a_checkpoint_does_not_bring_back_the_folder_of_a_run_that_is_gone() {
+    CheckpointFolder folder = new CheckpointFolder(dir.resolve("gone/checkpoints"), 7);
+
+    assertThatThrownBy(() -> save(folder, 1)).isInstanceOf(IOException.class);
+    assertThat(dir).isEmptyDirectory();
+  }
+
+  @Test
   void a_checkpoint_of_another_format_is_rejected() throws IOException {
     save(folder(), 1);
 

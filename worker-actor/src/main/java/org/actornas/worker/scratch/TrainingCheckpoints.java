@@ -2,6 +2,7 @@ package org.actornas.worker.scratch;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,6 +35,7 @@ public final class TrainingCheckpoints {
   private static final String BEST = "best";
   private static final JsonMapper JSON = new JsonMapper();
 
+  private final Path path;
   private final CheckpointFolder folder;
   private final Identity identity;
 
@@ -54,6 +56,7 @@ public final class TrainingCheckpoints {
    *     ScratchSettings.Limits training limits}, so they may change when the run resumes
    */
   public TrainingCheckpoints(Path folder, Identity identity) {
+    this.path = folder;
     this.folder = new CheckpointFolder(folder, FORMAT);
     this.identity = identity;
   }
@@ -71,6 +74,7 @@ public final class TrainingCheckpoints {
     parts.put(CARRY, Content.of(List.of(checkpoint.carry())));
     State state = new State(identity, checkpoint.progress(), checkpoint.bestScore(), shapes);
     parts.put(STATE, Content.of(JSON.writeValueAsBytes(state)));
+    Files.createDirectories(path);
     return folder.save(parts, FileChanges.unfenced()).manifest();
   }
 
