@@ -24,11 +24,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class ClusterProgramTest {
   private static final SearchSpace SPACE =
-      new SearchSpace(List.of(new Decision("a", List.of(1, 2)), new Decision("b", List.of(1, 2))));
+      new SearchSpace(
+          List.of(
+              new Decision("a", List.of(1, 2, 3, 4)),
+              new Decision("b", List.of(1, 2, 3, 4, 5, 6))));
   private static final String CONFIG =
       """
       nas {
-        search-space.decisions = [{ name = a, choices = [1, 2] }, { name = b, choices = [1, 2] }]
+        search-space.decisions = [{ name = a, choices = [1, 2, 3, 4] }, { name = b, choices = [1, 2, 3, 4, 5, 6] }]
         evaluation { kind = command, command = [sh, -c, "sleep 1; echo '{\\"reward\\": 1}'"] }
         search { epochs = 3, controller-steps = 8 }
         workers.lease-timeout = 5 s
@@ -59,6 +62,9 @@ class ClusterProgramTest {
     assertThat(HistoryFile.read(history, SPACE).lines())
         .extracting(EvaluatedArchitecture::step)
         .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 24).boxed().toList());
+    assertThat(HistoryFile.read(history, SPACE).lines())
+        .extracting(EvaluatedArchitecture::architecture)
+        .doesNotHaveDuplicates();
     assertThat(cluster.run().resolve("best").resolve("architecture.json")).exists();
   }
 
