@@ -3,6 +3,7 @@ package org.actornas.analysis.report;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.analysis.report.figure.Axis;
 import org.actornas.analysis.report.figure.Look;
 import org.actornas.analysis.report.figure.Series;
@@ -30,6 +31,11 @@ enum DecisionKind {
   DecisionKind(String label, int first) {
     this.label = label;
     this.first = first;
+  }
+
+  /** The kinds that a cell with this many decisions has a choice of. */
+  static Stream<DecisionKind> of(int decisions) {
+    return Stream.of(values()).filter(kind -> kind.nodes(decisions).findAny().isPresent());
   }
 
   String label() {

@@ -57,7 +57,9 @@ final class MemorySection {
                     + " The paper's Figure 4.",
                 shown.stream()
                     .flatMap(
-                        group -> Stream.of(DecisionKind.values()).map(kind -> figure4(group, kind)))
+                        group ->
+                            DecisionKind.of(group.first().trained().probabilities().size())
+                                .map(kind -> figure4(group, kind)))
                     .toList())));
   }
 

@@ -62,9 +62,7 @@ final class SampledCellsSection {
   private static List<Figure> figure1(Study study) {
     int decisions =
         study.runs().mapToInt(run -> run.trained().probabilities().size()).max().orElse(0);
-    return decisions == 0
-        ? List.of()
-        : Stream.of(DecisionKind.values()).map(kind -> figure1(study, kind, decisions)).toList();
+    return DecisionKind.of(decisions).map(kind -> figure1(study, kind, decisions)).toList();
   }
 
   private static Figure figure1(Study study, DecisionKind kind, int decisions) {
