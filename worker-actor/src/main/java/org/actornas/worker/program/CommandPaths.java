@@ -126,7 +126,11 @@ public final class CommandPaths {
   private String reach(String text, String option) {
     // A pattern such as data/*.csv needs the folder before its first wildcard.
     String name = text.replaceFirst("(?s)/[^/]*[*?].*", "");
-    if (!isRelative(name) || name.indexOf(0) >= 0) {
+    // A text that names nothing can still be a path to write to, if its folder exists.
+    File parent = at(name).getParentFile();
+    if (!isRelative(name)
+        || !(at(name).exists()
+            || (name.matches("[!-~]*/[!-~]+") && parent != null && parent.isDirectory()))) {
       return text;
     }
     Path path = Path.of(name).normalize();
@@ -138,15 +142,14 @@ public final class CommandPaths {
     String[] content = at(name).list();
     if (!isOutside && content != null && content.length == 0) {
       ownFolders.add(path);
-    } else if (!at(name).exists()
+    } else if (!(at(name).exists() || isPrefix(at(name)))
         || isOutput(option)
         || (path.getNameCount() == 1 && OUTPUT.matcher(first).matches())) {
       if (at(name).exists()) {
         outputs.add(name);
       }
-      Path parent = path.getParent();
-      if (!isOutside && parent != null && at(parent.toString()).isDirectory()) {
-        ownFolders.add(parent);
+      if (!isOutside && path.getParent() != null) {
+        ownFolders.add(path.getParent());
       }
     } else if (isOutside) {
       absolute.add(name);
@@ -155,6 +158,13 @@ public final class CommandPaths {
       inputs.add(path);
     }
     return text;
+  }
+
+  /** Whether a path such as {@code data/train} stands for files such as {@code data/train.bin}. */
+  private static boolean isPrefix(File path) {
+    String[] files =
+        new File(path.getParent()).list((folder, name) -> name.startsWith(path.getName() + "."));
+    return files != null && files.length > 0;
   }
 
   /**
@@ -193,7 +203,7 @@ public final class CommandPaths {
   List<Path> links() {
     List<Path> all =
         inputs.stream()
-            .map(path -> isBelow(ownFolders, path.getName(0)) ? path : path.getName(0))
+            .map(path -> isWritten(path.getName(0)) ? path : path.getName(0))
             .distinct()
             .toList();
     return all.stream()
@@ -201,8 +211,10 @@ public final class CommandPaths {
         .toList();
   }
 
-  private static boolean isBelow(Set<Path> paths, Path top) {
-    return paths.stream().anyMatch(path -> path.startsWith(top));
+  private boolean isWritten(Path top) {
+    return Stream.concat(
+            ownFolders.stream(), outputs.stream().map(name -> Path.of(name).normalize()))
+        .anyMatch(path -> path.startsWith(top));
   }
 
   private boolean isLinked(Path path) {

@@ -46,9 +46,6 @@ final class PrintedObjects {
   private static final Pattern PLAIN = Pattern.compile("\\{ *\"[^\\n]*");
   private static final Pattern CONTINUATION = Pattern.compile("[\\s\"'}\\]]");
 
-  /** Matches colours, and the lines that pretty-printers draw to show the indentation. */
-  private static final Pattern DECORATION = Pattern.compile("\u001B\\[[\\d;?]*[A-Za-z]|\u2502");
-
   /** Limits the work for a line with very many braces that are never closed. */
   private static final int MAX_UNCLOSED = 100;
 
@@ -85,8 +82,7 @@ final class PrintedObjects {
   }
 
   /** Reads a line. Keeps it for later if it leaves an object open. */
-  void readLine(String decorated) {
-    String line = DECORATION.matcher(decorated).replaceAll("");
+  void readLine(String line) {
     if (depth > 0 && !continues(line)) {
       flush();
     }

@@ -36,6 +36,9 @@ final class PrintedResult {
           "(?i)(?<![\\w/.-])loss[\"']?+ *+(?:is|became|[=:]) *+(?:[-+]?(?:nan|inf(?:inity)?)\\b|\\[[^\\[\\]]*+(?<=nan|inf)])"
               + "|\\b(?:nan|non-finite) loss\\b|\\('(?:loss|reward)', [-\\dn]");
 
+  /** Matches colours, and the lines that pretty-printers draw to show the indentation. */
+  private static final Pattern DECORATION = Pattern.compile("\u001B\\[[\\d;?]*[A-Za-z]|\u2502");
+
   private final StepListener steps;
   private final PrintedObjects objects = new PrintedObjects(this::read);
   private @Nullable Printed last;
@@ -48,7 +51,8 @@ final class PrintedResult {
     this.steps = steps;
   }
 
-  synchronized void readLine(String line) {
+  synchronized void readLine(String decorated) {
+    String line = DECORATION.matcher(decorated).replaceAll("");
     if (last != null && !hasPlainReward && OUTDATING.matcher(line).find()) {
       // if the line has a result, that replaces this one
       last = new Printed(line, Optional.empty(), Optional.of(line), false);

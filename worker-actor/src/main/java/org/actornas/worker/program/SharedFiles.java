@@ -1,6 +1,8 @@
 package org.actornas.worker.program;
 
-import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,32 +11,47 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Notices when a file changes that all evaluations share. One evaluation may then continue from the
- * checkpoint of another. Of a folder, it watches only the first entries of the top level.
+ * Notices when a file that all evaluations share appears or changes. One evaluation may then
+ * continue from the checkpoint of another. Of a folder, it watches only the first entries of the
+ * top level, without Python's cache.
  */
 final class SharedFiles {
   private static final int ENTRIES = 200;
 
-  /** When each file was last changed. */
-  private final Map<File, Long> times = new TreeMap<>();
+  private final List<Path> paths;
+  private final Map<Path, Long> before;
+  private boolean hasChanged;
 
   SharedFiles(List<Path> paths) {
-    for (Path path : paths) {
-      File top = path.toFile();
-      Stream.concat(
-              Stream.of(top), Stream.ofNullable(top.listFiles()).flatMap(Stream::of).limit(ENTRIES))
-          .forEach(file -> times.put(file, file.lastModified()));
-    }
+    this.paths = paths;
+    this.before = times(paths);
   }
 
-  /** Returns a file or folder that has changed, and from then on nothing. */
-  Optional<File> firstChange() {
-    Optional<File> changed =
-        times.entrySet().stream()
-            .filter(entry -> entry.getKey().lastModified() != entry.getValue())
+  /** Returns a file or folder that is new or has changed, and from then on nothing. */
+  Optional<Path> firstChange() {
+    Optional<Path> changed =
+        times(hasChanged ? List.of() : paths).entrySet().stream()
+            .filter(file -> !file.getValue().equals(before.get(file.getKey())))
             .map(Map.Entry::getKey)
             .findFirst();
-    changed.ifPresent(file -> times.clear());
+    hasChanged |= changed.isPresent();
     return changed;
+  }
+
+  private static Map<Path, Long> times(List<Path> paths) {
+    Map<Path, Long> times = new TreeMap<>();
+    for (Path path : paths) {
+      try (Stream<Path> files = Files.isDirectory(path) ? Files.list(path) : Stream.of(path)) {
+        files
+            .filter(file -> !file.endsWith("__pycache__"))
+            .limit(ENTRIES)
+            .forEach(
+                file ->
+                    times.put(file, Files.isDirectory(file) ? 0 : file.toFile().lastModified()));
+      } catch (IOException | UncheckedIOException e) {
+        // a folder that cannot be listed is not watched
+      }
+    }
+    return times;
   }
 }

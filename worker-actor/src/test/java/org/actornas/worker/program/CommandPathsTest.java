@@ -64,6 +64,8 @@ class CommandPathsTest {
           results                    | []
           --model-dir train          | []
           --in=train/a.csv train/new | [train/a.csv]
+          --in=train/a.csv -o train  | [train/a.csv]
+          --prefix train/a           | [train]
           train --out train/new      | [train]
           """)
   void inputs_get_links_and_their_arguments_stay(String arguments, String links) {
@@ -96,6 +98,13 @@ class CommandPathsTest {
 
     assertThat(new CommandPaths(command, project, true).links())
         .containsExactly(Path.of("main.py"));
+  }
+
+  @Test
+  void a_script_in_the_text_of_a_shell_comes_with_its_neighbours() {
+    List<String> command = List.of("sh", "-c", "pkg/fit.py --fast");
+
+    assertThat(new CommandPaths(command, project, true).links()).containsExactly(Path.of("pkg"));
   }
 
   @Test

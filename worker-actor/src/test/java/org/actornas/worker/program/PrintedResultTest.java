@@ -125,6 +125,12 @@ class PrintedResultTest {
   }
 
   @Test
+  void a_sign_of_divergence_may_have_colours() throws IOException {
+    assertThat(result(EARLIER + "\u001B[31mLoss is nan\u001B[0m").failure())
+        .contains("Loss is nan");
+  }
+
+  @Test
   void a_line_of_json_is_a_result_even_if_its_value_is_a_word() throws IOException {
     assertThat(result(EARLIER + "{\"loss\": \"diverged\"}").failure()).contains("diverged");
   }

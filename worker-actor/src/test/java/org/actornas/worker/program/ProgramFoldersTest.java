@@ -84,11 +84,12 @@ class ProgramFoldersTest {
   @Test
   void a_change_of_a_shared_file_is_noticed_once() throws IOException {
     SharedFiles shared = new SharedFiles(List.of(start.resolve("data")));
+    Files.createDirectory(start.resolve("data/__pycache__"));
     assertThat(shared.firstChange()).isEmpty();
 
     Files.setLastModifiedTime(start.resolve("data/a.csv"), FileTime.fromMillis(1000));
 
-    assertThat(shared.firstChange()).contains(start.resolve("data/a.csv").toFile());
+    assertThat(shared.firstChange()).contains(start.resolve("data/a.csv"));
     assertThat(shared.firstChange()).isEmpty();
   }
 
