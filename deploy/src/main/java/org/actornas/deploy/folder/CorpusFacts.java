@@ -76,7 +76,7 @@ public record CorpusFacts(
   /**
    * Reads a run's corpus.json. Empty if the search has not started yet, or if it needs no corpus.
    */
-  static Optional<CorpusFacts> read(Path run) throws IOException {
+  public static Optional<CorpusFacts> read(Path run) throws IOException {
     Path file = RunFile.CORPUS.in(run);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();

@@ -68,15 +68,10 @@ public record RunSnapshot(
    * omitted.
    */
   public Stream<EvaluatedArchitecture> candidates() {
+    int last =
+        history.isEmpty() ? 0 : Math.max(epochs.size(), history.get(history.size() - 1).epoch());
     return history.stream()
-        .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == epochs.size());
-  }
-
-  /**
-   * The evaluations that the result rests on: all of a program, or else the {@link #candidates}.
-   */
-  public List<EvaluatedArchitecture> results() {
-    return isByProgram() ? history : candidates().toList();
+        .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == last);
   }
 
   /**

@@ -27,7 +27,6 @@ import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunFacts;
-import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;
@@ -112,12 +111,27 @@ public final class FinishedRun {
     return summary;
   }
 
-  private RunSnapshot read(RunState state) throws SearchFailedException {
+  /** The evaluations that the result rests on: all of a program, or else the final candidates. */
+  private List<EvaluatedArchitecture> results(Run run, SearchEnd end) throws SearchFailedException {
+    if (parts.sharedCorpus().isPresent()) {
+      return end instanceof SearchEnd.Completed completed
+          ? completed.candidates()
+          : ((SearchEnd.Stopped) end).candidates();
+    }
     try {
-      return Run.in(fence.run()).ended(state, parts.config());
+      return run.history(parts.config(), warning -> {});
     } catch (IOException e) {
       throw new SearchFailedException(
-          Reason.SEARCH, "%s can't be read: %s".formatted(fence.run(), e), e);
+          Reason.SEARCH, "%s can't be read: %s".formatted(RunFile.HISTORY.in(run.folder()), e), e);
+    }
+  }
+
+  /** A search must not lose its result because a file that only the doubts need is gone. */
+  private List<String> doubts(Run run, RunState state) {
+    try {
+      return Note.doubts(run.ended(state, parts.config()));
+    } catch (IOException e) {
+      return List.of("The result was not checked, because a file of the run can't be read: " + e);
     }
   }
 
@@ -125,8 +139,8 @@ public final class FinishedRun {
       Controller.Ended ended, Optional<EvaluatedArchitecture> best, Duration preparing)
       throws SearchFailedException {
     boolean complete = ended.how() instanceof SearchEnd.Completed;
-    RunSnapshot run = read(complete ? RunState.FINISHED : RunState.STOPPED);
-    List<EvaluatedArchitecture> candidates = run.results();
+    Run run = Run.in(fence.run());
+    List<EvaluatedArchitecture> candidates = results(run, ended.how());
     return new Summary(
         new Summary.Run(
             id,
@@ -152,7 +166,7 @@ public final class FinishedRun {
                         corpus.unigramPerplexity(Split.VALID),
                         corpus.unknownWords())),
         new Summary.Cost(tokens(ended.effort()), phases(ended, preparing)),
-        Note.doubts(run));
+        doubts(run, complete ? RunState.FINISHED : RunState.STOPPED));
   }
 
   /** The number of training and evaluation tokens processed. */

@@ -148,7 +148,7 @@ public final class WarmStart {
       require(
           setting.getKey(), before.values().getOrDefault(setting.getKey(), ""), setting.getValue());
     }
-    Optional<CorpusFacts> text = Run.in(earlier).corpus();
+    Optional<CorpusFacts> text = CorpusFacts.read(earlier);
     try {
       if (text.isPresent()
           && !text.get().hash().equals(ConfiguredCorpus.load(now.corpus()).hash())) {

@@ -94,6 +94,14 @@ class WinnerTest {
   }
 
   @Test
+  void a_search_keeps_its_result_if_the_table_of_epochs_is_deleted() throws IOException {
+    JsonNode summary = run("rm -f ../../epochs.csv; echo '{\"reward\": 1}'", "");
+
+    assertThat(summary.path("best_reward").asInt()).isEqualTo(1);
+    assertThat(summary.path("doubts").toString()).contains("epochs.csv");
+  }
+
+  @Test
   void a_study_of_an_exhausted_space_is_complete() throws IOException {
     String[] study = {
       "study",
