@@ -151,7 +151,7 @@ class PageInBrowserTest {
     List<String> lines = Files.readAllLines(file);
     String next = lines.get(lines.size() - 1).replaceFirst("^2,", "3,");
     Files.writeString(file, next + "\n", StandardOpenOption.APPEND);
-    browser.awaitTexts(epochs, "3/2");
+    browser.awaitTexts(epochs, "3/3");
   }
 
   @Test
