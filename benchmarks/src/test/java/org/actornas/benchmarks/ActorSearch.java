@@ -19,7 +19,6 @@ import org.actornas.buffer.state.BufferState;
 import org.actornas.controller.Controller;
 import org.actornas.controller.RunRecorder;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.deploy.run.SearchParts;
@@ -27,6 +26,7 @@ import org.actornas.protocol.BufferProtocol;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.WorkerDescription;
@@ -150,7 +150,7 @@ final class ActorSearch implements AutoCloseable {
     List<SequentialSearch.Evaluated> history = new ArrayList<>();
     for (RunRecorder.Command command : recorder.receiveSeveralMessages(messages)) {
       if (command instanceof RunRecorder.RecordHistory lines) {
-        for (EvaluatedArchitecture line : lines.lines()) {
+        for (Trial line : lines.lines()) {
           history.add(new SequentialSearch.Evaluated(line.architecture(), line.perplexity()));
         }
       }

@@ -20,7 +20,6 @@ import org.actornas.controller.search.ControllerAction;
 import org.actornas.controller.search.ControllerCore;
 import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.Effort;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.search.SearchLog;
 import org.actornas.controller.search.SearchSnapshot;
@@ -42,6 +41,7 @@ import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.tensorflow.NativeCalls;
 
 /**
@@ -80,7 +80,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   public sealed interface News {}
 
   /** Architectures were evaluated. */
-  public record Evaluated(List<EvaluatedArchitecture> lines) implements News {}
+  public record Evaluated(List<Trial> lines) implements News {}
 
   /** An epoch has ended. */
   public record EpochFinished(Standing standing, Duration took) implements News {}
@@ -133,7 +133,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       ControllerSettings settings,
       long term,
       Optional<SearchSnapshot> saved,
-      List<EvaluatedArchitecture> history,
+      List<Trial> history,
       Partners partners,
       LongSupplier nanoTime) {
     super(context);
@@ -167,7 +167,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       ControllerSettings settings,
       long term,
       Optional<SearchSnapshot> saved,
-      List<EvaluatedArchitecture> history,
+      List<Trial> history,
       Partners partners,
       LongSupplier nanoTime) {
     Behavior<Command> controller =

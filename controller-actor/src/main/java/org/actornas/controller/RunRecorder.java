@@ -19,10 +19,10 @@ import org.actornas.checkpoint.FencedOffException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
 
 /**
@@ -37,7 +37,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
   public sealed interface Command {}
 
   /** Records evaluated architectures. */
-  public record RecordHistory(List<EvaluatedArchitecture> lines) implements Command {
+  public record RecordHistory(List<Trial> lines) implements Command {
     public RecordHistory {
       lines = List.copyOf(lines);
     }

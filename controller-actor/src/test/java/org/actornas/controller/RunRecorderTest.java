@@ -20,24 +20,24 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Cells;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.ScriptedSearch;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunRecorderTest {
-  private static final EvaluatedArchitecture LINE =
-      new EvaluatedArchitecture(
-          new EvaluatedArchitecture.Position(Phase.CONTROLLER, 1, 0),
+  private static final Trial LINE =
+      new Trial(
+          new Trial.Position(Phase.CONTROLLER, 1, 0),
           Cells.cell(0),
           50,
           1.6,
-          new EvaluatedArchitecture.Origin(3, "w", 0, 0));
+          new Trial.Origin(3, "w", 0, 0));
 
   @TempDir Path folder;
   private final ActorTestKit kit = ActorTestKit.create();

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.run.ProgressListener;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -31,8 +31,8 @@ final class EventQueue implements ProgressListener {
   }
 
   @Override
-  public void evaluated(List<EvaluatedArchitecture> lines) {
-    for (EvaluatedArchitecture line : lines) {
+  public void evaluated(List<Trial> lines) {
+    for (Trial line : lines) {
       Map<String, Object> choices = space.choicesOf(line.architecture());
       Report report = line.report().orElseThrow();
       add(

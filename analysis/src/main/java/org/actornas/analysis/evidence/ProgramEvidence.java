@@ -3,7 +3,9 @@ package org.actornas.analysis.evidence;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -42,8 +44,8 @@ public record ProgramEvidence(
 
   /** Ranks the architectures of the given evaluations. */
   public static Ranking ranking(List<Evaluation> evaluations) {
-    Ranking ranking = new Ranking();
-    evaluations.forEach(one -> ranking.add(one.step(), one.architecture(), one.report()));
+    Ranking ranking = new Ranking(Objectives.REWARD);
+    evaluations.forEach(one -> ranking.add(Trial.of(one.step(), one.architecture(), one.report())));
     return ranking;
   }
 
@@ -52,11 +54,11 @@ public record ProgramEvidence(
    * infinity until an evaluation is complete. A repeat can lower them.
    */
   public double[] bestSoFar() {
-    Ranking ranking = new Ranking();
+    Ranking ranking = new Ranking(Objectives.REWARD);
     double[] best = new double[evaluations.size()];
     for (int i = 0; i < best.length; i++) {
       Evaluation next = evaluations.get(i);
-      var unused = ranking.add(next.step(), next.architecture(), next.report());
+      var unused = ranking.add(Trial.of(next.step(), next.architecture(), next.report()));
       best[i] =
           ranking
               .best()

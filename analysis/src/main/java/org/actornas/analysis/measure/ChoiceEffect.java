@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.work.Report;
 import org.hipparchus.distribution.continuous.TDistribution;
 import org.hipparchus.stat.StatUtils;

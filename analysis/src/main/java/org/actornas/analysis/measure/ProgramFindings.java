@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.protocol.status.NumberText;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.work.Report;
 
 /**

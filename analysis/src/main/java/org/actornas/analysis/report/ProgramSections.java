@@ -28,7 +28,7 @@ import org.actornas.analysis.report.figure.Series;
 import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Ranking;
 
 /** Builds the report sections for runs in which a program evaluated the architectures. */
 final class ProgramSections {

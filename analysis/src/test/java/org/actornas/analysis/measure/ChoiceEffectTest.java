@@ -19,7 +19,9 @@ import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,8 +127,8 @@ class ChoiceEffectTest {
   }
 
   private static List<Ranking.Entry> complete(Map<Architecture, Double> rewards) {
-    Ranking ranking = new Ranking();
-    rewards.forEach((cell, reward) -> ranking.add(0, cell, Report.of(reward, List.of())));
+    Ranking ranking = new Ranking(Objectives.REWARD);
+    rewards.forEach((cell, reward) -> ranking.add(Trial.of(0, cell, Report.of(reward, List.of()))));
     return ranking.all();
   }
 
@@ -194,12 +196,13 @@ class ChoiceEffectTest {
   @ParameterizedTest
   @ValueSource(doubles = {-1000, 0.6, 1000})
   void a_stopped_architecture_counts_as_the_worst_complete_one(double early) {
-    Ranking ranking = new Ranking();
+    Ranking ranking = new Ranking(Objectives.REWARD);
     for (int seed = 0; seed < 6; seed++) {
-      ranking.add(0, Architecture.of(0, seed), Report.of(seed % 2 == 0 ? 0.5 : 0.9, List.of()));
-      ranking.add(0, Architecture.of(0, seed), Report.of(early, List.of()).asLast());
-      ranking.add(0, Architecture.of(1, seed), Report.of(early, List.of()).asLast());
-      ranking.add(0, Architecture.of(2, seed), Report.failed("no"));
+      ranking.add(
+          Trial.of(0, Architecture.of(0, seed), Report.of(seed % 2 == 0 ? 0.5 : 0.9, List.of())));
+      ranking.add(Trial.of(0, Architecture.of(0, seed), Report.of(early, List.of()).asLast()));
+      ranking.add(Trial.of(0, Architecture.of(1, seed), Report.of(early, List.of()).asLast()));
+      ranking.add(Trial.of(0, Architecture.of(2, seed), Report.failed("no")));
     }
 
     assertThat(ChoiceEffect.onRewards(space(3, 6), ranking.all()))

@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SampledDecisions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /** Writes the curves and the distributions that TensorBoard shows for a run. */
 final class Curves {
   private final SearchSpace space;
   private final EventFile events;
   private final Function<Architecture, Optional<BufferedImage>> drawing;
-  private final List<EvaluatedArchitecture> cellsOfEpoch = new ArrayList<>();
+  private final List<Trial> cellsOfEpoch = new ArrayList<>();
 
   /**
    * The perplexities of the final candidates. A candidate that was sampled several times counts
@@ -39,14 +39,14 @@ final class Curves {
       SearchSpace space,
       EventFile events,
       Function<Architecture, Optional<BufferedImage>> drawing,
-      List<EvaluatedArchitecture> recorded) {
+      List<Trial> recorded) {
     this.space = space;
     this.events = events;
     this.drawing = drawing;
     recorded.forEach(this::add);
   }
 
-  private void add(EvaluatedArchitecture line) {
+  private void add(Trial line) {
     if (line.stage() == Phase.DERIVATION) {
       perplexitiesOfCandidates.put(line.architecture(), line.perplexity());
     } else {
@@ -55,20 +55,19 @@ final class Curves {
   }
 
   /** Records the cells of one task, unless they were trained from scratch. */
-  void evaluated(List<EvaluatedArchitecture> lines) {
+  void evaluated(List<Trial> lines) {
     if (lines.isEmpty() || lines.get(0).stage() == Phase.RETRAINING) {
       return;
     }
     lines.forEach(this::add);
-    EvaluatedArchitecture first = lines.get(0);
+    Trial first = lines.get(0);
     if (first.stage() == Phase.DERIVATION) {
       return;
     }
     Map<String, Double> values = new LinkedHashMap<>();
-    List<EvaluatedArchitecture> finite =
-        lines.stream().filter(line -> Double.isFinite(line.perplexity())).toList();
-    values.put("controller/perplexity", mean(finite, EvaluatedArchitecture::perplexity));
-    values.put("controller/reward", mean(lines, EvaluatedArchitecture::reward));
+    List<Trial> finite = lines.stream().filter(line -> Double.isFinite(line.perplexity())).toList();
+    values.put("controller/perplexity", mean(finite, Trial::perplexity));
+    values.put("controller/reward", mean(lines, Trial::reward));
     values.put("controller/entropy", mean(lines, each -> each.origin().entropy()));
     events.scalars(first.step(), values);
   }
@@ -106,7 +105,7 @@ final class Curves {
       decisions.put("entropy/" + space.label(step), entropies.get(step));
     }
     events.scalars(epoch, decisions);
-    EvaluatedArchitecture best = Collections.min(cellsOfEpoch, EvaluatedArchitecture.BEST_FIRST);
+    Trial best = Collections.min(cellsOfEpoch, Trial.BEST_FIRST);
     events.text(
         epoch,
         byProgram ? "epoch/best_architecture" : "epoch/best_cell",
@@ -131,8 +130,7 @@ final class Curves {
         perplexitiesOfCandidates.values().stream().mapToDouble(Double::doubleValue).toArray());
   }
 
-  private static double mean(
-      List<EvaluatedArchitecture> lines, ToDoubleFunction<EvaluatedArchitecture> value) {
+  private static double mean(List<Trial> lines, ToDoubleFunction<Trial> value) {
     return lines.stream().mapToDouble(value).average().orElse(Double.NaN);
   }
 }

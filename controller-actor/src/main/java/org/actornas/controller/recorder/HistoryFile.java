@@ -21,10 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.DamagedFileException;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +91,7 @@ public final class HistoryFile {
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) int promotions) {}
 
   /** The line of an architecture, with its line feed. */
-  static byte[] line(EvaluatedArchitecture evaluated, SearchSpace space, Instant now) {
+  static byte[] line(Trial evaluated, SearchSpace space, Instant now) {
     String time = now.truncatedTo(ChronoUnit.MILLIS).toString();
     Object line =
         evaluated.report().isPresent()
@@ -153,8 +153,7 @@ public final class HistoryFile {
    *
    * @throws DamagedFileException if a line is invalid
    */
-  public static RecordedLines<EvaluatedArchitecture> read(Path file, SearchSpace space)
-      throws IOException {
+  public static RecordedLines<Trial> read(Path file, SearchSpace space) throws IOException {
     return RecordedLines.read(file, "", line -> parse(line, space));
   }
 
@@ -185,7 +184,7 @@ public final class HistoryFile {
   }
 
   /** Returns a reader that follows the file while a search appends to it. */
-  public static GrowingLines<EvaluatedArchitecture> growing(Path file, SearchSpace space) {
+  public static GrowingLines<Trial> growing(Path file, SearchSpace space) {
     return new GrowingLines<>(file, line -> parse(line, space));
   }
 
@@ -193,12 +192,11 @@ public final class HistoryFile {
    * Reads the last lines, back to the first one that is not wanted. This needs no search space, so
    * the decisions are not checked.
    */
-  public static List<EvaluatedArchitecture> end(Path file, Predicate<EvaluatedArchitecture> wanted)
-      throws IOException {
+  public static List<Trial> end(Path file, Predicate<Trial> wanted) throws IOException {
     return new GrowingLines<>(file, line -> parse(line, null)).readEnd(wanted);
   }
 
-  private static EvaluatedArchitecture parse(String text, @Nullable SearchSpace space) {
+  private static Trial parse(String text, @Nullable SearchSpace space) {
     return text.contains("\"numbers\":")
         ? evaluated(read(text, ProgramLine.class), space)
         : evaluated(read(text, CellLine.class), space);
@@ -219,24 +217,24 @@ public final class HistoryFile {
     }
   }
 
-  private static EvaluatedArchitecture evaluated(CellLine line, @Nullable SearchSpace space) {
+  private static Trial evaluated(CellLine line, @Nullable SearchSpace space) {
     // the name of the worker is interned, because a few names occur in up to millions of lines
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(Phase.labelled(line.stage), line.epoch, line.step),
+    return new Trial(
+        new Trial.Position(Phase.labelled(line.stage), line.epoch, line.step),
         architecture(line.decisions, space),
         line.perplexity,
         line.reward,
-        new EvaluatedArchitecture.Origin(
+        new Trial.Origin(
             line.entropy, line.worker.intern(), line.policyVersion, line.weightsVersion));
   }
 
-  private static EvaluatedArchitecture evaluated(ProgramLine line, @Nullable SearchSpace space) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(Phase.labelled(line.stage), line.epoch, line.step),
+  private static Trial evaluated(ProgramLine line, @Nullable SearchSpace space) {
+    return new Trial(
+        new Trial.Position(Phase.labelled(line.stage), line.epoch, line.step),
         chosen(line.decisions, space),
         Double.NaN,
         line.reward,
-        new EvaluatedArchitecture.Origin(line.entropy, line.worker.intern(), line.policyVersion, 0),
+        new Trial.Origin(line.entropy, line.worker.intern(), line.policyVersion, 0),
         Optional.of(report(line)));
   }
 

@@ -18,12 +18,12 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.FinishedEpochs;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
 
 /**
@@ -93,7 +93,7 @@ public final class JournalRun {
       throw noEpoch();
     }
     Path file = RunFile.HISTORY.in(run);
-    List<EvaluatedArchitecture> history =
+    List<Trial> history =
         HistoryFile.read(file, space).lines().stream()
             .takeWhile(
                 line ->

@@ -20,10 +20,10 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.GrowingFile;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * The record of a run: {@code history.jsonl}, {@code epochs.csv} and TensorBoard's files, which
@@ -154,8 +154,7 @@ public final class RunFiles implements AutoCloseable {
    * Returns the architectures that were evaluated after the last recorded epoch. They may be final
    * candidates.
    */
-  private static List<EvaluatedArchitecture> sinceLastEpoch(Path run, SearchSpace space)
-      throws IOException {
+  private static List<Trial> sinceLastEpoch(Path run, SearchSpace space) throws IOException {
     int ended = EpochsFile.read(run.resolve(EPOCHS)).lines().size();
     return HistoryFile.read(run.resolve(HISTORY), space).lines().stream()
         .filter(
@@ -178,7 +177,7 @@ public final class RunFiles implements AutoCloseable {
   }
 
   /** Records the architectures of one task. */
-  public void history(List<EvaluatedArchitecture> lines) {
+  public void history(List<Trial> lines) {
     Instant now = clock.instant();
     lines.forEach(line -> append(HISTORY, HistoryFile.line(line, space, now)));
     curves.evaluated(lines);

@@ -10,6 +10,7 @@ import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * An instruction from {@link ControllerCore} to the actor that owns it.
@@ -54,7 +55,7 @@ public sealed interface ControllerAction<W> {
   record Learn<W>(Results results, List<Architecture> remembered) implements ControllerAction<W> {}
 
   /** Add lines to the history. */
-  record RecordHistory<W>(List<EvaluatedArchitecture> lines) implements ControllerAction<W> {}
+  record RecordHistory<W>(List<Trial> lines) implements ControllerAction<W> {}
 
   /** Record an epoch's metrics and duration. */
   record RecordEpoch<W>(EpochSummary epoch, Standing standing, Duration took)

@@ -9,6 +9,7 @@ import org.actornas.controller.strategy.Learned;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -64,7 +65,7 @@ public final class ControllerCore<W> {
       ControllerSettings settings,
       long term,
       Optional<SearchSnapshot> saved,
-      List<EvaluatedArchitecture> history,
+      List<Trial> history,
       SearchLog log,
       long now) {
     this.log = log;

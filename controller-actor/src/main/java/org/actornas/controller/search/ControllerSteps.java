@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.strategy.Results;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 
@@ -103,7 +105,7 @@ final class ControllerSteps {
   }
 
   /** Stores the results of a step. Returns the lines to append to the history. */
-  List<EvaluatedArchitecture> rewarded(int epoch, SearchEvent.RewardAccepted event) {
+  List<Trial> rewarded(int epoch, SearchEvent.RewardAccepted event) {
     Step step =
         find(event.taskId())
             .orElseThrow(
@@ -111,19 +113,19 @@ final class ControllerSteps {
     step.outcome = Optional.of(event.outcome());
     event.outcome().reports().forEach(ranks::add);
     rewarded.addLast(step);
-    List<EvaluatedArchitecture> history = new ArrayList<>();
+    List<Trial> history = new ArrayList<>();
     Outcome.Evaluated outcome = event.outcome();
     for (int k = 0; k < outcome.size(); k++) {
       double entropy = step.drawn.entropies().get(k);
       Optional<Report> report =
           outcome.reports().isEmpty() ? Optional.empty() : Optional.of(outcome.reports().get(k));
       history.add(
-          new EvaluatedArchitecture(
-              new EvaluatedArchitecture.Position(Phase.CONTROLLER, epoch, step.task.step()),
+          new Trial(
+              new Trial.Position(Phase.CONTROLLER, epoch, step.task.step()),
               step.task.architectures().get(k),
               outcome.perplexity(k),
               reward(outcome, k, entropy),
-              new EvaluatedArchitecture.Origin(
+              new Trial.Origin(
                   entropy, event.worker(), step.drawn.policyVersion(), outcome.weightsVersion()),
               report));
     }
@@ -258,7 +260,7 @@ final class ControllerSteps {
         rewarded.stream().map(step -> step.task.id()).toList());
   }
 
-  void restore(Snapshot snapshot, List<EvaluatedArchitecture> history) {
+  void restore(Snapshot snapshot, List<Trial> history) {
     history.forEach(line -> line.report().ifPresent(ranks::add));
     Map<Long, Step> byTask = new HashMap<>();
     for (SavedStep saved : snapshot.steps()) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
@@ -31,17 +32,10 @@ final class Coverage {
    *
    * @param running the architectures of the steps that have no result yet
    */
-  void restore(List<EvaluatedArchitecture> history, List<Architecture> running) {
+  void restore(List<Trial> history, List<Architecture> running) {
     List<Architecture> succeeded =
-        history.stream()
-            .filter(EvaluatedArchitecture::succeeded)
-            .map(EvaluatedArchitecture::architecture)
-            .toList();
-    tried(
-        history.stream()
-            .filter(line -> !isOutdated(line))
-            .map(EvaluatedArchitecture::architecture)
-            .toList());
+        history.stream().filter(Trial::succeeded).map(Trial::architecture).toList();
+    tried(history.stream().filter(line -> !isOutdated(line)).map(Trial::architecture).toList());
     if (succeeded.isEmpty() || (isComplete() && running.isEmpty())) {
       untried = settings.map(distinct -> new Untried(distinct.space()));
       tried(succeeded);
@@ -49,7 +43,7 @@ final class Coverage {
     tried(running);
   }
 
-  private boolean isOutdated(EvaluatedArchitecture line) {
+  private boolean isOutdated(Trial line) {
     return settings.flatMap(distinct -> line.report().filter(distinct.isOutdated())).isPresent();
   }
 

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Finds the result of a search: the best of the final candidates on the validation split. The
@@ -14,7 +16,7 @@ import org.actornas.protocol.architecture.Architecture;
 final class Derivation {
   private final int raceSize;
   private final Map<Long, Task.Scoring> open = new LinkedHashMap<>();
-  private final List<EvaluatedArchitecture> scored = new ArrayList<>();
+  private final List<Trial> scored = new ArrayList<>();
   private Optional<SearchEvent.CandidatesSampled> candidates = Optional.empty();
   private long firstTask;
 
@@ -57,20 +59,20 @@ final class Derivation {
    *
    * @param epoch the last epoch of the search
    */
-  List<EvaluatedArchitecture> finish(int epoch, SearchEvent.CandidatesScored event) {
+  List<Trial> finish(int epoch, SearchEvent.CandidatesScored event) {
     open.remove(event.taskId());
     SearchEvent.CandidatesSampled drawn = candidates.orElseThrow();
     int first = (int) (event.taskId() - firstTask) * raceSize;
-    List<EvaluatedArchitecture> lines = new ArrayList<>();
+    List<Trial> lines = new ArrayList<>();
     for (int i = 0; i < event.outcome().size(); i++) {
       int candidate = first + i;
       lines.add(
-          new EvaluatedArchitecture(
-              new EvaluatedArchitecture.Position(Phase.DERIVATION, epoch, candidate),
+          new Trial(
+              new Trial.Position(Phase.DERIVATION, epoch, candidate),
               drawn.architectures().get(candidate),
               event.outcome().perplexity(i),
               0,
-              new EvaluatedArchitecture.Origin(
+              new Trial.Origin(
                   drawn.entropies().get(candidate),
                   event.worker(),
                   drawn.policyVersion(),
@@ -90,7 +92,7 @@ final class Derivation {
   }
 
   /** The scored candidates, in the order of arrival. */
-  List<EvaluatedArchitecture> scored() {
+  List<Trial> scored() {
     return List.copyOf(scored);
   }
 
@@ -102,9 +104,7 @@ final class Derivation {
    * @param scored the scored candidates, in the order of arrival
    */
   record Snapshot(
-      Optional<SearchEvent.CandidatesSampled> candidates,
-      long firstTask,
-      List<EvaluatedArchitecture> scored) {}
+      Optional<SearchEvent.CandidatesSampled> candidates, long firstTask, List<Trial> scored) {}
 
   Snapshot snapshot() {
     return new Snapshot(candidates, firstTask, scored());
@@ -112,7 +112,7 @@ final class Derivation {
 
   void restore(Snapshot snapshot) {
     snapshot.candidates().ifPresent(drawn -> plan(drawn, snapshot.firstTask()));
-    for (EvaluatedArchitecture line : snapshot.scored()) {
+    for (Trial line : snapshot.scored()) {
       open.remove(firstTask + line.step() / raceSize);
       scored.add(line);
     }

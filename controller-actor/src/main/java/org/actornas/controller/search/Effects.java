@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.List;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * The consequences of an event.
@@ -9,8 +10,7 @@ import java.util.List;
  * @param history the newly evaluated architectures
  * @param stale the controller steps that were dropped, because they were too old to learn from
  */
-public record Effects(
-    List<Task> tasks, List<EvaluatedArchitecture> history, List<StaleStep> stale) {
+public record Effects(List<Task> tasks, List<Trial> history, List<StaleStep> stale) {
   static final Effects NONE = new Effects(List.of(), List.of(), List.of());
 
   public Effects {
@@ -23,7 +23,7 @@ public record Effects(
     return new Effects(List.copyOf(tasks), List.of(), List.of());
   }
 
-  static Effects ofHistory(List<EvaluatedArchitecture> history, List<StaleStep> stale) {
+  static Effects ofHistory(List<Trial> history, List<StaleStep> stale) {
     return new Effects(List.of(), history, stale);
   }
 }

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.Map;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Outcome;
 
 /**

@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.Optional;
 import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.trial.Trial;
 
 /** Decides with which result a search ends. */
 final class Endings {
@@ -51,7 +52,7 @@ final class Endings {
     return new SearchEnd.Stopped(reason, best(), state.scored());
   }
 
-  private Optional<EvaluatedArchitecture> best() {
-    return state.best().filter(EvaluatedArchitecture::succeeded);
+  private Optional<Trial> best() {
+    return state.best().filter(Trial::succeeded);
   }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -55,7 +56,7 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
   }
 
   /** Adds an architecture. */
-  EpochStatistics evaluated(EvaluatedArchitecture line) {
+  EpochStatistics evaluated(Trial line) {
     if (line.report().isEmpty()) {
       return evaluated(line.perplexity(), line.reward(), line.origin().entropy());
     }

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.Optional;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -19,7 +20,7 @@ public record EpochSummary(
     TrainingTally training,
     EpochStatistics statistics,
     Policy policy,
-    Optional<EvaluatedArchitecture> best) {
+    Optional<Trial> best) {
 
   /**
    * The state of the policy.
@@ -31,13 +32,13 @@ public record EpochSummary(
   public record Policy(long version, double baseline, int bufferSize) {}
 
   double bestPerplexity() {
-    return best.map(EvaluatedArchitecture::perplexity).orElse(Double.NaN);
+    return best.map(Trial::perplexity).orElse(Double.NaN);
   }
 
   /** The reward of a program's best architecture; NaN until an evaluation is complete. */
   double bestReward() {
     return best.filter(line -> line.report().filter(Report::isComplete).isPresent())
-        .map(EvaluatedArchitecture::reward)
+        .map(Trial::reward)
         .orElse(Double.NaN);
   }
 }

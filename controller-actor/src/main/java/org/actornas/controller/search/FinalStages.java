@@ -3,6 +3,8 @@ package org.actornas.controller.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * What follows the last epoch: the {@link Derivation} of a result from the final candidates, and
@@ -42,7 +44,7 @@ final class FinalStages {
       return Optional.of(Effects.ofTasks(derivation.plan(sampled, nextTask)));
     } else if (event instanceof SearchEvent.CandidatesScored scored
         && derivation.isOpen(scored.taskId())) {
-      List<EvaluatedArchitecture> lines = derivation.finish(epoch, scored);
+      List<Trial> lines = derivation.finish(epoch, scored);
       List<Task> tasks =
           derivation.isDone()
               ? List.copyOf(retraining.plan(derivation.scored(), nextTask))
@@ -62,7 +64,7 @@ final class FinalStages {
   }
 
   /** The scored candidates, in the order of arrival. */
-  List<EvaluatedArchitecture> scored() {
+  List<Trial> scored() {
     return derivation.scored();
   }
 

@@ -7,6 +7,8 @@ import java.util.stream.IntStream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Rebuilds the state of a search with shared weights from the record of its finished epochs.
@@ -17,11 +19,7 @@ import org.actornas.protocol.buffer.BufferSnapshot;
  * @param bufferSize the size of the memory buffer at the end of the last epoch
  */
 public record FinishedEpochs(
-    SearchSettings settings,
-    int epochs,
-    List<EvaluatedArchitecture> history,
-    double baseline,
-    int bufferSize) {
+    SearchSettings settings, int epochs, List<Trial> history, double baseline, int bufferSize) {
 
   /** The number of training tasks in these epochs. Each task has pushed its weights once. */
   public long trainingTasks() {
@@ -37,7 +35,7 @@ public record FinishedEpochs(
     List<Architecture> cells =
         lines(Phase.CONTROLLER).stream()
             .filter(line -> line.epoch() >= settings.memory().firstEpoch())
-            .map(EvaluatedArchitecture::architecture)
+            .map(Trial::architecture)
             .toList();
     int size = Math.min(bufferSize, cells.size());
     return new BufferSnapshot(
@@ -55,9 +53,9 @@ public record FinishedEpochs(
    * @param pushes the version of the saved weights
    */
   public SearchSnapshot snapshot(long policyVersion, long pushes) {
-    List<EvaluatedArchitecture> evaluated = lines(Phase.CONTROLLER);
-    List<EvaluatedArchitecture> candidates = lines(Phase.DERIVATION);
-    long steps = evaluated.stream().mapToLong(EvaluatedArchitecture::step).max().orElse(-1) + 1;
+    List<Trial> evaluated = lines(Phase.CONTROLLER);
+    List<Trial> candidates = lines(Phase.DERIVATION);
+    long steps = evaluated.stream().mapToLong(Trial::step).max().orElse(-1) + 1;
     long minibatches = (long) epochs * settings.shared().minibatches();
     return new SearchSnapshot(
         new SearchSnapshot.Point(
@@ -88,9 +86,7 @@ public record FinishedEpochs(
                 new ControllerSteps.Snapshot(List.of(), List.of())),
             new Derivation.Snapshot(Optional.empty(), 0, candidates),
             new Retraining.Snapshot(List.of(), 0)),
-        evaluated.stream()
-            .filter(line -> line.epoch() == epochs)
-            .min(EvaluatedArchitecture.BEST_FIRST),
+        evaluated.stream().filter(line -> line.epoch() == epochs).min(Trial.BEST_FIRST),
         List.of(),
         Effort.NONE);
   }
@@ -103,7 +99,7 @@ public record FinishedEpochs(
     return sampled;
   }
 
-  private List<EvaluatedArchitecture> lines(Phase stage) {
+  private List<Trial> lines(Phase stage) {
     return history.stream().filter(line -> line.stage() == stage).toList();
   }
 }

@@ -3,6 +3,7 @@ package org.actornas.controller.search;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import org.actornas.protocol.trial.Phase;
 
 /**
  * Measures how long the phases and epochs of a search take. Times are nanoseconds from a monotonic

@@ -3,6 +3,7 @@ package org.actornas.controller.search;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.policy.Baseline;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * The progress of the policy: its version, the baseline, the updates so far and the steps that wait
@@ -62,7 +63,7 @@ final class PolicyProgress {
   }
 
   /** Stores the results of a step. Returns the lines to append to the history. */
-  List<EvaluatedArchitecture> rewarded(int epoch, SearchEvent.RewardAccepted event) {
+  List<Trial> rewarded(int epoch, SearchEvent.RewardAccepted event) {
     return steps.rewarded(epoch, event);
   }
 
@@ -112,7 +113,7 @@ final class PolicyProgress {
         baseline, version, updatesInPhase, stepsInSearch, updatesInSearch, steps.snapshot());
   }
 
-  void restore(Snapshot snapshot, List<EvaluatedArchitecture> history) {
+  void restore(Snapshot snapshot, List<Trial> history) {
     baseline = snapshot.baseline();
     version = snapshot.version();
     updatesInPhase = snapshot.updatesInPhase();

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Trains some candidates from scratch, at the end of a search that belongs to a study. The results
@@ -26,8 +28,8 @@ final class Retraining {
    * @param scored the candidates with their scores
    * @param first the number of the first task
    */
-  List<Task.ScratchTraining> plan(List<EvaluatedArchitecture> scored, long first) {
-    for (EvaluatedArchitecture candidate : choose(scored, count)) {
+  List<Task.ScratchTraining> plan(List<Trial> scored, long first) {
+    for (Trial candidate : choose(scored, count)) {
       long id = first + open.size();
       open.put(id, new Task.ScratchTraining(id, candidate));
     }
@@ -39,12 +41,12 @@ final class Retraining {
    * Chooses at most {@code count} candidates: the best, the worst, and others evenly spaced between
    * them in the ranking by perplexity. Leaves out duplicates and cells without a finite perplexity.
    */
-  static List<EvaluatedArchitecture> choose(List<EvaluatedArchitecture> scored, int count) {
-    List<EvaluatedArchitecture> ranked = EvaluatedArchitecture.best(scored, Integer.MAX_VALUE);
+  static List<Trial> choose(List<Trial> scored, int count) {
+    List<Trial> ranked = Trial.best(scored, Integer.MAX_VALUE);
     if (ranked.size() <= count) {
       return ranked;
     }
-    List<EvaluatedArchitecture> chosen = new ArrayList<>();
+    List<Trial> chosen = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       int rank = count == 1 ? 0 : (int) ((long) i * (ranked.size() - 1) / (count - 1));
       chosen.add(ranked.get(rank));
@@ -57,15 +59,14 @@ final class Retraining {
   }
 
   /** Ends a task. Returns the line to append to the history. */
-  EvaluatedArchitecture finish(SearchEvent.CandidateRetrained event) {
-    EvaluatedArchitecture candidate =
-        Objects.requireNonNull(open.remove(event.taskId())).candidate();
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(Phase.RETRAINING, candidate.epoch(), candidate.step()),
+  Trial finish(SearchEvent.CandidateRetrained event) {
+    Trial candidate = Objects.requireNonNull(open.remove(event.taskId())).candidate();
+    return new Trial(
+        new Trial.Position(Phase.RETRAINING, candidate.epoch(), candidate.step()),
         candidate.architecture(),
         event.outcome().perplexity(0),
         0,
-        new EvaluatedArchitecture.Origin(
+        new Trial.Origin(
             candidate.origin().entropy(), event.worker(), candidate.origin().policyVersion(), 0));
   }
 

@@ -10,6 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * A policy's confidence in each decision, estimated from cells that it sampled. Each decision is
@@ -36,21 +38,21 @@ public record SampledDecisions(
 
   /** Counts the choices in the controller steps of each epoch. The last epoch may be incomplete. */
   public static SortedMap<Integer, SampledDecisions> byEpoch(
-      SearchSpace space, List<EvaluatedArchitecture> history) {
+      SearchSpace space, List<Trial> history) {
     return history.stream()
         .filter(line -> line.stage() == Phase.CONTROLLER)
         .collect(
             groupingBy(
-                EvaluatedArchitecture::epoch,
+                Trial::epoch,
                 TreeMap::new,
                 collectingAndThen(toList(), lines -> of(space, lines))));
   }
 
   /** Counts the choices in one or more evaluated cells. */
-  public static SampledDecisions of(SearchSpace space, List<EvaluatedArchitecture> lines) {
+  public static SampledDecisions of(SearchSpace space, List<Trial> lines) {
     return of(
         space,
-        lines.stream().map(EvaluatedArchitecture::architecture).toList(),
+        lines.stream().map(Trial::architecture).toList(),
         lines.stream().mapToDouble(each -> each.origin().entropy()).average().orElseThrow());
   }
 

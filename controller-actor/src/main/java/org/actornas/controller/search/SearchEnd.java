@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.trial.Trial;
 
 /** How a search ended. */
 public sealed interface SearchEnd {
@@ -12,8 +13,7 @@ public sealed interface SearchEnd {
    * @param best the result of the search
    * @param candidates the scored candidates; empty if a program evaluates the architectures
    */
-  record Completed(EvaluatedArchitecture best, List<EvaluatedArchitecture> candidates)
-      implements SearchEnd {
+  record Completed(Trial best, List<Trial> candidates) implements SearchEnd {
     public Completed {
       candidates = List.copyOf(candidates);
     }
@@ -25,9 +25,7 @@ public sealed interface SearchEnd {
    * @param best the best architecture so far; empty if no evaluation has succeeded
    * @param candidates the candidates that were scored before the stop
    */
-  record Stopped(
-      String reason, Optional<EvaluatedArchitecture> best, List<EvaluatedArchitecture> candidates)
-      implements SearchEnd {
+  record Stopped(String reason, Optional<Trial> best, List<Trial> candidates) implements SearchEnd {
     public Stopped {
       candidates = List.copyOf(candidates);
     }

@@ -11,6 +11,8 @@ import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.WorkerDescription;
 import org.slf4j.Logger;
@@ -116,7 +118,7 @@ public final class SearchLog {
         reward);
   }
 
-  void rewardAccepted(long task, EvaluatedArchitecture line) {
+  void rewardAccepted(long task, Trial line) {
     log(
         LogEvent.REWARD_ACCEPTED,
         task,
@@ -127,15 +129,15 @@ public final class SearchLog {
         space.filter(any -> line.report().isPresent()).map(all -> all.json(line.architecture())));
   }
 
-  void candidateScored(long task, EvaluatedArchitecture line) {
+  void candidateScored(long task, Trial line) {
     candidate(LogEvent.CANDIDATE_SCORED, task, line);
   }
 
-  void candidateRetrained(long task, EvaluatedArchitecture line) {
+  void candidateRetrained(long task, Trial line) {
     candidate(LogEvent.CANDIDATE_RETRAINED, task, line);
   }
 
-  private void candidate(LogEvent event, long task, EvaluatedArchitecture line) {
+  private void candidate(LogEvent event, long task, Trial line) {
     log(
         event,
         task,

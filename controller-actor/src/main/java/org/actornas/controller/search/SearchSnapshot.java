@@ -3,6 +3,8 @@ package org.actornas.controller.search;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * A copy of a {@link SearchState}, for a checkpoint. Leased tasks count as open tasks, so a resumed
@@ -20,7 +22,7 @@ public record SearchSnapshot(
     int bufferSize,
     EpochStatistics statistics,
     Phases phases,
-    Optional<EvaluatedArchitecture> best,
+    Optional<Trial> best,
     List<Map<Long, Double>> rungs,
     Effort effort) {
 

@@ -8,6 +8,10 @@ import java.util.function.IntFunction;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 
@@ -45,9 +49,9 @@ public final class SearchState {
   private final PolicyProgress policy;
   private final FinalStages finals;
   private final SuccessiveHalving halving = new SuccessiveHalving();
-  private final ProgramResults results = new ProgramResults();
+  private final Ranking results = new Ranking(Objectives.REWARD);
   private final Coverage coverage;
-  private Optional<EvaluatedArchitecture> best = Optional.empty();
+  private Optional<Trial> best = Optional.empty();
 
   /**
    * Creates the state of a new search.
@@ -230,14 +234,14 @@ public final class SearchState {
 
   private Effects acceptReward(SearchEvent.RewardAccepted event) {
     require(policy.isOpen(event.taskId()), event);
-    List<EvaluatedArchitecture> history = policy.rewarded(epoch, event);
-    for (EvaluatedArchitecture line : history) {
+    List<Trial> history = policy.rewarded(epoch, event);
+    for (Trial line : history) {
       statistics = statistics.evaluated(line);
-      results.add(line);
+      var unused = line.report().map(any -> results.add(line));
       if (line.report().isPresent()) {
-        best = results.best();
+        best = results.best().map(Ranking.Entry::trial);
       } else if (best.filter(earlier -> earlier.epoch() == epoch).isEmpty()
-          || EvaluatedArchitecture.BEST_FIRST.compare(line, best.get()) < 0) {
+          || Trial.BEST_FIRST.compare(line, best.get()) < 0) {
         // Shared weights improve with each epoch, so cells are compared only within an epoch.
         best = Optional.of(line);
       }
@@ -375,7 +379,7 @@ public final class SearchState {
    *
    * @param history the lines that were recorded up to the snapshot. Only a program's lines matter
    */
-  public void restore(SearchSnapshot snapshot, List<EvaluatedArchitecture> history) {
+  public void restore(SearchSnapshot snapshot, List<Trial> history) {
     epoch = snapshot.point().epoch();
     phase = snapshot.point().phase();
     nextTask = snapshot.point().nextTask();
@@ -388,7 +392,8 @@ public final class SearchState {
     coverage.restore(
         history,
         policy.openTasks().stream().flatMap(task -> task.architectures().stream()).toList());
-    best = settings.usesSharedWeights() ? snapshot.best() : results.best();
+    best =
+        settings.usesSharedWeights() ? snapshot.best() : results.best().map(Ranking.Entry::trial);
     halving.restore(snapshot.rungs());
     if (epochsDone() == epoch && epoch < settings.epochs() && !isExhausted()) {
       beginNextEpoch();
@@ -459,7 +464,7 @@ public final class SearchState {
   }
 
   /** The scored candidates, in the order of arrival. */
-  public List<EvaluatedArchitecture> scored() {
+  public List<Trial> scored() {
     return finals.scored();
   }
 
@@ -471,8 +476,8 @@ public final class SearchState {
    * <p>If a program evaluates the architectures, this is the best one of the whole search, with the
    * mean of its repeats. It is empty if all evaluations have failed.
    */
-  public Optional<EvaluatedArchitecture> best() {
-    return finals.scored().stream().min(EvaluatedArchitecture.BEST_FIRST).or(() -> best);
+  public Optional<Trial> best() {
+    return finals.scored().stream().min(Trial.BEST_FIRST).or(() -> best);
   }
 
   /** The progress of the search, as shown to users. */

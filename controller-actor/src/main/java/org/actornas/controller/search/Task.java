@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 
 /** A unit of work that must be completed once. It may be leased several times. */
@@ -75,7 +76,7 @@ public sealed interface Task {
   }
 
   /** Trains a scored candidate from scratch. */
-  record ScratchTraining(long id, EvaluatedArchitecture candidate) implements Task {
+  record ScratchTraining(long id, Trial candidate) implements Task {
     @Override
     public List<Architecture> architectures() {
       return List.of(candidate.architecture());

@@ -11,22 +11,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.actornas.checkpoint.DamagedFileException;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HistoryFileTest {
-  private static final EvaluatedArchitecture FINITE =
-      RecorderLines.evaluated(Phase.CONTROLLER, 5, 123.5);
-  private static final EvaluatedArchitecture INFINITE =
+  private static final Trial FINITE = RecorderLines.evaluated(Phase.CONTROLLER, 5, 123.5);
+  private static final Trial INFINITE =
       RecorderLines.evaluated(Phase.DERIVATION, 0, Double.POSITIVE_INFINITY);
 
   private static final SearchSpace CONDITIONAL =
@@ -82,10 +81,10 @@ class HistoryFileTest {
 
   @Test
   void a_decision_that_is_not_made_is_null_and_a_failed_program_has_a_reason() throws IOException {
-    EvaluatedArchitecture failed =
+    Trial failed =
         byProgram(
             Architecture.of(0, 0, 1), new Report(Double.NaN, List.of(), "exit code 1").asLast());
-    EvaluatedArchitecture succeeded =
+    Trial succeeded =
         byProgram(
             Architecture.of(1, 0, 1), Report.of(0.5, List.of(new NamedNumber("failure", 0.1))));
 
@@ -105,30 +104,29 @@ class HistoryFileTest {
         .hasMessageContaining("line 2: lacks the decision units");
   }
 
-  private static EvaluatedArchitecture byProgram(Architecture architecture, Report report) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(Phase.CONTROLLER, 1, 0),
+  private static Trial byProgram(Architecture architecture, Report report) {
+    return new Trial(
+        new Trial.Position(Phase.CONTROLLER, 1, 0),
         architecture,
         Double.NaN,
         report.reward(),
-        new EvaluatedArchitecture.Origin(1.5, "worker-1", 3, 0),
+        new Trial.Origin(1.5, "worker-1", 3, 0),
         Optional.of(report));
   }
 
-  private RecordedLines<EvaluatedArchitecture> read(String text) throws IOException {
+  private RecordedLines<Trial> read(String text) throws IOException {
     return read(text, RecurrentCell.space(3));
   }
 
-  private RecordedLines<EvaluatedArchitecture> read(String text, SearchSpace space)
-      throws IOException {
+  private RecordedLines<Trial> read(String text, SearchSpace space) throws IOException {
     return HistoryFile.read(Files.writeString(folder.resolve("history.jsonl"), text), space);
   }
 
-  private static String line(EvaluatedArchitecture line) {
+  private static String line(Trial line) {
     return line(line, RecurrentCell.space(3));
   }
 
-  private static String line(EvaluatedArchitecture line, SearchSpace space) {
+  private static String line(Trial line, SearchSpace space) {
     return new String(HistoryFile.line(line, space, RecorderLines.TIME), StandardCharsets.UTF_8);
   }
 }

@@ -10,9 +10,9 @@ import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.EpochStatistics;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.TrainingTally;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /** Architectures and epochs that the tests record. */
 final class RecorderLines {
@@ -20,13 +20,13 @@ final class RecorderLines {
 
   private RecorderLines() {}
 
-  static EvaluatedArchitecture evaluated(Phase stage, long step, double perplexity) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(stage, 2, step),
+  static Trial evaluated(Phase stage, long step, double perplexity) {
+    return new Trial(
+        new Trial.Position(stage, 2, step),
         Cells.cell(step),
         perplexity,
         0.5,
-        new EvaluatedArchitecture.Origin(3.25, "worker-1", 7, 21));
+        new Trial.Origin(3.25, "worker-1", 7, 21));
   }
 
   /** An epoch of eight controller steps in which all cells have the same perplexity. */

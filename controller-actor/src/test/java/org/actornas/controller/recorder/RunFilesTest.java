@@ -19,10 +19,10 @@ import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tensorflow.proto.Event;
@@ -125,13 +125,13 @@ class RunFilesTest {
     }
   }
 
-  private static EvaluatedArchitecture candidate(int epoch, long step, double perplexity) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(Phase.DERIVATION, epoch, step),
+  private static Trial candidate(int epoch, long step, double perplexity) {
+    return new Trial(
+        new Trial.Position(Phase.DERIVATION, epoch, step),
         Cells.cell(step),
         perplexity,
         0,
-        new EvaluatedArchitecture.Origin(3.25, "worker-1", 7, 21));
+        new Trial.Origin(3.25, "worker-1", 7, 21));
   }
 
   @Test
@@ -236,7 +236,7 @@ class RunFilesTest {
     return scalars;
   }
 
-  private static EvaluatedArchitecture controller(long step, double perplexity) {
+  private static Trial controller(long step, double perplexity) {
     return RecorderLines.evaluated(Phase.CONTROLLER, step, perplexity);
   }
 }

@@ -16,6 +16,8 @@ import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -78,7 +80,7 @@ class ControllerCoreTest {
     assertThat(completed.best())
         .isEqualTo(
             completed.candidates().stream()
-                .min(Comparator.comparingDouble(EvaluatedArchitecture::perplexity))
+                .min(Comparator.comparingDouble(Trial::perplexity))
                 .orElseThrow());
     assertThat(ended.epochs()).isEqualTo(2);
     assertThat(strategy.learned).hasSize(4).allMatch(update -> update.remembered().isEmpty());

@@ -10,6 +10,8 @@ import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.search.ControllerSteps.Ready;
 import org.actornas.controller.search.ControllerSteps.Rewards;
 import org.actornas.controller.strategy.Results;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
@@ -81,22 +83,22 @@ class ControllerStepsTest {
   void the_history_has_each_cell_and_its_reward() {
     sample(5, 3, 2.0, 4.0);
 
-    List<EvaluatedArchitecture> lines = reward(5, 160, 80);
+    List<Trial> lines = reward(5, 160, 80);
 
     assertThat(lines)
         .containsExactly(
-            new EvaluatedArchitecture(
-                new EvaluatedArchitecture.Position(Phase.CONTROLLER, 9, 3),
+            new Trial(
+                new Trial.Position(Phase.CONTROLLER, 9, 3),
                 Cells.cell(50),
                 160,
                 0.5 + 1,
-                new EvaluatedArchitecture.Origin(2, "w", 7, 21)),
-            new EvaluatedArchitecture(
-                new EvaluatedArchitecture.Position(Phase.CONTROLLER, 9, 3),
+                new Trial.Origin(2, "w", 7, 21)),
+            new Trial(
+                new Trial.Position(Phase.CONTROLLER, 9, 3),
                 Cells.cell(51),
                 80,
                 1 + 2,
-                new EvaluatedArchitecture.Origin(4, "w", 7, 21)));
+                new Trial.Origin(4, "w", 7, 21)));
   }
 
   @Test
@@ -182,7 +184,7 @@ class ControllerStepsTest {
             Arrays.stream(entropies).map(h -> -2 * h).toList()));
   }
 
-  private List<EvaluatedArchitecture> reward(long task, double... perplexities) {
+  private List<Trial> reward(long task, double... perplexities) {
     List<Double> boxed = Arrays.stream(perplexities).boxed().toList();
     return steps.rewarded(
         9, new SearchEvent.RewardAccepted(task, "w", new Outcome.Evaluated(boxed, 100, 21)));

@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.junit.jupiter.api.Test;

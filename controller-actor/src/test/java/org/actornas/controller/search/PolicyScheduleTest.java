@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.StreamCursor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

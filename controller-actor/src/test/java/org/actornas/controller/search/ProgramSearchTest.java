@@ -15,6 +15,7 @@ import org.actornas.controller.FakeStrategy;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -31,7 +32,7 @@ class ProgramSearchTest {
   private static final int EPOCHS = 4;
 
   private final FakeStrategy strategy = new FakeStrategy(-1);
-  private final List<EvaluatedArchitecture> history = new ArrayList<>();
+  private final List<Trial> history = new ArrayList<>();
   private final List<EpochSummary> epochs = new ArrayList<>();
   private final List<Long> sampledAfter = new ArrayList<>();
   private final PriorityQueue<Running> running =
@@ -165,7 +166,7 @@ class ProgramSearchTest {
 
     SearchEnd.Completed completed = (SearchEnd.Completed) end.orElseThrow();
     assertThat(completed.best().reward())
-        .isEqualTo(history.stream().mapToDouble(EvaluatedArchitecture::reward).max().orElseThrow());
+        .isEqualTo(history.stream().mapToDouble(Trial::reward).max().orElseThrow());
     assertThat(completed.candidates()).isEmpty();
     assertThat(Metric.BEST_REWARD.of(epochs.get(EPOCHS - 1))).isEqualTo(completed.best().reward());
   }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.Test;
 
 class RetrainingTest {
@@ -13,20 +15,20 @@ class RetrainingTest {
 
   @Test
   void the_best_the_worst_and_evenly_spaced_ranks_between_are_chosen() {
-    List<EvaluatedArchitecture> candidates = new ArrayList<>();
+    List<Trial> candidates = new ArrayList<>();
     for (int i = 0; i < 9; i++) {
       candidates.add(candidate(i, 50 - i)); // the last candidate is the best
     }
 
     assertThat(Retraining.choose(candidates, 3))
-        .extracting(EvaluatedArchitecture::perplexity)
+        .extracting(Trial::perplexity)
         .containsExactly(42.0, 46.0, 50.0);
   }
 
   @Test
   void the_best_is_chosen_if_only_one_is_wanted() {
     assertThat(Retraining.choose(List.of(candidate(0, 50), candidate(1, 40)), 1))
-        .extracting(EvaluatedArchitecture::perplexity)
+        .extracting(Trial::perplexity)
         .containsExactly(40.0);
   }
 
@@ -37,11 +39,11 @@ class RetrainingTest {
 
   @Test
   void cells_without_a_finite_perplexity_are_left_out() {
-    List<EvaluatedArchitecture> candidates =
+    List<Trial> candidates =
         List.of(candidate(0, Double.NaN), candidate(1, Double.POSITIVE_INFINITY), candidate(2, 40));
 
     assertThat(Retraining.choose(candidates, 3))
-        .extracting(EvaluatedArchitecture::perplexity)
+        .extracting(Trial::perplexity)
         .containsExactly(40.0);
   }
 
@@ -60,7 +62,7 @@ class RetrainingTest {
     search.finish(trainings.get(1));
     SearchState restored = ScriptedSearch.state(settings, false);
     restored.restore(search.snapshot(), List.of());
-    EvaluatedArchitecture line = search.history.get(search.history.size() - 1);
+    Trial line = search.history.get(search.history.size() - 1);
 
     assertThat(trainings).hasSize(2).hasOnlyElementsOfType(Task.ScratchTraining.class);
     assertThat(restored.openTasks()).containsExactly(trainings.get(0));
@@ -69,18 +71,18 @@ class RetrainingTest {
         .containsExactly("retraining", 1, 2);
     assertThat(line.stage()).isEqualTo(Phase.RETRAINING);
     assertThat(search.state.scored())
-        .extracting(EvaluatedArchitecture::step, EvaluatedArchitecture::architecture)
+        .extracting(Trial::step, Trial::architecture)
         .contains(tuple(line.step(), line.architecture()));
     assertThat(search.play().state.phase()).isEqualTo(Phase.DONE);
   }
 
   /** One of the 16 cells with two nodes. */
-  private static EvaluatedArchitecture candidate(int i, double perplexity) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(Phase.DERIVATION, 1, i),
+  private static Trial candidate(int i, double perplexity) {
+    return new Trial(
+        new Trial.Position(Phase.DERIVATION, 1, i),
         Architecture.of(i / 4, 0, i % 4),
         perplexity,
         0,
-        new EvaluatedArchitecture.Origin(1, "w", 0, 0));
+        new Trial.Origin(1, "w", 0, 0));
   }
 }

@@ -10,6 +10,8 @@ import java.util.stream.LongStream;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
@@ -36,7 +38,7 @@ public final class ScriptedSearch {
   final List<Next> asked = new ArrayList<>();
   final List<SearchEvent> events = new ArrayList<>();
   final List<Task> tasks = new ArrayList<>();
-  final List<EvaluatedArchitecture> history = new ArrayList<>();
+  final List<Trial> history = new ArrayList<>();
   final List<EpochSummary> epochs = new ArrayList<>();
   final List<StaleStep> stale = new ArrayList<>();
   private final SplittableRandom random;

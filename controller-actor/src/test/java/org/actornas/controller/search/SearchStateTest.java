@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.wire.StandingWire;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
@@ -112,7 +114,7 @@ class SearchStateTest {
 
     assertThat(search.epochs).extracting(EpochSummary::epoch).containsExactly(1, 2, 3, 4, 5, 6);
     for (EpochSummary epoch : search.epochs) {
-      List<EvaluatedArchitecture> lines =
+      List<Trial> lines =
           search.history.stream()
               .filter(line -> line.stage() == Phase.CONTROLLER && line.epoch() == epoch.epoch())
               .toList();
@@ -122,11 +124,9 @@ class SearchStateTest {
       assertThat(Metric.EVALUATIONS.of(epoch)).isEqualTo(STEPS * CELLS);
       assertThat(Metric.MEAN_PERPLEXITY.of(epoch).doubleValue())
           .isCloseTo(
-              lines.stream().mapToDouble(EvaluatedArchitecture::perplexity).average().orElseThrow(),
-              within(1e-9));
+              lines.stream().mapToDouble(Trial::perplexity).average().orElseThrow(), within(1e-9));
       assertThat(epoch.bestPerplexity())
-          .isEqualTo(
-              lines.stream().mapToDouble(EvaluatedArchitecture::perplexity).min().orElseThrow());
+          .isEqualTo(lines.stream().mapToDouble(Trial::perplexity).min().orElseThrow());
       assertThat(epoch.policy().version()).isEqualTo((long) STEPS * epoch.epoch());
     }
   }
@@ -136,7 +136,7 @@ class SearchStateTest {
     ScriptedSearch search = ScriptedSearch.of(0, false, 5).play();
     SearchEvent.CandidatesSampled drawn = search.events(SearchEvent.CandidatesSampled.class).get(0);
 
-    List<EvaluatedArchitecture> scored = search.state.scored();
+    List<Trial> scored = search.state.scored();
 
     assertThat(drawn.policyVersion()).isEqualTo(STEPS * EPOCHS);
     assertThat(scored).hasSize(CANDIDATES);
@@ -150,14 +150,11 @@ class SearchStateTest {
               assertThat(line.reward()).isZero();
             });
     assertThat(scored)
-        .extracting(EvaluatedArchitecture::step)
+        .extracting(Trial::step)
         .containsExactlyInAnyOrderElementsOf(range(CANDIDATES));
-    assertThat(search.history).endsWith(scored.toArray(new EvaluatedArchitecture[0]));
+    assertThat(search.history).endsWith(scored.toArray(new Trial[0]));
     assertThat(search.state.best())
-        .contains(
-            scored.stream()
-                .min(Comparator.comparingDouble(EvaluatedArchitecture::perplexity))
-                .orElseThrow());
+        .contains(scored.stream().min(Comparator.comparingDouble(Trial::perplexity)).orElseThrow());
   }
 
   @Test
@@ -173,7 +170,7 @@ class SearchStateTest {
 
     assertThat(races).extracting(task -> task.architectures().size()).containsExactly(3, 3, 1);
     assertThat(second.history())
-        .extracting(EvaluatedArchitecture::step, EvaluatedArchitecture::perplexity)
+        .extracting(Trial::step, Trial::perplexity)
         .containsExactly(tuple(3L, 50.0), tuple(4L, 40.0), tuple(5L, 60.0));
     assertThat(state.best().orElseThrow().architecture())
         .isEqualTo(races.get(1).architectures().get(1));
@@ -204,12 +201,8 @@ class SearchStateTest {
     search.playTo(Phase.EPOCH_END);
 
     assertThat(search.state.best().orElseThrow().perplexity())
-        .isEqualTo(
-            search.history.stream()
-                .mapToDouble(EvaluatedArchitecture::perplexity)
-                .min()
-                .orElseThrow());
-    EvaluatedArchitecture best = search.state.best().orElseThrow();
+        .isEqualTo(search.history.stream().mapToDouble(Trial::perplexity).min().orElseThrow());
+    Trial best = search.state.best().orElseThrow();
     search.playTo(Phase.SHARED);
     assertThat(search.state.best()).contains(best);
     search.playTo(Phase.EPOCH_END);
@@ -307,7 +300,7 @@ class SearchStateTest {
         .containsExactly(EPOCHS + 1, EPOCHS + 2);
     assertThat(extended.state.scored())
         .hasSize(CANDIDATES)
-        .extracting(EvaluatedArchitecture::epoch)
+        .extracting(Trial::epoch)
         .containsOnly(EPOCHS + 2);
   }
 

@@ -14,6 +14,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -26,7 +27,7 @@ import org.slf4j.helpers.NOPLogger;
  * the rewards of an architecture: one for each rung, and then the final one.
  */
 final class TableSearch {
-  final List<EvaluatedArchitecture> history = new ArrayList<>();
+  final List<Trial> history = new ArrayList<>();
   final List<EpochSummary> epochs = new ArrayList<>();
   final List<Results> learned = new ArrayList<>();
   Optional<SearchEnd> end = Optional.empty();
@@ -162,10 +163,10 @@ final class TableSearch {
   }
 
   List<Architecture> architectures() {
-    return history.stream().map(EvaluatedArchitecture::architecture).toList();
+    return history.stream().map(Trial::architecture).toList();
   }
 
-  EvaluatedArchitecture best() {
+  Trial best() {
     return ((SearchEnd.Completed) end.orElseThrow()).best();
   }
 }

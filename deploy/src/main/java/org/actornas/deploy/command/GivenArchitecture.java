@@ -6,7 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.deploy.text.FailureText;
 import org.actornas.protocol.architecture.ArchitectureJson;
 import org.actornas.protocol.architecture.ArchitectureText;
@@ -27,7 +27,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
    * Returns the cell with its node form. If the input specifies neither the node form nor the
    * cell's output, both come from {@code model}.
    */
-  ArchitectureJson or(SearchConfig.Model model) {
+  ArchitectureJson or(LanguageModelSettings model) {
     return nodeForm
         .map(form -> new ArchitectureJson(architecture, form))
         .orElseGet(

@@ -1,6 +1,7 @@
 package org.actornas.deploy.command;
 
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.worker.corpus.Corpus;
 
@@ -35,7 +36,7 @@ final class MemoryEstimate {
    * @param tokens the number of tokens in all splits
    */
   static long bytes(SearchConfig settings, int words, long tokens) {
-    SearchConfig.Model model = settings.model();
+    LanguageModelSettings model = settings.model();
     long weights =
         settings.shape(words).blocks().values().stream().mapToLong(BlockSize::size).sum();
     double positions = (double) model.batch() * model.bpttSteps();

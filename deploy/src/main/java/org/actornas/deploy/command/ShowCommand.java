@@ -13,10 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
-import org.actornas.controller.search.ProgramResults;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.deploy.folder.Note;
@@ -34,7 +31,10 @@ import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.deploy.text.Style;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.NumberText;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -123,20 +123,17 @@ final class ShowCommand implements Callable<Integer> {
               Sparkline.of(outline.curve(), style)));
     }
     if (!record.isByProgram()) {
-      record
-          .best()
-          .filter(EvaluatedArchitecture::succeeded)
-          .ifPresent(best -> addBest(facts, best));
+      record.best().filter(Trial::succeeded).ifPresent(best -> addBest(facts, best));
     }
     return facts;
   }
 
-  private static void addBest(List<List<String>> facts, EvaluatedArchitecture best) {
+  private static void addBest(List<List<String>> facts, Trial best) {
     facts.add(List.of("best cell", best.architecture().text()));
     facts.add(
         List.of(
             "its perplexity",
-            best.result()
+            best.resultText()
                 + (best.stage() == Phase.DERIVATION
                     ? " on the whole validation split"
                     : " on one minibatch")));
@@ -151,7 +148,7 @@ final class ShowCommand implements Callable<Integer> {
     List<String> names = space.names();
     List<List<String>> rows = new ArrayList<>();
     rows.add(row(names, "best reward", name -> name, "output"));
-    for (Ranking.Entry entry : ProgramResults.of(record.history()).ranking().best(LISTED)) {
+    for (Ranking.Entry entry : Objectives.REWARD.rank(record.history()).best(LISTED)) {
       Map<String, Object> choices = space.choicesOf(entry.architecture());
       rows.add(
           row(

@@ -12,10 +12,12 @@ import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.deploy.folder.Plan;
+import org.actornas.deploy.folder.Problem;
+import org.actornas.deploy.recurrent.LanguageModelSettings;
+import org.actornas.deploy.recurrent.RecurrentProblem;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.ArchitectureJson;
-import org.actornas.protocol.architecture.CellOutput;
-import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.tensorflow.Device;
@@ -36,7 +38,7 @@ public record SearchConfig(
     Run run,
     Corpus corpus,
     SearchSpace space,
-    Model model,
+    LanguageModelSettings model,
     Regularization regularization,
     SearchSettings search,
     PolicySettings policy,
@@ -105,6 +107,17 @@ public record SearchConfig(
     return scratch.within(new ScratchSettings.Limits(study.retrainEpochs(), 0, Optional.empty()));
   }
 
+  /** What the search looks for. */
+  public Problem problem() {
+    return evaluation.isByProgram()
+        ? new ProgramProblem(this)
+        : new RecurrentProblem(model, search);
+  }
+
+  public Plan plan() {
+    return new Plan(problem(), run.strategy(), run.seed(), policy);
+  }
+
   /** Whether the architectures are recurrent cells. */
   public boolean searchesCells() {
     return space.equals(RecurrentCell.space(model.cells().nodes()));
@@ -153,23 +166,6 @@ public record SearchConfig(
     /** The largest size of the vocabulary; 0 for all words. */
     public int maxVocabulary() {
       return reading.maxVocabulary();
-    }
-  }
-
-  /**
-   * The structure common to all cells of the search. In formulas, N is the number of cell nodes.
-   */
-  public record Cells(int nodes, NodeForm nodeForm, CellOutput output) {}
-
-  /**
-   * The settings of the language model that uses the shared weights. In formulas, its sizes are H
-   * ({@code hidden}), E ({@code embedding}), B ({@code batch}) and T ({@code bpttSteps}).
-   */
-  public record Model(
-      int hidden, int embedding, Cells cells, int batch, int bpttSteps, float initialRange) {
-    /** Converts an architecture to a cell. */
-    public RecurrentCell cell(Architecture architecture) {
-      return new RecurrentCell(architecture, cells.output());
     }
   }
 

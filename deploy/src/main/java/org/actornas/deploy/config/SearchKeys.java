@@ -34,6 +34,8 @@ import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.Key.Range;
 import org.actornas.deploy.config.SearchConfig.EvaluationKind;
+import org.actornas.deploy.recurrent.Cells;
+import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
@@ -92,13 +94,13 @@ final class SearchKeys {
   private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");
   private static final Key<Integer> HIDDEN = whole("model.hidden-size", 1, MAX_SIZE);
 
-  private static final Setting<SearchConfig.Model> MODEL =
+  private static final Setting<LanguageModelSettings> MODEL =
       record(
-          SearchConfig.Model.class,
+          LanguageModelSettings.class,
           HIDDEN,
           orWhereZero(whole("model.embedding-size", 0, MAX_SIZE), HIDDEN),
           record(
-              SearchConfig.Cells.class,
+              Cells.class,
               NODES,
               choice("search-space.node", NodeForm.class),
               choice("search-space.output", CellOutput.class)),

@@ -28,9 +28,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SampledDecisions;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.SearchConfig;
@@ -40,6 +38,8 @@ import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.tensorflow.Device;
 
 /**
@@ -90,7 +90,7 @@ public final class EvidenceReader {
 
   private ProgramEvidence byProgram(Run run, RunFacts facts, SearchConfig config)
       throws IOException {
-    List<EvaluatedArchitecture> history = run.history(config, warnings);
+    List<Trial> history = run.history(config, warnings);
     String evaluatedBy =
         facts
             .corpus()
@@ -115,10 +115,10 @@ public final class EvidenceReader {
 
   private RunEvidence cells(Run run, RunFacts facts, SearchConfig config, CorpusFacts corpus)
       throws IOException, UnreadableRunException {
-    List<EvaluatedArchitecture> end =
+    List<Trial> end =
         run.history(config, warnings).stream()
             .filter(line -> line.epoch() == facts.epochs() && line.stage() != Phase.CONTROLLER)
-            .sorted(Comparator.comparingLong(EvaluatedArchitecture::step))
+            .sorted(Comparator.comparingLong(Trial::step))
             .toList();
     List<Candidate> candidates = candidates(run, config, end);
     List<Architecture> cells = candidates.stream().map(Candidate::architecture).toList();
@@ -149,13 +149,11 @@ public final class EvidenceReader {
   }
 
   /** The candidates that were trained from scratch. */
-  private static List<Retrained> retrained(List<EvaluatedArchitecture> end) {
+  private static List<Retrained> retrained(List<Trial> end) {
     Map<Long, Double> shared =
         end.stream()
             .filter(line -> line.stage() == Phase.DERIVATION)
-            .collect(
-                Collectors.toMap(
-                    EvaluatedArchitecture::step, EvaluatedArchitecture::perplexity, (a, b) -> b));
+            .collect(Collectors.toMap(Trial::step, Trial::perplexity, (a, b) -> b));
     return end.stream()
         .filter(line -> line.stage() == Phase.RETRAINING)
         .map(
@@ -167,10 +165,9 @@ public final class EvidenceReader {
         .toList();
   }
 
-  private List<Candidate> candidates(Run run, SearchConfig config, List<EvaluatedArchitecture> end)
+  private List<Candidate> candidates(Run run, SearchConfig config, List<Trial> end)
       throws UnreadableRunException {
-    List<EvaluatedArchitecture> sampled =
-        end.stream().filter(line -> line.stage() == Phase.DERIVATION).toList();
+    List<Trial> sampled = end.stream().filter(line -> line.stage() == Phase.DERIVATION).toList();
     int expected = config.search().candidates().count();
     if (sampled.isEmpty()) {
       throw new UnreadableRunException(run.folder(), "history.jsonl has no candidates");
@@ -184,9 +181,9 @@ public final class EvidenceReader {
   }
 
   /** Merges duplicate cells into one candidate, because their evaluations are not independent. */
-  private static List<Candidate> distinct(List<EvaluatedArchitecture> sampled) {
+  private static List<Candidate> distinct(List<Trial> sampled) {
     Map<Architecture, Candidate> candidates = new LinkedHashMap<>();
-    for (EvaluatedArchitecture line : sampled) {
+    for (Trial line : sampled) {
       candidates.merge(
           line.architecture(),
           new Candidate(line.architecture(), line.perplexity()),

@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.ProgramResults;
 import org.actornas.controller.search.SearchHealth;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -53,12 +53,8 @@ public record Note(String kind, String text) {
     }
     if (record.isByProgram()) {
       failures(record.history()).ifPresent(notes::add);
-      ProgramResults results = ProgramResults.of(record.history());
-      results
-          .ranking()
-          .best()
-          .flatMap(Note::incomplete)
-          .ifPresent(text -> notes.add(new Note("bad", text)));
+      Ranking results = Objectives.REWARD.rank(record.history());
+      results.best().flatMap(Note::incomplete).ifPresent(text -> notes.add(new Note("bad", text)));
       if (record.state() == RunState.FINISHED && results.covers(record.config().space())) {
         notes.add(
             new Note(
@@ -132,9 +128,8 @@ public record Note(String kind, String text) {
             });
   }
 
-  private static Optional<Note> failures(List<EvaluatedArchitecture> evaluations) {
-    List<EvaluatedArchitecture> failed =
-        evaluations.stream().filter(line -> !line.succeeded()).toList();
+  private static Optional<Note> failures(List<Trial> evaluations) {
+    List<Trial> failed = evaluations.stream().filter(line -> !line.succeeded()).toList();
     if (failed.isEmpty()) {
       return Optional.empty();
     }

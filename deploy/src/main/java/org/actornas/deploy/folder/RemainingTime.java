@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,12 +20,12 @@ import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.recorder.RecordedLines;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,7 @@ public final class Run {
    * A cache of the rows read from history.jsonl. The reference is soft because there can be many
    * thousands of rows.
    */
-  private SoftReference<GrowingLines<EvaluatedArchitecture>> history = new SoftReference<>(null);
+  private SoftReference<GrowingLines<Trial>> history = new SoftReference<>(null);
 
   Run(String name, Path folder) {
     this.name = name;
@@ -85,7 +85,7 @@ public final class Run {
     return reading(
         () -> {
           RunState state = state(); // first, so that a finished run has all its lines
-          List<EvaluatedArchitecture> evaluated = history(config(), warning -> {});
+          List<Trial> evaluated = history(config(), warning -> {});
           return snapshot(state, config(), epochs(warning -> {}), evaluated);
         });
   }
@@ -170,7 +170,7 @@ public final class Run {
   }
 
   /** The end of the history: all lines of a program, or the cells after some epochs. */
-  private List<EvaluatedArchitecture> after(int epochs) throws IOException {
+  private List<Trial> after(int epochs) throws IOException {
     return HistoryFile.end(
         RunFile.HISTORY.in(folder),
         line ->
@@ -187,15 +187,12 @@ public final class Run {
   }
 
   private RunSnapshot snapshot(
-      RunState state,
-      SearchConfig config,
-      List<EpochsFile.Epoch> epochs,
-      List<EvaluatedArchitecture> evaluated)
+      RunState state, SearchConfig config, List<EpochsFile.Epoch> epochs, List<Trial> evaluated)
       throws IOException {
     boolean hasFailed =
         config.evaluation().isByProgram()
             && !evaluated.isEmpty()
-            && evaluated.stream().noneMatch(EvaluatedArchitecture::succeeded);
+            && evaluated.stream().noneMatch(Trial::succeeded);
     return new RunSnapshot(
         state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state,
         config,
@@ -278,14 +275,14 @@ public final class Run {
   }
 
   /** All evaluated architectures. An incomplete last line is left out, with a warning. */
-  public synchronized List<EvaluatedArchitecture> history(
-      SearchConfig config, Consumer<String> warnings) throws IOException {
+  public synchronized List<Trial> history(SearchConfig config, Consumer<String> warnings)
+      throws IOException {
     Path file = RunFile.HISTORY.in(folder);
-    GrowingLines<EvaluatedArchitecture> lines =
+    GrowingLines<Trial> lines =
         Optional.ofNullable(history.get())
             .orElseGet(() -> HistoryFile.growing(file, config.space()));
     history = new SoftReference<>(lines);
-    List<EvaluatedArchitecture> evaluated = lines.read();
+    List<Trial> evaluated = lines.read();
     if (lines.isTorn()) {
       warnings.accept(file + ": the last line is incomplete and was left out");
     }

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * The facts about a run that a list of runs shows.
@@ -21,7 +21,7 @@ import org.actornas.deploy.config.SearchConfig;
  */
 public record RunOutline(
     RunState state,
-    Plan plan,
+    Asked plan,
     boolean isByProgram,
     List<EpochsFile.Epoch> epochs,
     double best,
@@ -33,13 +33,13 @@ public record RunOutline(
    *
    * @param corpus the name of the text; empty if a program evaluates the architectures
    */
-  public record Plan(String strategy, long seed, String corpus, int epochs) {}
+  public record Asked(String strategy, long seed, String corpus, int epochs) {}
 
   public static RunOutline of(RunSnapshot record, Instant now) {
     SearchConfig config = record.config();
     return new RunOutline(
         record.state(),
-        new Plan(
+        new Asked(
             config.run().strategy().label(),
             config.run().seed(),
             record.isByProgram()
@@ -60,15 +60,12 @@ public record RunOutline(
    * @param history all evaluations of a program, or at least the final candidates of cells
    */
   static RunOutline finished(
-      RunFacts facts,
-      List<EpochsFile.Epoch> epochs,
-      List<EvaluatedArchitecture> history,
-      Instant changed) {
+      RunFacts facts, List<EpochsFile.Epoch> epochs, List<Trial> history, Instant changed) {
     boolean isByProgram =
         facts.corpus().isEmpty() || history.stream().anyMatch(line -> line.report().isPresent());
     return new RunOutline(
         RunState.FINISHED,
-        new Plan(
+        new Asked(
             facts.strategy(),
             facts.seed(),
             isByProgram ? "" : facts.corpus().orElseThrow().name(),
@@ -80,14 +77,14 @@ public record RunOutline(
         changed);
   }
 
-  private static double best(boolean isByProgram, List<EvaluatedArchitecture> history, int epochs) {
-    List<EvaluatedArchitecture> ranked =
+  private static double best(boolean isByProgram, List<Trial> history, int epochs) {
+    List<Trial> ranked =
         isByProgram
             ? history
             : history.stream()
                 .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == epochs)
                 .toList();
-    return EvaluatedArchitecture.best(ranked, 1).stream()
+    return Trial.best(ranked, 1).stream()
         .mapToDouble(line -> isByProgram ? line.reward() : line.perplexity())
         .findFirst()
         .orElse(Double.NaN);

@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -32,7 +33,7 @@ public record RunSnapshot(
     SearchConfig config,
     Optional<CorpusFacts> corpus,
     List<EpochsFile.Epoch> epochs,
-    List<EvaluatedArchitecture> history,
+    List<Trial> history,
     Instant epochEnded,
     Instant changed) {
   /**
@@ -67,7 +68,7 @@ public record RunSnapshot(
    * finished search was resumed with more epochs, the candidates from before the resume are
    * omitted.
    */
-  public Stream<EvaluatedArchitecture> candidates() {
+  public Stream<Trial> candidates() {
     int last =
         history.isEmpty() ? 0 : Math.max(epochs.size(), history.get(history.size() - 1).epoch());
     return history.stream()
@@ -81,11 +82,7 @@ public record RunSnapshot(
   public int cellsToRetrain() {
     int most = config.search().candidates().retrained();
     long distinct =
-        candidates()
-            .filter(EvaluatedArchitecture::succeeded)
-            .map(EvaluatedArchitecture::architecture)
-            .distinct()
-            .count();
+        candidates().filter(Trial::succeeded).map(Trial::architecture).distinct().count();
     return scoringLeft() > 0 ? most : (int) Math.min(most, distinct);
   }
 
@@ -102,12 +99,12 @@ public record RunSnapshot(
    * epoch. If a program evaluates the architectures, returns the first of the {@link Ranking}, with
    * the mean of its repeats. Empty before the first evaluation, or if the program always failed.
    */
-  public Optional<EvaluatedArchitecture> best() {
+  public Optional<Trial> best() {
     if (isByProgram()) {
-      return EvaluatedArchitecture.best(history, 1).stream().findFirst();
+      return Trial.best(history, 1).stream().findFirst();
     }
-    Comparator<EvaluatedArchitecture> order = EvaluatedArchitecture.BEST_FIRST;
-    Optional<EvaluatedArchitecture> candidate = candidates().min(order);
+    Comparator<Trial> order = Trial.BEST_FIRST;
+    Optional<Trial> candidate = candidates().min(order);
     if (candidate.isPresent() || history.isEmpty()) {
       return candidate;
     }
@@ -123,13 +120,12 @@ public record RunSnapshot(
     if (!isByProgram()) {
       return epochs;
     }
-    Ranking ranking = new Ranking();
-    Map<Integer, List<EvaluatedArchitecture>> lines =
-        history.stream().collect(Collectors.groupingBy(EvaluatedArchitecture::epoch));
+    Ranking ranking = new Ranking(Objectives.REWARD);
+    Map<Integer, List<Trial>> lines = history.stream().collect(Collectors.groupingBy(Trial::epoch));
     List<EpochsFile.Epoch> ranked = new ArrayList<>();
     for (EpochsFile.Epoch epoch : epochs) {
-      for (EvaluatedArchitecture line : lines.getOrDefault(epoch.epoch(), List.of())) {
-        line.report().ifPresent(report -> ranking.add(line.step(), line.architecture(), report));
+      for (Trial line : lines.getOrDefault(epoch.epoch(), List.of())) {
+        var unused = ranking.add(line);
       }
       Map<Metric, Double> values = new HashMap<>(epoch.values());
       values.put(

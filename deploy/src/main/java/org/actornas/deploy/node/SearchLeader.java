@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.actornas.controller.Controller;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.deploy.logging.RunLogging;
@@ -39,6 +38,7 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.transfer.WeightsServer;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Leads a search on this node: opens its files, starts its actors, offers the search to worker
@@ -243,9 +243,9 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                         .orElse("no architecture was evaluated"))));
   }
 
-  private static String result(Summary summary, EvaluatedArchitecture best) {
+  private static String result(Summary summary, Trial best) {
     if (best.report().isPresent()) {
-      return "the best architecture is %s, %s".formatted(summary.choices(), best.result());
+      return "the best architecture is %s, %s".formatted(summary.choices(), best.resultText());
     }
     String perplexity = NumberText.perplexity(best.perplexity());
     return "the best cell is %s, with perplexity %s on %s%s"

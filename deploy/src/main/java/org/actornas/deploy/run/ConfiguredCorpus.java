@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.config.SearchConfig.EvaluationKind;
+import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.log.LogEvent;
@@ -76,7 +77,7 @@ public final class ConfiguredCorpus {
    */
   public static void requireForSearch(SearchConfig config, Corpus corpus)
       throws SearchFailedException {
-    SearchConfig.Model model = config.model();
+    LanguageModelSettings model = config.model();
     requireSizes("nas.model", model.embedding(), model.hidden(), model.cells().nodeForm(), corpus);
     int steps = model.bpttSteps();
     SearchConfig.Evaluation evaluation = config.evaluation();

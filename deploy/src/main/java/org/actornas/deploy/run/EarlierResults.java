@@ -18,7 +18,9 @@ import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.NamedResult;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * The results of an earlier search that fit a search space. A result fits if the program would get
@@ -36,7 +38,7 @@ final class EarlierResults {
   private final SearchSpace space;
   private final List<List<JsonNode>> choices;
   private final Map<String, Integer> indices = new HashMap<>();
-  private final Ranking ranking = new Ranking();
+  private final Ranking ranking = new Ranking(Objectives.REWARD);
 
   /** How many results do not fit, by reason. */
   private final Map<String, Integer> misfits = new LinkedHashMap<>();
@@ -112,7 +114,7 @@ final class EarlierResults {
       misfits.merge(misfit.get(), 1, Integer::sum);
     } else {
       Architecture architecture = space.architecture(values);
-      var unused = ranking.add(used++, architecture, result.report());
+      var unused = ranking.add(Trial.of(used++, architecture, result.report()));
     }
   }
 

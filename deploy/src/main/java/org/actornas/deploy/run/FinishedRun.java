@@ -20,19 +20,19 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Effort;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchEnd;
-import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Quality;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.worker.corpus.Split;
 import org.slf4j.Logger;
@@ -78,7 +78,7 @@ public final class FinishedRun {
     if (ended.how() instanceof SearchEnd.Failed end) {
       throw new SearchFailedException(Reason.SEARCH, "the search failed: " + end.reason());
     }
-    Optional<EvaluatedArchitecture> best =
+    Optional<Trial> best =
         ended.how() instanceof SearchEnd.Completed end
             ? Optional.of(end.best())
             : ((SearchEnd.Stopped) ended.how()).best();
@@ -90,10 +90,10 @@ public final class FinishedRun {
     if (summary.run().complete() && best.isPresent()) {
       LogEvent.SEARCH_FINISHED.log(
           LOG,
-          best.filter(cell -> cell.report().isEmpty()).map(EvaluatedArchitecture::perplexity),
+          best.filter(cell -> cell.report().isEmpty()).map(Trial::perplexity),
           best.get().architecture().text(),
           summary.elapsed().toMillis() / 1000.0,
-          best.flatMap(EvaluatedArchitecture::report).map(Report::reward),
+          best.flatMap(Trial::report).map(Report::reward),
           best.filter(line -> line.report().isPresent())
               .map(line -> parts.config().space().json(line.architecture())));
     }
@@ -112,7 +112,7 @@ public final class FinishedRun {
   }
 
   /** The evaluations that the result rests on: all of a program, or else the final candidates. */
-  private List<EvaluatedArchitecture> results(Run run, SearchEnd end) throws SearchFailedException {
+  private List<Trial> results(Run run, SearchEnd end) throws SearchFailedException {
     if (parts.sharedCorpus().isPresent()) {
       return end instanceof SearchEnd.Completed completed
           ? completed.candidates()
@@ -135,12 +135,11 @@ public final class FinishedRun {
     }
   }
 
-  private Summary summary(
-      Controller.Ended ended, Optional<EvaluatedArchitecture> best, Duration preparing)
+  private Summary summary(Controller.Ended ended, Optional<Trial> best, Duration preparing)
       throws SearchFailedException {
     boolean complete = ended.how() instanceof SearchEnd.Completed;
     Run run = Run.in(fence.run());
-    List<EvaluatedArchitecture> candidates = results(run, ended.how());
+    List<Trial> candidates = results(run, ended.how());
     return new Summary(
         new Summary.Run(
             id,
@@ -171,7 +170,7 @@ public final class FinishedRun {
 
   /** The number of training and evaluation tokens processed. */
   private long tokens(Effort effort) {
-    SearchConfig.Model model = parts.config().model();
+    LanguageModelSettings model = parts.config().model();
     return effort.minibatches() * model.batch() * model.bpttSteps() + effort.evaluatedTokens();
   }
 
@@ -187,7 +186,7 @@ public final class FinishedRun {
     return phases;
   }
 
-  private Map<String, Path> files(Optional<EvaluatedArchitecture> best) {
+  private Map<String, Path> files(Optional<Trial> best) {
     Path run = fence.run();
     Map<String, Path> files = new LinkedHashMap<>();
     files.put(Summary.CELL_PICTURE, RunFile.BEST_SVG.in(run));

@@ -1,8 +1,8 @@
 package org.actornas.deploy.run;
 
 import java.time.Duration;
-import org.actornas.controller.search.Phase;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package org.actornas.deploy.run;
 
 import java.util.List;
-import org.actornas.controller.search.EvaluatedArchitecture;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Receives the progress of a search. All methods return at once and can be called by any thread.
@@ -11,7 +11,7 @@ public interface ProgressListener {
   void progress(Progress now);
 
   /** Architectures were evaluated. */
-  default void evaluated(List<EvaluatedArchitecture> lines) {}
+  default void evaluated(List<Trial> lines) {}
 
   /** Called with the final progress of each epoch. */
   void epochFinished(Progress end);

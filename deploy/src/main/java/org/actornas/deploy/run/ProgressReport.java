@@ -3,11 +3,11 @@ package org.actornas.deploy.run;
 import java.time.Duration;
 import java.util.List;
 import org.actornas.controller.Controller;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Adds timing, worker counts and throughput to the controller's reports. Called by one thread at a
@@ -38,7 +38,7 @@ final class ProgressReport {
     listener.progress(progress(status.standing()));
   }
 
-  void evaluated(List<EvaluatedArchitecture> lines) {
+  void evaluated(List<Trial> lines) {
     listener.evaluated(lines);
   }
 

@@ -23,13 +23,13 @@ import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.recorder.SavedSearch;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;
 import org.actornas.weights.WeightsStore;
@@ -63,7 +63,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
   public record Resources(
       RunStorage storage,
       Optional<SavedSearch> saved,
-      List<EvaluatedArchitecture> history,
+      List<Trial> history,
       Optional<PolicySnapshot> policy,
       BufferSnapshot buffer,
       SharedWeights weights,

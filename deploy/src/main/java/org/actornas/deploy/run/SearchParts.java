@@ -17,7 +17,6 @@ import org.actornas.controller.policy.EntropyUse;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.search.ControllerSettings;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.LeaseDesk;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
@@ -27,6 +26,7 @@ import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.Supernet;
@@ -331,9 +331,8 @@ public final class SearchParts {
   /** Returns the JSON of the best architecture in the run's history. */
   private Optional<String> succeeded() {
     try {
-      List<EvaluatedArchitecture> history =
-          HistoryFile.read(RunFile.HISTORY.in(folder), config.space()).lines();
-      return EvaluatedArchitecture.best(history, 1).stream()
+      List<Trial> history = HistoryFile.read(RunFile.HISTORY.in(folder), config.space()).lines();
+      return Trial.best(history, 1).stream()
           .findFirst()
           .map(line -> config.json(line.architecture()));
     } catch (IOException e) {

@@ -1,7 +1,7 @@
 package org.actornas.deploy.run;
 
 import java.util.Locale;
-import org.actornas.controller.search.Phase;
+import org.actornas.protocol.trial.Phase;
 
 /** A search phase as displayed to users. */
 public enum ShownPhase {

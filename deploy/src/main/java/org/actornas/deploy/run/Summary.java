@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.actornas.analysis.evidence.CorpusEvidence;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
-import org.actornas.controller.search.ProgramResults;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Quality;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -33,7 +33,7 @@ import org.actornas.protocol.work.Report;
  */
 public record Summary(
     Run run,
-    Optional<EvaluatedArchitecture> best,
+    Optional<Trial> best,
     Trials trials,
     Samples samples,
     Optional<CorpusEvidence> corpus,
@@ -111,10 +111,10 @@ public record Summary(
       ranked = List.copyOf(ranked);
     }
 
-    public static Trials of(List<EvaluatedArchitecture> history, SearchSpace space) {
-      ProgramResults results = ProgramResults.of(history);
+    public static Trials of(List<Trial> history, SearchSpace space) {
+      Ranking results = Objectives.REWARD.rank(history);
       return new Trials(
-          results.ranking().best(RANKED).stream()
+          results.best(RANKED).stream()
               .map(
                   one ->
                       new Ranked(
@@ -128,7 +128,7 @@ public record Summary(
                   .flatMap(line -> line.report().stream())
                   .filter(Report::isPartial)
                   .count(),
-          (int) results.ranking().all().stream().filter(one -> one.report().isComplete()).count(),
+          (int) results.all().stream().filter(one -> one.report().isComplete()).count(),
           results.covers(space));
     }
   }
@@ -147,12 +147,11 @@ public record Summary(
       int scored, int planned, int distinct, int infinite, Results results, boolean estimated) {
 
     /** Summarises the architectures that were evaluated. */
-    public static Samples of(
-        List<EvaluatedArchitecture> candidates, int planned, boolean estimated) {
+    public static Samples of(List<Trial> candidates, int planned, boolean estimated) {
       Map<Architecture, Double> cells = new HashMap<>();
       candidates.forEach(cell -> cells.put(cell.architecture(), cell.perplexity()));
       Set<Architecture> stopped = new HashSet<>();
-      for (Ranking.Entry entry : ProgramResults.of(candidates).ranking().all()) {
+      for (Ranking.Entry entry : Objectives.REWARD.rank(candidates).all()) {
         cells.put(entry.architecture(), entry.report().reward());
         if (entry.report().isPartial()) {
           stopped.add(entry.architecture());
@@ -214,7 +213,7 @@ public record Summary(
   }
 
   public double bestPerplexity() {
-    return best.map(EvaluatedArchitecture::perplexity).orElse(Double.NaN);
+    return best.map(Trial::perplexity).orElse(Double.NaN);
   }
 
   /**

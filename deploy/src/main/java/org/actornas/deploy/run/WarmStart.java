@@ -28,7 +28,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.work.Report;
 import org.actornas.tensorflow.SessionSettings;
 import org.slf4j.LoggerFactory;

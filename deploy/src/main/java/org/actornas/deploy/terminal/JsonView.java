@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.actornas.analysis.evidence.CorpusEvidence;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.run.Progress;
@@ -17,6 +16,7 @@ import org.actornas.deploy.run.Summary;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.jspecify.annotations.Nullable;
 
@@ -133,12 +133,8 @@ final class JsonView {
     Summary.Samples samples = summary.samples();
     return new Rewards(
         summary.choices(),
-        summary.best().map(EvaluatedArchitecture::reward).orElse(Double.NaN),
-        summary
-            .best()
-            .flatMap(EvaluatedArchitecture::report)
-            .map(Report::numbersByName)
-            .orElse(Map.of()),
+        summary.best().map(Trial::reward).orElse(Double.NaN),
+        summary.best().flatMap(Trial::report).map(Report::numbersByName).orElse(Map.of()),
         samples.scored(),
         samples.distinct(),
         samples.infinite(),

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.actornas.analysis.evidence.CorpusEvidence;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.run.ShownPhase;
 import org.actornas.deploy.run.Summary;
 import org.actornas.deploy.text.Printable;
 import org.actornas.deploy.text.Style;
 import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 
 /** Shows the result of a search as a page of text. */
@@ -92,7 +92,7 @@ final class SummaryView {
     }
     title("Reward");
     String numbers =
-        summary.best().flatMap(EvaluatedArchitecture::report).stream()
+        summary.best().flatMap(Trial::report).stream()
             .flatMap(report -> report.numbers().stream())
             .map(
                 number -> Printable.of(number.name()) + " " + NumberText.fourDigits(number.value()))

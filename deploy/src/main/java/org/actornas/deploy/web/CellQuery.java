@@ -9,10 +9,10 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Selects and sorts rows of a run's history, and returns one page of them.
@@ -24,25 +24,21 @@ import org.actornas.protocol.architecture.SearchSpace;
  * @param limit the maximum number of rows to return
  */
 record CellQuery(
-    Predicate<EvaluatedArchitecture> selected,
-    String sort,
-    boolean descending,
-    int offset,
-    int limit) {
+    Predicate<Trial> selected, String sort, boolean descending, int offset, int limit) {
   private static final int MOST_ROWS = 1000;
   private static final int USUAL_ROWS = 100;
 
   private static final String LINE = "line";
   private static final String RANK = "rank";
 
-  private static final Map<String, ToDoubleFunction<EvaluatedArchitecture>> ORDERS =
+  private static final Map<String, ToDoubleFunction<Trial>> ORDERS =
       Map.of(
           "epoch",
-          EvaluatedArchitecture::epoch,
+          Trial::epoch,
           "perplexity",
-          EvaluatedArchitecture::perplexity,
+          Trial::perplexity,
           "reward",
-          EvaluatedArchitecture::reward,
+          Trial::reward,
           "entropy",
           each -> each.origin().entropy());
 
@@ -76,9 +72,8 @@ record CellQuery(
         Math.min(MOST_ROWS, Math.max(0, parameters.integer("limit").orElse(USUAL_ROWS))));
   }
 
-  private static Predicate<EvaluatedArchitecture> selected(
-      Parameters parameters, SearchSpace space) {
-    Predicate<EvaluatedArchitecture> all = cell -> true;
+  private static Predicate<Trial> selected(Parameters parameters, SearchSpace space) {
+    Predicate<Trial> all = cell -> true;
     if (parameters.text("stage").isPresent()) {
       Phase stage =
           Parameters.parsed(
@@ -92,8 +87,8 @@ record CellQuery(
     int last = parameters.integer("epoch_to").orElse(Integer.MAX_VALUE);
     all =
         all.and(cell -> cell.epoch() >= first && cell.epoch() <= last)
-            .and(within(parameters, "perplexity", EvaluatedArchitecture::perplexity))
-            .and(within(parameters, "reward", EvaluatedArchitecture::reward));
+            .and(within(parameters, "perplexity", Trial::perplexity))
+            .and(within(parameters, "reward", Trial::reward));
     for (String choice : parameters.all("choice")) {
       int[] pair =
           Parameters.parsed(
@@ -121,8 +116,8 @@ record CellQuery(
    * Selects the rows whose value is within the given bounds. If a bound is given, rows without a
    * value are excluded.
    */
-  private static Predicate<EvaluatedArchitecture> within(
-      Parameters parameters, String name, ToDoubleFunction<EvaluatedArchitecture> value) {
+  private static Predicate<Trial> within(
+      Parameters parameters, String name, ToDoubleFunction<Trial> value) {
     Optional<Double> lowest = parameters.number(name + "_from");
     Optional<Double> highest = parameters.number(name + "_to");
     return row ->
@@ -131,7 +126,7 @@ record CellQuery(
   }
 
   Result on(RunSnapshot record) {
-    List<EvaluatedArchitecture> history = record.history();
+    List<Trial> history = record.history();
     Standings standings = new Standings(record);
     int[] rows =
         IntStream.range(0, history.size()).filter(i -> selected.test(history.get(i))).toArray();
@@ -151,7 +146,7 @@ record CellQuery(
             .toList());
   }
 
-  private double[] keys(List<EvaluatedArchitecture> history, Standings standings) {
+  private double[] keys(List<Trial> history, Standings standings) {
     if (sort.equals(RANK)) {
       return standings.ranks();
     }

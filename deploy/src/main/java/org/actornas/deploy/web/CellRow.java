@@ -3,8 +3,8 @@ package org.actornas.deploy.web;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ record CellRow(
     @Nullable Report report,
     double meanReward,
     int repeats) {
-  static CellRow of(int line, EvaluatedArchitecture cell, Standings standings) {
+  static CellRow of(int line, Trial cell, Standings standings) {
     Optional<Ranking.Entry> result = standings.result(cell);
     return new CellRow(
         line,

@@ -3,11 +3,11 @@ package org.actornas.deploy.web;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Trial;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ record CellView(
   }
 
   static CellView of(Architecture architecture, RunSnapshot record) {
-    List<EvaluatedArchitecture> history = record.history();
+    List<Trial> history = record.history();
     Standings standings = new Standings(record);
     return new CellView(
         record.isByProgram() ? null : Cell.of(record.config().model().cell(architecture), record),

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.actornas.analysis.evidence.Candidate;
 import org.actornas.analysis.measure.ChoiceEffect;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
-import org.actornas.controller.search.ProgramResults;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Shows how each choice affects the perplexity. If a program evaluates the architectures, the
@@ -31,10 +31,10 @@ record EffectsView(long cells, List<Effect> effects) {
     SearchSpace space = record.config().space();
     List<ChoiceEffect> effects =
         record.isByProgram()
-            ? ChoiceEffect.onRewards(space, ProgramResults.of(record.history()).ranking().all())
+            ? ChoiceEffect.onRewards(space, Objectives.REWARD.rank(record.history()).all())
             : ChoiceEffect.of(space, perplexities(record));
     return new EffectsView(
-        record.history().stream().map(EvaluatedArchitecture::architecture).distinct().count(),
+        record.history().stream().map(Trial::architecture).distinct().count(),
         effects.stream()
             .map(
                 effect ->

@@ -11,9 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.CorpusFacts;
@@ -24,7 +22,9 @@ import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,7 @@ record RunDetails(
           (int)
               record.history().stream()
                   .filter(cell -> cell.epoch() == current)
-                  .mapToLong(EvaluatedArchitecture::step)
+                  .mapToLong(Trial::step)
                   .distinct()
                   .count();
       return new Progress(
@@ -131,7 +131,7 @@ record RunDetails(
       String measuredOn,
       @Nullable Report report,
       int repeats) {
-    static Best of(EvaluatedArchitecture cell, RunSnapshot record) {
+    static Best of(Trial cell, RunSnapshot record) {
       return new Best(
           IntStream.of(cell.architecture().decisions()).boxed().toList(),
           cell.architecture().text(),
@@ -165,7 +165,7 @@ record RunDetails(
             .distinct()
             .toList(),
         record.isByProgram()
-            && record.history().stream().map(EvaluatedArchitecture::architecture).distinct().count()
+            && record.history().stream().map(Trial::architecture).distinct().count()
                 < record.history().size());
   }
 

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
-import org.actornas.controller.search.ProgramResults;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.work.Ranking;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /** Orders the lines of a history so that the run's best architecture comes first. */
@@ -25,13 +25,13 @@ final class Standings {
 
   Standings(RunSnapshot record) {
     this.record = record;
-    for (Ranking.Entry entry : ProgramResults.of(record.history()).ranking().all()) {
+    for (Ranking.Entry entry : Objectives.REWARD.rank(record.history()).all()) {
       places.put(entry.architecture(), new Place(places.size(), entry));
     }
   }
 
   /** The result of a line's architecture; empty unless the line counts in that result. */
-  Optional<Ranking.Entry> result(EvaluatedArchitecture line) {
+  Optional<Ranking.Entry> result(Trial line) {
     return Optional.ofNullable(places.get(line.architecture()))
         .map(Place::entry)
         .filter(entry -> line.succeeded())
@@ -40,7 +40,7 @@ final class Standings {
 
   /** The rank of each line of the history, from 0; NaN for a line without a result. */
   double[] ranks() {
-    List<EvaluatedArchitecture> history = record.history();
+    List<Trial> history = record.history();
     List<Integer> bestFirst =
         IntStream.range(0, history.size())
             .filter(line -> history.get(line).succeeded())
@@ -58,10 +58,9 @@ final class Standings {
   }
 
   /** A repeat stands where the mean of its architecture stands, unless it does not count in it. */
-  private Comparator<EvaluatedArchitecture> byReport() {
+  private Comparator<Trial> byReport() {
     return Comparator.comparing(
-            (EvaluatedArchitecture line) ->
-                result(line).map(Ranking.Entry::report).or(line::report).orElseThrow(),
+            (Trial line) -> result(line).map(Ranking.Entry::report).or(line::report).orElseThrow(),
             Report.WORST_FIRST.reversed())
         .thenComparingInt(line -> Objects.requireNonNull(places.get(line.architecture())).rank());
   }
@@ -71,14 +70,13 @@ final class Standings {
    * because one minibatch can be much easier than the whole split. Later epochs follow before
    * earlier ones.
    */
-  private Comparator<EvaluatedArchitecture> byPerplexity() {
+  private Comparator<Trial> byPerplexity() {
     List<Phase> stages = List.of(Phase.DERIVATION, Phase.RETRAINING, Phase.CONTROLLER);
     int finished = record.epochs().size();
     return Comparator.comparing(
-            (EvaluatedArchitecture cell) ->
-                cell.stage() == Phase.CONTROLLER || cell.epoch() != finished)
+            (Trial cell) -> cell.stage() == Phase.CONTROLLER || cell.epoch() != finished)
         .thenComparingInt(cell -> -cell.epoch())
         .thenComparingInt(cell -> stages.indexOf(cell.stage()))
-        .thenComparing(EvaluatedArchitecture.BEST_FIRST);
+        .thenComparing(Trial.BEST_FIRST);
   }
 }

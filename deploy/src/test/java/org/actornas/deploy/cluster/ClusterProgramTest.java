@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Trial;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,10 +60,10 @@ class ClusterProgramTest {
 
     Path history = cluster.run().resolve("history.jsonl");
     assertThat(HistoryFile.read(history, SPACE).lines())
-        .extracting(EvaluatedArchitecture::step)
+        .extracting(Trial::step)
         .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 24).boxed().toList());
     assertThat(HistoryFile.read(history, SPACE).lines())
-        .extracting(EvaluatedArchitecture::architecture)
+        .extracting(Trial::architecture)
         .doesNotHaveDuplicates();
     assertThat(cluster.run().resolve("best").resolve("architecture.json")).exists();
   }

@@ -10,11 +10,11 @@ import java.util.stream.LongStream;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RecordedLines;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * A small search that is long enough for a test to disturb it, with checks of its files.
@@ -81,12 +81,12 @@ record ClusterSearch(int epochs, List<String> settings) {
   }
 
   private void requireHistory(Path run) throws IOException {
-    RecordedLines<EvaluatedArchitecture> history =
+    RecordedLines<Trial> history =
         HistoryFile.read(run.resolve("history.jsonl"), RecurrentCell.space(3));
     assertThat(history.torn()).isFalse();
-    List<EvaluatedArchitecture> steps = of(history, Phase.CONTROLLER);
+    List<Trial> steps = of(history, Phase.CONTROLLER);
     assertThat(steps)
-        .extracting(EvaluatedArchitecture::step)
+        .extracting(Trial::step)
         .containsExactlyElementsOf(LongStream.range(0, (long) epochs * STEPS).boxed().toList());
     assertThat(steps)
         .allSatisfy(
@@ -96,14 +96,13 @@ record ClusterSearch(int epochs, List<String> settings) {
               assertThat(line.origin().weightsVersion()).isEqualTo((long) LEASES * line.epoch());
             });
     assertThat(of(history, Phase.DERIVATION))
-        .extracting(EvaluatedArchitecture::step)
+        .extracting(Trial::step)
         .containsExactlyInAnyOrderElementsOf(
             LongStream.range(0, SmallSearch.CANDIDATES).boxed().toList());
     assertThat(history.lines()).hasSize(epochs * STEPS + SmallSearch.CANDIDATES);
   }
 
-  private static List<EvaluatedArchitecture> of(
-      RecordedLines<EvaluatedArchitecture> history, Phase stage) {
+  private static List<Trial> of(RecordedLines<Trial> history, Phase stage) {
     return history.lines().stream().filter(line -> line.stage() == stage).toList();
   }
 

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.Test;
 
 class RunSnapshotTest {
@@ -26,8 +26,7 @@ class RunSnapshotTest {
   private static final int SECONDS = 100;
 
   /** A search of four epochs with 1,000 tokens of validation text. */
-  private static RunSnapshot record(int epochs, List<EvaluatedArchitecture> history)
-      throws InvalidConfigException {
+  private static RunSnapshot record(int epochs, List<Trial> history) throws InvalidConfigException {
     List<EpochsFile.Epoch> finished =
         IntStream.rangeClosed(1, epochs)
             .mapToObj(
@@ -59,13 +58,13 @@ class RunSnapshotTest {
         EPOCH_ENDED);
   }
 
-  private static EvaluatedArchitecture cell(Phase stage, int epoch, double perplexity) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(stage, epoch, 0),
+  private static Trial cell(Phase stage, int epoch, double perplexity) {
+    return new Trial(
+        new Trial.Position(stage, epoch, 0),
         Architecture.of(0, 0, 1),
         perplexity,
         1,
-        new EvaluatedArchitecture.Origin(1, "w", 0, 0));
+        new Trial.Origin(1, "w", 0, 0));
   }
 
   @Test
@@ -82,7 +81,7 @@ class RunSnapshotTest {
 
   @Test
   void scored_candidates_take_no_more_time() throws Exception {
-    List<EvaluatedArchitecture> scored = Collections.nCopies(4, cell(Phase.DERIVATION, 4, 50));
+    List<Trial> scored = Collections.nCopies(4, cell(Phase.DERIVATION, 4, 50));
 
     assertThat(RemainingTime.of(record(4, scored), EPOCH_ENDED.plusSeconds(20)))
         .contains(Duration.ofSeconds((CANDIDATES - 4) * 100 / 3));
@@ -90,7 +89,7 @@ class RunSnapshotTest {
 
   @Test
   void the_best_cell_is_a_candidate_or_of_the_latest_epoch() throws Exception {
-    List<EvaluatedArchitecture> history = new ArrayList<>();
+    List<Trial> history = new ArrayList<>();
     assertThat(record(0, history).best()).isEmpty();
     // a low perplexity in an early epoch may only mean that the minibatch was easy
     history.add(cell(Phase.CONTROLLER, 1, 30));

@@ -35,8 +35,6 @@ import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Asynchrony;
 import org.actornas.controller.search.EpochStatistics;
 import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchEvent;
 import org.actornas.controller.search.SearchSettings;
@@ -51,6 +49,8 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.serialization.WireSerializer;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
@@ -74,13 +74,13 @@ final class Targets {
   private static final List<Architecture> CELLS =
       List.of(CELL, Architecture.parse("0 0 1 1 2 0 3"));
   private static final StreamCursor CURSOR = new StreamCursor(1, 60, new float[] {1, -0f});
-  private static final EvaluatedArchitecture LINE =
-      new EvaluatedArchitecture(
-          new EvaluatedArchitecture.Position(Phase.CONTROLLER, 2, 11),
+  private static final Trial LINE =
+      new Trial(
+          new Trial.Position(Phase.CONTROLLER, 2, 11),
           CELL,
           50,
           1.6,
-          new EvaluatedArchitecture.Origin(3, "w", 9, 4));
+          new Trial.Origin(3, "w", 9, 4));
 
   private static final Identity SEARCH = new Identity("text", Map.of("nas.a", "1"));
 
@@ -120,8 +120,7 @@ final class Targets {
   /** Returns the target that reads {@code history.jsonl} for a warm start. */
   static Target namedHistory(Path folder) throws IOException {
     Optional<Report> report = Optional.of(Report.of(1.6, List.of()));
-    EvaluatedArchitecture named =
-        new EvaluatedArchitecture(LINE.position(), CELL, Double.NaN, 1.6, LINE.origin(), report);
+    Trial named = new Trial(LINE.position(), CELL, Double.NaN, 1.6, LINE.origin(), report);
     try (RunStorage storage = open(folder)) {
       storage.files().history(List.of(LINE, named));
     }

@@ -6,11 +6,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.controller.search.SearchState;
 import org.actornas.deploy.simulation.SimulatedCore.Checkpoint;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
@@ -73,7 +73,7 @@ final class Invariants {
     Map<Long, Long> linesOfSteps =
         saved.history().stream()
             .filter(line -> line.stage() == Phase.CONTROLLER)
-            .collect(Collectors.groupingBy(EvaluatedArchitecture::step, Collectors.counting()));
+            .collect(Collectors.groupingBy(Trial::step, Collectors.counting()));
     linesOfSteps.forEach(
         (step, lines) ->
             same(
@@ -87,7 +87,7 @@ final class Invariants {
   }
 
   /** Checks that a cell was evaluated with weights that include all earlier training. */
-  private static void checkEvaluation(SearchPlan plan, EvaluatedArchitecture line) {
+  private static void checkEvaluation(SearchPlan plan, Trial line) {
     long version = line.origin().weightsVersion();
     same(
         "perplexity of a cell",
@@ -106,12 +106,11 @@ final class Invariants {
     same("updates", state.updatesInSearch(), (long) steps);
     same(
         "candidates",
-        state.scored().stream().map(EvaluatedArchitecture::step).sorted().toList(),
+        state.scored().stream().map(Trial::step).sorted().toList(),
         IntStream.range(0, plan.search().candidates().count())
             .mapToObj(step -> (long) step)
             .toList());
-    long distinct =
-        state.scored().stream().map(EvaluatedArchitecture::architecture).distinct().count();
+    long distinct = state.scored().stream().map(Trial::architecture).distinct().count();
     same(
         "candidates trained from scratch",
         saved.history().stream().filter(line -> line.stage() == Phase.RETRAINING).count(),

@@ -15,7 +15,6 @@ import org.actornas.buffer.state.BufferState;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.search.ControllerAction;
 import org.actornas.controller.search.ControllerCore;
-import org.actornas.controller.search.EvaluatedArchitecture;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.search.SearchLog;
 import org.actornas.controller.search.SearchSnapshot;
@@ -29,6 +28,7 @@ import org.actornas.protocol.WeightsProtocol.Rejected;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
@@ -60,7 +60,7 @@ final class SimulatedCore {
   private final SharedWeights weights;
   private BufferState buffer;
   private long policyVersion;
-  private final List<EvaluatedArchitecture> history;
+  private final List<Trial> history;
   private final List<Integer> epochs;
   private final Map<LeaseId, Long> renewed = new HashMap<>();
   private Optional<Checkpoint> saving = Optional.empty();
@@ -76,7 +76,7 @@ final class SimulatedCore {
       long policyVersion,
       BufferSnapshot buffer,
       WeightsSnapshot weights,
-      List<EvaluatedArchitecture> history,
+      List<Trial> history,
       List<Integer> epochs) {}
 
   SimulatedCore(
@@ -230,7 +230,7 @@ final class SimulatedCore {
   private void save(SearchSnapshot search) {
     long version = policyVersion;
     BufferSnapshot cells = buffer.snapshot();
-    List<EvaluatedArchitecture> lines = List.copyOf(history);
+    List<Trial> lines = List.copyOf(history);
     List<Integer> rows = List.copyOf(epochs);
     later(
         world.below(4),

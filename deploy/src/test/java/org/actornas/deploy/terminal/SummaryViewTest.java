@@ -1,8 +1,8 @@
 package org.actornas.deploy.terminal;
 
 import static java.lang.Double.NaN;
-import static org.actornas.controller.search.Phase.CONTROLLER;
-import static org.actornas.controller.search.Phase.DERIVATION;
+import static org.actornas.protocol.trial.Phase.CONTROLLER;
+import static org.actornas.protocol.trial.Phase.DERIVATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.EvaluatedArchitecture;
-import org.actornas.controller.search.Phase;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Note;
@@ -29,6 +27,8 @@ import org.actornas.deploy.run.Summary;
 import org.actornas.deploy.text.Style;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,17 +54,17 @@ class SummaryViewTest {
     FILES.put("history", Path.of("runs/a/history.jsonl"));
   }
 
-  private static Optional<EvaluatedArchitecture> best(double perplexity, Phase stage) {
+  private static Optional<Trial> best(double perplexity, Phase stage) {
     return Optional.of(
-        new EvaluatedArchitecture(
-            new EvaluatedArchitecture.Position(stage, 15, 0),
+        new Trial(
+            new Trial.Position(stage, 15, 0),
             Architecture.parse("0 0 1 0 2"),
             perplexity,
             0,
-            new EvaluatedArchitecture.Origin(0, "w", 0, 0)));
+            new Trial.Origin(0, "w", 0, 0)));
   }
 
-  private static Summary summary(Optional<EvaluatedArchitecture> best, int samples) {
+  private static Summary summary(Optional<Trial> best, int samples) {
     return new Summary(
         new Summary.Run("a", "enas-memory", 7, 15, samples == 100, RUN, FILES),
         best,
@@ -166,13 +166,13 @@ class SummaryViewTest {
         .doesNotContain("perplexity");
   }
 
-  private static EvaluatedArchitecture reported(double reward) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(CONTROLLER, 1, 0),
+  private static Trial reported(double reward) {
+    return new Trial(
+        new Trial.Position(CONTROLLER, 1, 0),
         Architecture.of(1, Double.isNaN(reward) ? 0 : 1),
         Double.NaN,
         reward,
-        new EvaluatedArchitecture.Origin(0, "w", 0, 0),
+        new Trial.Origin(0, "w", 0, 0),
         Optional.of(Report.of(reward, List.of(new Report.NamedNumber("loss", -reward)))));
   }
 
@@ -227,7 +227,7 @@ class SummaryViewTest {
 
   @Test
   void copies_of_a_cell_and_infinite_perplexities_do_not_count_in_the_mean() {
-    List<EvaluatedArchitecture> cells =
+    List<Trial> cells =
         List.of(cell("0 0 1", 40), cell("0 0 1", 40), cell("1 0 1", 70), cell("2 0 1", NaN));
 
     assertThat(Summary.Samples.of(cells, 4, false))
@@ -282,11 +282,11 @@ class SummaryViewTest {
         .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(width));
   }
 
-  private static List<String> lines(List<EvaluatedArchitecture> cells, boolean estimated) {
+  private static List<String> lines(List<Trial> cells, boolean estimated) {
     return SummaryView.lines(
         new Summary(
             new Summary.Run("a", "enas", 7, 15, true, RUN, FILES),
-            cells.stream().min(EvaluatedArchitecture.BEST_FIRST),
+            cells.stream().min(Trial.BEST_FIRST),
             Summary.Trials.NONE,
             Summary.Samples.of(cells, cells.size(), estimated),
             Optional.of(TEXT),
@@ -296,7 +296,7 @@ class SummaryViewTest {
   }
 
   /** The doubts about a search of 15 epochs on {@link #TEXT}. */
-  private static List<String> doubts(String setting, List<EvaluatedArchitecture> history) {
+  private static List<String> doubts(String setting, List<Trial> history) {
     return Note.doubts(
         new RunSnapshot(
             RunState.STOPPED,
@@ -317,13 +317,13 @@ class SummaryViewTest {
             Instant.EPOCH));
   }
 
-  private static EvaluatedArchitecture cell(String text, double perplexity) {
-    return new EvaluatedArchitecture(
-        new EvaluatedArchitecture.Position(DERIVATION, 15, 0),
+  private static Trial cell(String text, double perplexity) {
+    return new Trial(
+        new Trial.Position(DERIVATION, 15, 0),
         Architecture.parse(text),
         perplexity,
         0,
-        new EvaluatedArchitecture.Origin(0, "w", 0, 0));
+        new Trial.Origin(0, "w", 0, 0));
   }
 
   @Test
@@ -353,8 +353,7 @@ class SummaryViewTest {
 
   @Test
   void only_the_results_of_a_race_are_called_estimates() {
-    List<EvaluatedArchitecture> cells =
-        List.of(cell("0 0 1", 40), cell("1 0 1", 45), cell("2 0 1", 50));
+    List<Trial> cells = List.of(cell("0 0 1", 40), cell("1 0 1", 45), cell("2 0 1", 50));
     String note = "  Cells that could not win have estimated perplexities.";
 
     assertThat(lines(cells, true)).contains(note);

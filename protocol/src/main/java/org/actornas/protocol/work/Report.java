@@ -121,6 +121,16 @@ public record Report(
 
   public record NamedNumber(String name, double value) {}
 
+  /** One of the numbers; NaN if the report lacks it. */
+  public double number(String name) {
+    for (NamedNumber number : numbers) {
+      if (number.name().equals(name)) {
+        return number.value();
+      }
+    }
+    return Double.NaN;
+  }
+
   /** The reported numbers, keyed by name, in their original order. */
   public Map<String, Double> numbersByName() {
     Map<String, Double> named = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-package org.actornas.controller.search;
+package org.actornas.protocol.trial;
 
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ import org.actornas.protocol.work.Report;
  * @param report the report of the program that evaluated the architecture; empty if the search uses
  *     shared weights
  */
-public record EvaluatedArchitecture(
+public record Trial(
     Position position,
     Architecture architecture,
     double perplexity,
@@ -54,15 +54,15 @@ public record EvaluatedArchitecture(
    * of a program by {@link Report#WORST_FIRST}. NaN comes last. To find the best architecture of a
    * program, use {@link #best}, which also combines repeats.
    */
-  public static final Comparator<EvaluatedArchitecture> BEST_FIRST =
-      Comparator.comparingDouble(EvaluatedArchitecture::perplexity)
+  public static final Comparator<Trial> BEST_FIRST =
+      Comparator.comparingDouble(Trial::perplexity)
           .thenComparing(
               line -> line.report().orElseGet(() -> Report.of(line.reward(), List.of())),
               Report.WORST_FIRST.reversed())
-          .thenComparingLong(EvaluatedArchitecture::step);
+          .thenComparingLong(Trial::step);
 
   /** An architecture that was evaluated with shared weights. */
-  public EvaluatedArchitecture(
+  public Trial(
       Position position,
       Architecture architecture,
       double perplexity,
@@ -78,13 +78,13 @@ public record EvaluatedArchitecture(
    *
    * @param most the maximum number to return
    */
-  public static List<EvaluatedArchitecture> best(List<EvaluatedArchitecture> all, int most) {
+  public static List<Trial> best(List<Trial> all, int most) {
     if (!all.isEmpty() && all.get(0).report().isPresent()) {
-      return ProgramResults.of(all).best(most);
+      return Objectives.REWARD.rank(all).best(most).stream().map(Ranking.Entry::trial).toList();
     }
     Set<Architecture> seen = new HashSet<>();
     return all.stream()
-        .filter(EvaluatedArchitecture::succeeded)
+        .filter(Trial::succeeded)
         .sorted(BEST_FIRST)
         .filter(line -> seen.add(line.architecture()))
         .limit(most)
@@ -103,8 +103,31 @@ public record EvaluatedArchitecture(
     return position.step();
   }
 
+  /** The reward and the named numbers of the trial, and how it ended. */
+  public Report result() {
+    return report.orElseGet(
+        () -> Report.of(reward, List.of(new Report.NamedNumber("perplexity", perplexity))));
+  }
+
+  /** Returns a copy with another result. */
+  public Trial with(Report result) {
+    return new Trial(
+        position, architecture, Double.NaN, result.reward(), origin, Optional.of(result));
+  }
+
+  /** A controller step's trial of which only the result is known. */
+  public static Trial of(long step, Architecture architecture, Report result) {
+    return new Trial(
+        new Position(Phase.CONTROLLER, 1, step),
+        architecture,
+        Double.NaN,
+        result.reward(),
+        new Origin(Double.NaN, "", 0, 0),
+        Optional.of(result));
+  }
+
   /** The result as human-readable text: a perplexity, or a reward such as {@code reward 0.9713}. */
-  public String result() {
+  public String resultText() {
     return report.isPresent()
         ? "reward " + NumberText.fourDigits(reward)
         : NumberText.perplexity(perplexity);

@@ -1,4 +1,4 @@
-package org.actornas.controller.search;
+package org.actornas.protocol.trial;
 
 import java.util.Locale;
 import org.actornas.protocol.log.Labelled;

@@ -1,17 +1,18 @@
-package org.actornas.protocol.work;
+package org.actornas.protocol.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 
 class RankingTest {
-  private final Ranking ranking = new Ranking();
+  private final Ranking ranking = new Ranking(Objectives.REWARD);
 
   private Ranking.Entry add(long step, int architecture, Report report) {
-    return ranking.add(step, Architecture.of(architecture), report);
+    return ranking.add(Trial.of(step, Architecture.of(architecture), report));
   }
 
   private static Report loss(double loss) {
@@ -45,7 +46,8 @@ class RankingTest {
     Ranking.Entry noisy = add(4, 0, loss(0.75));
 
     assertThat(order()).containsExactly(1, 0);
-    assertThat(noisy).isEqualTo(new Ranking.Entry(Architecture.of(0), loss(0.5), 1, 4, 2, false));
+    assertThat(noisy)
+        .isEqualTo(new Ranking.Entry(Trial.of(1, Architecture.of(0), loss(0.5)), 4, 2, false));
     assertThat(noisy.report().numbersByName()).isEqualTo(Map.of("loss", 0.5));
   }
 

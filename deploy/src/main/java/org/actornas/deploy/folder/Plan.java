@@ -1,0 +1,18 @@
+package org.actornas.deploy.folder;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.actornas.controller.policy.PolicySettings;
+import org.actornas.controller.strategy.StrategyName;
+
+/** What a run was asked to do, as far as its readers need to know. */
+public record Plan(Problem problem, StrategyName strategy, long seed, PolicySettings policy) {
+  /** Reads the plan in a run's config.conf. */
+  @FunctionalInterface
+  public interface Reader {
+    /**
+     * @throws IOException if the file is missing or invalid; the message says why
+     */
+    Plan read(Path config) throws IOException;
+  }
+}

@@ -1,0 +1,37 @@
+package org.actornas.protocol.trial;
+
+import org.actornas.protocol.log.Labelled;
+import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.work.Report;
+
+/**
+ * A number by which trials are judged.
+ *
+ * @param name {@code reward}, or the name of one of a report's numbers
+ * @param decimals the decimal places that people see; negative for four significant digits
+ */
+public record Objective(String name, Goal goal, int decimals) {
+  /** The reward of a report, which can have any magnitude. */
+  public static final Objective REWARD = new Objective("reward", Goal.MAX, -1);
+
+  /** Whether lower or higher values are better. */
+  public enum Goal implements Labelled {
+    MIN,
+    MAX
+  }
+
+  /** The value in a report; NaN if it has none. */
+  public double of(Report report) {
+    return name.equals(REWARD.name) ? report.reward() : report.number(name);
+  }
+
+  /** Turns a value into a cost, of which less is better, and a cost back into its value. */
+  public double cost(double value) {
+    return goal == Goal.MIN ? value : -value;
+  }
+
+  /** A value as people see it. */
+  public String text(double value) {
+    return decimals < 0 ? NumberText.fourDigits(value) : NumberText.decimal(value, decimals);
+  }
+}

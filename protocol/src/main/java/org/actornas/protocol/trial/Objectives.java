@@ -1,0 +1,82 @@
+package org.actornas.protocol.trial;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import org.actornas.protocol.log.Labelled;
+
+/**
+ * What a search wants. Only this class and its {@link Ranking} say which trial is better.
+ *
+ * @param main the number that decides
+ * @param span which trials can be compared
+ */
+public record Objectives(Objective main, Span span) {
+  /** The highest reward of the whole search. */
+  public static final Objectives REWARD = new Objectives(Objective.REWARD, Span.SEARCH);
+
+  /** The trials whose values can be compared. */
+  public enum Span implements Labelled {
+    /** All trials. The repeats of an architecture count by their mean. */
+    SEARCH,
+    /**
+     * Those of one stage of one epoch, because shared weights change and each stage uses other
+     * data. An architecture counts by its best trial.
+     */
+    STAGE
+  }
+
+  /** The value of the main objective; NaN if the trial has none. */
+  public double of(Trial trial) {
+    return main.of(trial.result());
+  }
+
+  /** Whether a trial has a finite value, even if it was stopped early. */
+  public boolean succeeded(Trial trial) {
+    return Double.isFinite(of(trial));
+  }
+
+  /** Orders single trials: complete ones, stopped ones, failed ones, each by their values. */
+  public Comparator<Trial> bestFirst() {
+    return Comparator.comparingInt((Trial trial) -> -trial.result().progress())
+        .thenComparingDouble(trial -> main.cost(of(trial)))
+        .thenComparingDouble(trial -> -trial.reward())
+        .thenComparingLong(Trial::step);
+  }
+
+  /** Ranks the architectures of trials that can be compared. */
+  public Ranking rank(List<Trial> trials) {
+    Ranking ranking = new Ranking(this);
+    trials.forEach(ranking::add);
+    return ranking;
+  }
+
+  /** Divides a history into groups of trials that can be compared, in the order of the history. */
+  public List<List<Trial>> groups(List<Trial> history) {
+    Function<Trial, Object> group =
+        trial -> span == Span.SEARCH ? span : List.of(trial.epoch(), trial.stage());
+    return List.copyOf(
+        history.stream().collect(groupingBy(group, LinkedHashMap::new, toList())).values());
+  }
+
+  /**
+   * Returns the trials among which the best one of a search is found. If not all can be compared,
+   * these are the final candidates, or else the trials of the latest epoch.
+   *
+   * @param epochs the number of finished epochs. More epochs outdate earlier candidates
+   */
+  public List<Trial> deciding(List<Trial> history, int epochs) {
+    if (span == Span.SEARCH || history.isEmpty()) {
+      return history;
+    }
+    int last = history.get(history.size() - 1).epoch();
+    List<Trial> latest = history.stream().filter(trial -> trial.epoch() == last).toList();
+    List<Trial> candidates =
+        latest.stream().filter(trial -> trial.stage() == Phase.DERIVATION).toList();
+    return candidates.isEmpty() || last < epochs ? latest : candidates;
+  }
+}

@@ -1,0 +1,120 @@
+package org.actornas.protocol.trial;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.Untried;
+import org.actornas.protocol.work.Report;
+
+/**
+ * Ranks architectures by their trials. Repeats count as the {@link Objectives.Span} says. An
+ * architecture that failed in one of its repeats ranks below those that did not. Of two equal
+ * results, the earlier one wins. Not thread-safe.
+ */
+public final class Ranking {
+  private final Objectives objectives;
+  private final Map<Architecture, List<Trial>> trials = new HashMap<>();
+  private final Map<Architecture, Entry> entries = new HashMap<>();
+  private final NavigableSet<Entry> bestFirst;
+
+  /**
+   * The result of an architecture.
+   *
+   * @param trial the first trial that counts, with the result of all that count
+   * @param evaluations the number of its trials
+   * @param counted how many of them count. The others failed or were stopped earlier
+   * @param unstable whether the step has both a complete and a failed repeat
+   */
+  public record Entry(Trial trial, int evaluations, int counted, boolean unstable) {
+    public Architecture architecture() {
+      return trial.architecture();
+    }
+
+    public Report report() {
+      return trial.result();
+    }
+
+    public long step() {
+      return trial.step();
+    }
+  }
+
+  public Ranking(Objectives objectives) {
+    this.objectives = objectives;
+    this.bestFirst =
+        new TreeSet<>(
+            Comparator.comparing(
+                    (Entry entry) ->
+                        entry.unstable()
+                            || !entry.report().isComplete()
+                            || !objectives.succeeded(entry.trial()))
+                .thenComparing(entry -> !objectives.succeeded(entry.trial()))
+                .thenComparing(Entry::trial, objectives.bestFirst())
+                .thenComparing(entry -> entry.architecture().text()));
+  }
+
+  /** Adds a trial, and returns the new result of its architecture. */
+  public Entry add(Trial trial) {
+    List<Trial> all = trials.computeIfAbsent(trial.architecture(), first -> new ArrayList<>());
+    all.add(trial);
+    Entry entry =
+        objectives.span() == Objectives.Span.SEARCH
+            ? mean(all)
+            : new Entry(Collections.min(all, objectives.bestFirst()), all.size(), 1, false);
+    Optional.ofNullable(entries.put(trial.architecture(), entry)).ifPresent(bestFirst::remove);
+    bestFirst.add(entry);
+    return entry;
+  }
+
+  private static Entry mean(List<Trial> all) {
+    Report mean = Report.mean(all.stream().map(Trial::result).toList());
+    List<Trial> counted =
+        all.stream().filter(one -> one.result().progress() == mean.progress()).toList();
+    Trial first = Collections.min(counted, Comparator.comparingLong(Trial::step));
+    boolean unstable =
+        mean.isComplete()
+            && all.stream().anyMatch(one -> one.step() == first.step() && one.result().hasFailed());
+    return new Entry(first.with(mean), all.size(), counted.size(), unstable);
+  }
+
+  /** All architectures, best first. Those without a value come last. */
+  public List<Entry> all() {
+    return List.copyOf(bestFirst);
+  }
+
+  /** The best architectures, best first. Those without a value are left out. */
+  public List<Entry> best(int most) {
+    return bestFirst.stream()
+        .takeWhile(entry -> objectives.succeeded(entry.trial()))
+        .limit(most)
+        .toList();
+  }
+
+  /** The best architecture; empty if none has a value. */
+  public Optional<Entry> best() {
+    return best(1).stream().findFirst();
+  }
+
+  /** The value of the best architecture; NaN until a trial is complete. */
+  public double bestValue() {
+    return best()
+        .filter(entry -> entry.report().isComplete())
+        .map(entry -> objectives.of(entry.trial()))
+        .orElse(Double.NaN);
+  }
+
+  /** Whether each architecture of the space has a trial. */
+  public boolean covers(SearchSpace space) {
+    Untried untried = new Untried(space);
+    entries.keySet().forEach(untried::remove);
+    return untried.isEmpty();
+  }
+}
