@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.folder.RunState;
-import org.actornas.deploy.folder.TrainedResult;
+import org.actornas.deploy.recurrent.TrainedResult;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;

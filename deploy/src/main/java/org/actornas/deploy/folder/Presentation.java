@@ -1,6 +1,9 @@
 package org.actornas.deploy.folder;
 
 import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 
@@ -23,6 +26,31 @@ public interface Presentation {
    * @throws IllegalArgumentException if it has only others
    */
   default Optional<String> write(String form, Architecture architecture) {
+    return Optional.empty();
+  }
+
+  /**
+   * A value of the objective that any useful result beats.
+   *
+   * @param name who reaches the value, such as {@code word frequencies}
+   */
+  record Yardstick(String name, double value) {}
+
+  default Optional<Yardstick> yardstick(CorpusFacts corpus) {
+    return Optional.empty();
+  }
+
+  /** The problem's own facts about a run, by name and in the order of display. */
+  default Map<String, String> facts(RunSnapshot run) {
+    return Map.of();
+  }
+
+  /**
+   * Reads the result of the best architecture's training from scratch, as a record for JSON.
+   *
+   * @return empty if it has not been trained
+   */
+  default Optional<Object> trained(Path run) throws IOException {
     return Optional.empty();
   }
 

@@ -24,6 +24,8 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.recurrent.TrainedResult;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,9 @@ public final class Run {
 
   private final String name;
   private final Path folder;
+  private final Plan.Reader plans;
+  private @Nullable Plan plan;
+  private FileTime planWritten = FileTime.fromMillis(0);
   private @Nullable SearchConfig config;
   private FileTime configWritten = FileTime.fromMillis(0);
 
@@ -45,14 +50,19 @@ public final class Run {
    */
   private SoftReference<GrowingLines<Trial>> history = new SoftReference<>(null);
 
-  Run(String name, Path folder) {
+  Run(String name, Path folder, Plan.Reader plans) {
     this.name = name;
     this.folder = folder;
+    this.plans = plans;
   }
 
-  /** Returns the run in a folder, named after that folder. */
+  /** The run in a folder, named after that folder. */
+  public Run(Path folder, Plan.Reader plans) {
+    this(String.valueOf(folder.getFileName()), folder, plans);
+  }
+
   public static Run in(Path folder) {
-    return new Run(String.valueOf(folder.getFileName()), folder);
+    return new Run(folder, org.actornas.deploy.config.Runs.PLANS);
   }
 
   /** Whether {@code nas train --architecture} made the folder, so that it has no search. */
@@ -157,6 +167,26 @@ public final class Run {
       throw new UnreadableRunException(
           folder, "its files are of different runs: " + e.getMessage(), e);
     }
+  }
+
+  /** Computes something from the files of a finished search. */
+  @FunctionalInterface
+  public interface FromFacts<T> {
+    T of(RunFacts facts) throws IOException, UnreadableRunException;
+  }
+
+  public <T> T finished(FromFacts<T> function) throws UnreadableRunException {
+    return finished((facts, config) -> function.of(facts));
+  }
+
+  /** What the run was asked to do. */
+  public synchronized Plan plan() throws IOException {
+    FileTime written = time(RunFile.CONFIG);
+    if (plan == null || !written.equals(planWritten)) {
+      plan = plans.read(RunFile.CONFIG.in(folder));
+      planWritten = written;
+    }
+    return plan;
   }
 
   /** The finished epochs. An incomplete last row is left out, with a warning. */
@@ -275,12 +305,19 @@ public final class Run {
   }
 
   /** All evaluated architectures. An incomplete last line is left out, with a warning. */
-  public synchronized List<Trial> history(SearchConfig config, Consumer<String> warnings)
+  public List<Trial> history(Consumer<String> warnings) throws IOException {
+    return history(plan().problem().space(), warnings);
+  }
+
+  public List<Trial> history(SearchConfig config, Consumer<String> warnings) throws IOException {
+    return history(config.space(), warnings);
+  }
+
+  private synchronized List<Trial> history(SearchSpace space, Consumer<String> warnings)
       throws IOException {
     Path file = RunFile.HISTORY.in(folder);
     GrowingLines<Trial> lines =
-        Optional.ofNullable(history.get())
-            .orElseGet(() -> HistoryFile.growing(file, config.space()));
+        Optional.ofNullable(history.get()).orElseGet(() -> HistoryFile.growing(file, space));
     history = new SoftReference<>(lines);
     List<Trial> evaluated = lines.read();
     if (lines.isTorn()) {

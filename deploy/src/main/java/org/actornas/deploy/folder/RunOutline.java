@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.recurrent.RecurrentProblem;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
@@ -22,7 +24,7 @@ import org.actornas.protocol.trial.Trial;
 public record RunOutline(
     RunState state,
     Asked plan,
-    boolean isByProgram,
+    Objectives objectives,
     List<EpochsFile.Epoch> epochs,
     double best,
     Optional<Duration> remaining,
@@ -46,7 +48,7 @@ public record RunOutline(
                 ? ""
                 : record.corpus().map(CorpusFacts::name).orElse(config.corpus().path()),
             record.epochsPlanned()),
-        record.isByProgram(),
+        record.objectives(),
         record.epochs(),
         best(record.isByProgram(), record.history(), record.epochs().size()),
         RemainingTime.of(record, now),
@@ -70,7 +72,9 @@ public record RunOutline(
             facts.seed(),
             isByProgram ? "" : facts.corpus().orElseThrow().name(),
             facts.epochs()),
-        isByProgram,
+        isByProgram
+            ? Objectives.REWARD
+            : new Objectives(RecurrentProblem.PERPLEXITY, Objectives.Span.STAGE),
         epochs,
         best(isByProgram, history, epochs.size()),
         Optional.empty(),
@@ -90,9 +94,13 @@ public record RunOutline(
         .orElse(Double.NaN);
   }
 
+  public boolean isByProgram() {
+    return objectives.span() == Objectives.Span.SEARCH;
+  }
+
   /** The mean reward or the mean perplexity of each epoch. */
   public List<Double> curve() {
-    Metric quality = isByProgram ? Metric.MEAN_REWARD : Metric.MEAN_PERPLEXITY;
+    Metric quality = isByProgram() ? Metric.MEAN_REWARD : Metric.MEAN_PERPLEXITY;
     return epochs.stream().map(epoch -> epoch.value(quality)).toList();
   }
 

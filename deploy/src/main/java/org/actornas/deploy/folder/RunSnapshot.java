@@ -2,7 +2,6 @@ package org.actornas.deploy.folder;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,25 +16,99 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What {@link Run} has read at one moment.
- *
- * @param corpus the facts about the corpus; empty until the search has read it
- * @param epochs the finished epochs
- * @param history all evaluated architectures
- * @param epochEnded when the last finished epoch ended; if none has finished, when the search
- *     started
- * @param changed when the search wrote its last result
- */
-public record RunSnapshot(
-    RunState state,
-    SearchConfig config,
-    Optional<CorpusFacts> corpus,
-    List<EpochsFile.Epoch> epochs,
-    List<Trial> history,
-    Instant epochEnded,
-    Instant changed) {
+/** What {@link Run} has read at one moment. Thread-safe. */
+public final class RunSnapshot {
+  private final RunState state;
+  private final SearchConfig config;
+  private final Plan plan;
+  private final Optional<CorpusFacts> corpus;
+  private final List<EpochsFile.Epoch> epochs;
+  private final List<Trial> history;
+  private final Instant epochEnded;
+  private final Instant changed;
+  private @Nullable Ranking ranking;
+
+  public RunSnapshot(
+      RunState state,
+      SearchConfig config,
+      Optional<CorpusFacts> corpus,
+      List<EpochsFile.Epoch> epochs,
+      List<Trial> history,
+      Instant epochEnded,
+      Instant changed) {
+    this.state = state;
+    this.config = config;
+    this.plan = config.plan();
+    this.corpus = corpus;
+    this.epochs = epochs;
+    this.history = history;
+    this.epochEnded = epochEnded;
+    this.changed = changed;
+  }
+
+  public RunState state() {
+    return state;
+  }
+
+  public SearchConfig config() {
+    return config;
+  }
+
+  public Plan plan() {
+    return plan;
+  }
+
+  public Problem problem() {
+    return plan.problem();
+  }
+
+  public Objectives objectives() {
+    return problem().objectives();
+  }
+
+  public Presentation presentation() {
+    return problem().presentation();
+  }
+
+  /** The facts about the corpus; empty if the problem has none, or until the search has read it. */
+  public Optional<CorpusFacts> corpus() {
+    return corpus;
+  }
+
+  /** The finished epochs. */
+  public List<EpochsFile.Epoch> epochs() {
+    return epochs;
+  }
+
+  /** All trials. */
+  public List<Trial> history() {
+    return history;
+  }
+
+  /** When the last finished epoch ended; if none has finished, when the search started. */
+  Instant epochEnded() {
+    return epochEnded;
+  }
+
+  /** When the search wrote its last result. */
+  public Instant changed() {
+    return changed;
+  }
+
+  /** Ranks the {@linkplain Objectives#deciding deciding} trials. Callers add nothing to it. */
+  public synchronized Ranking ranking() {
+    if (ranking == null) {
+      ranking = objectives().rank(objectives().deciding(history, epochs.size()));
+    }
+    return ranking;
+  }
+
+  public Optional<Presentation.Yardstick> yardstick() {
+    return corpus.flatMap(presentation()::yardstick);
+  }
+
   /**
    * Whether a program evaluates the architectures. Otherwise they are evaluated with shared
    * weights.
@@ -94,22 +167,9 @@ public record RunSnapshot(
             .count();
   }
 
-  /**
-   * Returns the best candidate. If there are no candidates yet, returns the best cell of the latest
-   * epoch. If a program evaluates the architectures, returns the first of the {@link Ranking}, with
-   * the mean of its repeats. Empty before the first evaluation, or if the program always failed.
-   */
+  /** The first of the {@link #ranking}; empty until a trial has a value. */
   public Optional<Trial> best() {
-    if (isByProgram()) {
-      return Trial.best(history, 1).stream().findFirst();
-    }
-    Comparator<Trial> order = Trial.BEST_FIRST;
-    Optional<Trial> candidate = candidates().min(order);
-    if (candidate.isPresent() || history.isEmpty()) {
-      return candidate;
-    }
-    int epoch = history.get(history.size() - 1).epoch();
-    return history.stream().filter(line -> line.epoch() == epoch).min(order);
+    return ranking().best().map(Ranking.Entry::trial);
   }
 
   /**
@@ -128,9 +188,7 @@ public record RunSnapshot(
         var unused = ranking.add(line);
       }
       Map<Metric, Double> values = new HashMap<>(epoch.values());
-      values.put(
-          Metric.BEST_REWARD,
-          ranking.best().map(best -> best.report().reward()).orElse(Double.NaN));
+      values.put(Metric.BEST_REWARD, ranking.bestValue());
       ranked.add(new EpochsFile.Epoch(epoch.epoch(), values, epoch.seconds()));
     }
     return ranked;

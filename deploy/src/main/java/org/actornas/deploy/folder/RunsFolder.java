@@ -22,10 +22,16 @@ public final class RunsFolder {
   private static final Set<String> NO_NAMES = Set.of("", ".", "..");
 
   private final Path folder;
+  private final Plan.Reader plans;
   private final ConcurrentMap<Path, Run> known = new ConcurrentHashMap<>();
 
   public RunsFolder(Path folder) {
+    this(folder, org.actornas.deploy.config.Runs.PLANS);
+  }
+
+  public RunsFolder(Path folder, Plan.Reader plans) {
     this.folder = folder;
+    this.plans = plans;
   }
 
   /** Returns the runs, least recently updated first. Empty if the folder does not exist. */
@@ -68,7 +74,7 @@ public final class RunsFolder {
 
   private Optional<Run> runIn(Path path) {
     return Files.isRegularFile(RunFile.HISTORY.in(path), NOFOLLOW_LINKS)
-        ? Optional.of(known.computeIfAbsent(path, run -> new Run(name(run), run)))
+        ? Optional.of(known.computeIfAbsent(path, run -> new Run(name(run), run, plans)))
         : Optional.empty();
   }
 

@@ -1,6 +1,8 @@
 package org.actornas.deploy.recurrent;
 
 import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellImage;
@@ -10,12 +12,33 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.ArchitectureForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 
-/**
- * Shows architectures as recurrent cells.
- *
- * @param program the program that evaluates them; empty with shared weights
- */
-public record CellPresentation(Cells cells, Optional<String> program) implements Presentation {
+/** Shows architectures as recurrent cells. */
+public class CellPresentation implements Presentation {
+  private final Cells cells;
+  private final Optional<String> program;
+
+  /**
+   * @param program the program that evaluates the cells; empty with shared weights
+   */
+  public CellPresentation(Cells cells, Optional<String> program) {
+    this.cells = cells;
+    this.program = program;
+  }
+
+  public Cells cells() {
+    return cells;
+  }
+
+  @Override
+  public Optional<String> program() {
+    return program;
+  }
+
+  @Override
+  public Optional<Object> trained(Path run) throws IOException {
+    return TrainedResult.read(run).map(result -> result);
+  }
+
   @Override
   public String noun() {
     return "cell";

@@ -1,6 +1,5 @@
 package org.actornas.deploy.recurrent;
 
-import java.util.Optional;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.deploy.folder.Presentation;
 import org.actornas.deploy.folder.Problem;
@@ -31,6 +30,6 @@ public record RecurrentProblem(LanguageModelSettings model, SearchSettings sched
 
   @Override
   public Presentation presentation() {
-    return new CellPresentation(model.cells(), Optional.empty());
+    return new LanguageModelPresentation(model);
   }
 }

@@ -26,6 +26,8 @@ import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.folder.ShownPhase;
+import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;

@@ -1,6 +1,7 @@
 package org.actornas.deploy.run;
 
 import java.time.Duration;
+import org.actornas.deploy.folder.ShownPhase;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
 import org.jspecify.annotations.Nullable;

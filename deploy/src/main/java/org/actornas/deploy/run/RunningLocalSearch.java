@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.tensorflow.Device;

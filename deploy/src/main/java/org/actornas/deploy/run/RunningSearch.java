@@ -1,5 +1,7 @@
 package org.actornas.deploy.run;
 
+import org.actornas.deploy.folder.Summary;
+
 public interface RunningSearch {
   /**
    * Waits until the search has ended, all files are written and all resources are released.

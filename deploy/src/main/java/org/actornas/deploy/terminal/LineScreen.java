@@ -3,8 +3,8 @@ package org.actornas.deploy.terminal;
 import java.io.PrintStream;
 import java.util.List;
 import org.actornas.controller.search.Metric;
+import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.run.Progress;
-import org.actornas.deploy.run.Summary;
 import org.actornas.deploy.text.Style;
 
 /**

@@ -1,4 +1,4 @@
-package org.actornas.deploy.run;
+package org.actornas.deploy.folder;
 
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package org.actornas.deploy.folder;
+package org.actornas.deploy.recurrent;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
@@ -38,7 +38,7 @@ public final class TrainedResult {
   }
 
   /** Reads the part of the result that the report and the page show. */
-  static Optional<TrainedBest> read(Path directory) throws IOException {
+  public static Optional<TrainedBest> read(Path directory) throws IOException {
     return whole(directory)
         .map(
             result ->
