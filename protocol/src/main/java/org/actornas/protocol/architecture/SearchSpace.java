@@ -2,10 +2,12 @@ package org.actornas.protocol.architecture;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,11 +48,12 @@ public record SearchSpace(List<Decision> decisions) {
    * Requires that an earlier decision is active and has one of the given choices.
    *
    * @param step the position of the earlier decision, from 0
-   * @param values the indices of the choices that satisfy the condition
+   * @param values the indices of the choices that satisfy the condition, in ascending order
    */
   public record Condition(int step, Set<Integer> values) {
     public Condition {
-      values = Set.copyOf(values);
+      // the order of Set.copyOf differs between processes, and would show in JSON
+      values = Collections.unmodifiableSortedSet(new TreeSet<>(values));
     }
   }
 
@@ -108,7 +111,6 @@ public record SearchSpace(List<Decision> decisions) {
         .map(
             condition ->
                 condition.values().stream()
-                    .sorted()
                     .map(value -> choice(condition.step(), value))
                     .collect(Collectors.joining(" or ", name(condition.step()) + " = ", "")))
         .collect(Collectors.joining(", "));

@@ -51,6 +51,12 @@ class SearchSpaceTest {
   }
 
   @Test
+  void the_values_of_a_condition_have_the_same_order_in_every_process() {
+    assertThat(new Condition(0, Set.of(40, 3, 17, 0, 99, 8)).values())
+        .containsExactly(0, 3, 8, 17, 40, 99);
+  }
+
+  @Test
   void drawn_architectures_are_of_the_space_and_all_of_them_occur() {
     Random random = new Random(1);
     Set<Architecture> drawn =
