@@ -11,7 +11,6 @@ import org.actornas.deploy.folder.ShownPhase;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
-import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.LocalSearch;
 import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.run.ProgressListener;
@@ -69,7 +68,7 @@ final class ActorsProcess {
                   new SearchRequest(
                       new RunDirectory("benchmark", folder.path()),
                       config,
-                      ConfiguredCorpus.loadForSearch(config),
+                      config.problem().load(),
                       System.nanoTime(),
                       ConfigFactory.empty(),
                       new Unwatched()))

@@ -5,10 +5,10 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.run.ProblemKinds;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.worker.corpus.GlossCorpus;
@@ -51,7 +51,11 @@ final class ProductSettings {
   /** Creates the parts of a search on the bundled corpus. */
   static SearchParts parts(SearchConfig config) throws IOException {
     return new SearchParts(
-        config, Path.of(""), Optional.of(GlossCorpus.load(config.corpus().maxVocabulary())));
+        config,
+        Path.of(""),
+        new ProblemKinds.Shared()
+            .problem(config)
+            .on(GlossCorpus.load(config.corpus().maxVocabulary())));
   }
 
   /** The shared weights at the start of a search. */

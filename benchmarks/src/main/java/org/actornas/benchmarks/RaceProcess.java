@@ -12,13 +12,17 @@ import java.util.function.ToDoubleFunction;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.recurrent.CorpusWorkload;
+import org.actornas.deploy.recurrent.RecurrentProblem;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.cell.MinibatchScore;
+import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Minibatch;
 import org.actornas.worker.corpus.Split;
 import org.actornas.worker.engine.Race;
+import org.actornas.worker.model.ModelSettings;
 import org.actornas.worker.model.SharedModel;
 
 /**
@@ -32,6 +36,7 @@ final class RaceProcess {
   private static final int REPLAYS = 100;
 
   private final SearchParts parts;
+  private final ModelSettings shared;
   private final List<Minibatch> text;
   private final int[] tokens; // indexed by minibatch
 
@@ -40,12 +45,12 @@ final class RaceProcess {
 
   private RaceProcess(SearchParts parts) {
     this.parts = parts;
+    Corpus corpus = ((CorpusWorkload) parts.workload()).text();
+    this.shared = ((RecurrentProblem) parts.problem()).sharedModel(corpus);
     this.text =
-        parts
-            .corpus()
-            .orElseThrow()
+        corpus
             .streams(Split.VALID, parts.config().evaluation().splitStreams())
-            .pass(parts.model().steps());
+            .pass(shared.steps());
     this.tokens = text.stream().mapToInt(minibatch -> minibatch.targets().length).toArray();
   }
 
@@ -94,7 +99,7 @@ final class RaceProcess {
     SequentialSearch.Result search = new SequentialSearch(parts).run();
     try (SearchStrategy strategy = parts.strategy(Optional.of(search.policy()));
         SharedModel model =
-            new SharedModel(parts.model(), parts.config().session(Device.CPU), parts.random())) {
+            new SharedModel(shared, parts.config().session(Device.CPU), parts.random())) {
       search.weights().forEach(model::write);
       List<double[]> recorded = new ArrayList<>();
       for (SampledArchitecture sample : strategy.propose(Integer.MAX_VALUE, RECORDED_CELLS)) {

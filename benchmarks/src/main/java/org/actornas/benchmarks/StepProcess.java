@@ -123,7 +123,7 @@ final class StepProcess implements AutoCloseable {
    */
   private StepProcess(Size size, int threads) {
     SearchConfig config = size.config(threads);
-    WeightsShape shape = config.shape(size.vocabulary());
+    WeightsShape shape = config.model().shape(size.vocabulary());
     CounterRandom random = new CounterRandom(config.run().seed());
     this.size = size;
     this.session = config.session(Device.CPU);

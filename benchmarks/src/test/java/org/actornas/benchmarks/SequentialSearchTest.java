@@ -6,12 +6,13 @@ import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.run.ProblemKinds;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.random.CounterRandom;
@@ -151,7 +152,9 @@ class SequentialSearchTest {
                 "evaluation.split-streams=6"),
             Stream.of(assignments))
         .forEach(sources::assignment);
-    return new SearchParts(sources.resolve().on(1).settings(), Path.of(""), Optional.of(corpus()));
+    SearchConfig config = sources.resolve().on(1).settings();
+    return new SearchParts(
+        config, Path.of(""), new ProblemKinds.Shared().problem(config).on(corpus()));
   }
 
   private static Corpus corpus() {

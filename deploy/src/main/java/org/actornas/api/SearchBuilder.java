@@ -15,11 +15,12 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.LocalSearch;
+import org.actornas.deploy.run.ProgramWorkload;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.RunningSearch;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchParts.JavaParts;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.WarmStart;
@@ -143,14 +144,13 @@ public final class SearchBuilder {
           new SearchRequest(
               run,
               config.settings(),
-              Optional.empty(),
+              new ProgramWorkload(
+                  config.settings(),
+                  seat -> new EvaluatorCalls(evaluator, limits, seat.progress()::incrementAndGet)),
               started,
               AKKA,
               events,
-              Optional.of(
-                  new JavaParts(
-                      progress -> new EvaluatorCalls(evaluator, limits, progress),
-                      own.map(strategy -> new StrategyCalls(strategy, space)))));
+              Optional.of(new JavaParts(own.map(strategy -> new StrategyCalls(strategy, space)))));
       if (isNew) {
         WarmStart.require(config.settings());
       }

@@ -1,6 +1,5 @@
 package org.actornas.deploy.command;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,9 +9,10 @@ import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.RunFacts;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
+import org.actornas.deploy.recurrent.ConfiguredCorpus;
 import org.actornas.deploy.run.RunDirectory;
-import org.actornas.deploy.run.SearchFailedException;
-import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.CorpusException;
 import org.actornas.worker.corpus.CorpusFolder;
@@ -41,8 +41,7 @@ final class CorpusChecks {
    * @throws CommandException with {@link ExitCode#CORPUS} if a file cannot be read
    */
   static void requireFiles(ResolvedConfig config) throws CommandException {
-    if (config.settings().corpus().isGlosses()
-        || !config.settings().evaluation().kind().hasCorpus()) {
+    if (config.settings().text().map(ConfiguredCorpus::isGlosses).orElse(true)) {
       return;
     }
     try {
@@ -58,15 +57,6 @@ final class CorpusChecks {
               .formatted(preset.group(1)),
           e);
     }
-  }
-
-  /** Prints the warnings that a search would log about its corpus. */
-  static void warn(Corpus corpus, PrintWriter err) {
-    corpus
-        .doubt()
-        .or(() -> corpus.unknownWords().warning())
-        .ifPresent(warning -> err.println("warning: " + warning));
-    err.flush();
   }
 
   /**

@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.actornas.deploy.config.InvalidConfigException;
-import org.actornas.deploy.run.ConfiguredCorpus;
-import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.text.FailureText;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.CorpusFolder;
@@ -39,8 +38,7 @@ final class CorpusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
-    Corpus corpus =
-        ConfiguredCorpus.load(CorpusChecks.resolve(config.sources()).settings().corpus());
+    Corpus corpus = CorpusChecks.resolve(config.sources()).settings().corpus().load();
     try {
       CorpusFolder.write(out, corpus);
     } catch (FileAlreadyExistsException e) {
@@ -50,7 +48,8 @@ final class CorpusCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.CONFIGURATION, "the text can't be written: " + FailureText.of(e), e);
     }
-    CorpusChecks.warn(corpus, spec.commandLine().getErr());
+    corpus.warning().ifPresent(text -> spec.commandLine().getErr().println("warning: " + text));
+    spec.commandLine().getErr().flush();
     PrintWriter console = spec.commandLine().getOut();
     for (Split split : Split.values()) {
       console.printf(

@@ -30,12 +30,7 @@ final class DoctorCommand implements Callable<Integer> {
     List<Check> checks = new ArrayList<>(Machine.checks(resolved));
     show(checks);
     // checked last, because TensorFlow takes seconds to load (a minute on first use)
-    List<Check> tensorFlow =
-        Machine.tensorFlow(
-            resolved.settings().evaluation().kind().hasCorpus()
-                ? resolved.settings().workers().devices()
-                // skip the device check: the user's program may use GPUs that TensorFlow cannot
-                : List.of());
+    List<Check> tensorFlow = Machine.tensorFlow(resolved.settings().tensorFlowDevices());
     show(tensorFlow);
     checks.addAll(tensorFlow);
     if (json) {

@@ -3,9 +3,9 @@ package org.actornas.deploy.command;
 import org.actornas.deploy.client.ClusterException;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.evidence.IncomparableRunsException;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.run.OutOfMemoryEnd;
-import org.actornas.deploy.run.SearchFailedException;
 
 /** The exit codes of the process. Scripts rely on them. */
 public enum ExitCode {

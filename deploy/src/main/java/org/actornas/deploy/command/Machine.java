@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.ConfiguredCorpus;
-import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.text.FailureText;
 import org.actornas.protocol.status.UnknownWords;
@@ -43,10 +43,9 @@ final class Machine {
     checks.add(Check.ok("java", Runtime.version() + ", " + System.getProperty("java.vm.name")));
     checks.add(heap(runtime.maxMemory()));
     checks.add(cores(runtime.availableProcessors(), settings.workers().count()));
-    if (settings.evaluation().isByProgram()) {
-      checks.add(program(settings));
-    }
-    if (!settings.evaluation().kind().hasCorpus()) {
+    Optional<String> program = settings.problem().presentation().program();
+    program.ifPresent(name -> checks.add(program(settings, name)));
+    if (settings.text().isEmpty()) {
       checks.add(disk("run folder", settings.run().directory(), GIB));
       return checks;
     }
@@ -55,12 +54,12 @@ final class Machine {
     long tokens = 0;
     try {
       CorpusChecks.requireFiles(config);
-      Corpus corpus = ConfiguredCorpus.load(settings.corpus());
+      Corpus corpus = settings.corpus().load();
       words = corpus.vocabulary().size();
       for (Split split : Split.values()) {
         tokens += corpus.tokens(split).length;
       }
-      ConfiguredCorpus.requireFit(settings, corpus);
+      var unused = settings.problem().load();
       String detail = "%s, %,d tokens, %,d words".formatted(corpus.name(), tokens, words);
       checks.add(
           corpus
@@ -71,7 +70,7 @@ final class Machine {
     } catch (CommandException | SearchFailedException e) {
       checks.add(Check.bad("corpus", String.valueOf(e.getMessage())));
     }
-    if (!settings.evaluation().isByProgram()) {
+    if (program.isEmpty()) {
       checks.add(
           memory(
               system.getTotalMemorySize(),
@@ -82,10 +81,10 @@ final class Machine {
     return checks;
   }
 
-  private static Check program(SearchConfig settings) {
+  private static Check program(SearchConfig settings, String name) {
     try {
       SearchProgram.require(settings);
-      return Check.ok("program", settings.evaluation().programText());
+      return Check.ok("program", name);
     } catch (SearchFailedException e) {
       return Check.bad("program", String.valueOf(e.getMessage()));
     }

@@ -38,7 +38,7 @@ final class MemoryEstimate {
   static long bytes(SearchConfig settings, int words, long tokens) {
     LanguageModelSettings model = settings.model();
     long weights =
-        settings.shape(words).blocks().values().stream().mapToLong(BlockSize::size).sum();
+        settings.model().shape(words).blocks().values().stream().mapToLong(BlockSize::size).sum();
     double positions = (double) model.batch() * model.bpttSteps();
     double step =
         positions

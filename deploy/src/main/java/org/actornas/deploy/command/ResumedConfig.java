@@ -10,9 +10,8 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.config.SearchConfig.EvaluationKind;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.run.RunDirectory;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.StartFolder;
 
 /**
@@ -46,7 +45,7 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
     List<String> notes = new ArrayList<>();
     StartFolder start = new StartFolder(settings);
     boolean isMoved = false;
-    if (settings.evaluation().kind() == EvaluationKind.COMMAND) {
+    if (settings.hasCommand()) {
       Path folder = start.given(wanted).orElseGet(() -> start.ofResumed(run));
       start.requireScript(
           folder,
@@ -61,7 +60,7 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
       }
     }
     List<String> paths = new ArrayList<>();
-    if (settings.evaluation().kind().hasCorpus()
+    if (settings.text().isPresent()
         && !settings.corpus().isGlosses()
         && settings.corpus().path().equals(stored.corpus().path())) {
       paths.add("corpus.path");

@@ -5,14 +5,15 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.Summary;
+import org.actornas.deploy.folder.Workload;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.deploy.run.FolderLock;
@@ -21,7 +22,6 @@ import org.actornas.deploy.run.Preloading;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.RunningSearch;
 import org.actornas.deploy.run.SearchCore;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.SearchRunner;
 import org.actornas.deploy.run.SettingNote;
@@ -34,7 +34,6 @@ import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.Terminal;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.text.Style;
-import org.actornas.worker.corpus.Corpus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,9 +110,9 @@ final class RunCommand implements Callable<Integer> {
     written.notes().forEach(err::println);
     ResolvedConfig resolved = CorpusChecks.here(written);
     long started = System.nanoTime();
-    Optional<Corpus> corpus = SearchChecks.ofNew(resolved.settings(), devices(libraries));
+    Workload workload = SearchChecks.ofNew(resolved.settings(), devices(libraries));
     List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
-    Prepared prepared = new Prepared(resolved, false, corpus, started, notes);
+    Prepared prepared = new Prepared(resolved, false, workload, started, notes);
     RunDirectory run = RunDirectory.create(resolved, resolved.settings().run().strategy().label());
     try (FolderLock lock = FolderLock.take(run.path())) {
       return run(run, prepared);
@@ -139,9 +138,9 @@ final class RunCommand implements Callable<Integer> {
       stored.notes().forEach(err::println);
       run.requireUnfinished(resolved.settings().search().epochs());
       long started = System.nanoTime();
-      Optional<Corpus> corpus = SearchChecks.ofResumed(resolved.settings(), devices(libraries));
+      Workload workload = SearchChecks.ofResumed(resolved.settings(), devices(libraries));
       List<SettingNote> notes = inStudy ? List.of() : SettingNotes.ofDevices(resolved);
-      return run(run, new Prepared(resolved, stored.isChanged(), corpus, started, notes));
+      return run(run, new Prepared(resolved, stored.isChanged(), workload, started, notes));
     }
   }
 
@@ -155,7 +154,7 @@ final class RunCommand implements Callable<Integer> {
   private record Prepared(
       ResolvedConfig config,
       boolean isChanged,
-      Optional<Corpus> corpus,
+      Workload workload,
       long started,
       List<SettingNote> notes) {}
 
@@ -201,7 +200,7 @@ final class RunCommand implements Callable<Integer> {
         new SearchRequest(
             run,
             resolved.settings(),
-            prepared.corpus(),
+            prepared.workload(),
             prepared.started(),
             resolved.akka(),
             screen);

@@ -1,13 +1,11 @@
 package org.actornas.deploy.command;
 
-import java.util.Optional;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.ConfiguredCorpus;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.Workload;
 import org.actornas.deploy.run.RunDirectory;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.WarmStart;
-import org.actornas.worker.corpus.Corpus;
 
 /**
  * Checks everything that could prevent a search from starting, and writes nothing. {@code nas run}
@@ -21,21 +19,20 @@ final class SearchChecks {
     void require(SearchConfig settings) throws SearchFailedException;
   }
 
-  /** Checks a search that continues in its folder. Returns its corpus, if it has one. */
-  static Optional<Corpus> ofResumed(SearchConfig settings, DeviceCheck devices)
+  /** Checks a search that continues in its folder. Returns its loaded problem. */
+  static Workload ofResumed(SearchConfig settings, DeviceCheck devices)
       throws SearchFailedException {
     SearchProgram.require(settings);
-    Optional<Corpus> corpus = ConfiguredCorpus.loadForSearch(settings);
+    Workload workload = settings.problem().load();
     devices.require(settings);
-    return corpus;
+    return workload;
   }
 
-  /** Checks a search that has no folder yet. Returns its corpus, if it has one. */
-  static Optional<Corpus> ofNew(SearchConfig settings, DeviceCheck devices)
-      throws SearchFailedException {
-    Optional<Corpus> corpus = ofResumed(settings, devices);
+  /** Checks a search that has no folder yet. Returns its loaded problem. */
+  static Workload ofNew(SearchConfig settings, DeviceCheck devices) throws SearchFailedException {
+    Workload workload = ofResumed(settings, devices);
     WarmStart.require(settings);
     RunDirectory.requireCreatable(settings.run());
-    return corpus;
+    return workload;
   }
 }

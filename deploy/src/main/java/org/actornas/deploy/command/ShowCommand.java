@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
+import org.actornas.deploy.config.ProblemKind;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunOutline;
 import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.run.RunDirectory;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.Sparkline;
 import org.actornas.deploy.terminal.TerminalProbe;
@@ -169,7 +169,7 @@ final class ShowCommand implements Callable<Integer> {
 
   /** Returns the evaluation program's output folder. Java evaluators have none. */
   private static String output(RunSnapshot record, long step) {
-    return record.config().evaluation().kind() == EvaluationKind.JAVA
+    return record.config().evaluation().kind().reads(ProblemKind.Keys.JAVA)
         ? "-"
         : RunFile.EVALUATIONS + "/" + step;
   }

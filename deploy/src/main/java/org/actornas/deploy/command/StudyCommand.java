@@ -24,12 +24,14 @@ import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.evidence.EvidenceReader;
 import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.UnreadableRunException;
-import org.actornas.deploy.run.ConfiguredCorpus;
+import org.actornas.deploy.folder.Workload;
+import org.actornas.deploy.recurrent.ConfiguredCorpus;
+import org.actornas.deploy.recurrent.CorpusWorkload;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.RunDirectory;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.SearchRunner;
 import org.actornas.deploy.run.SettingNotes;
@@ -86,10 +88,15 @@ final class StudyCommand implements Callable<Integer> {
         searches.plan(
             List.of(StrategyName.RANDOM, StrategyName.ENAS, StrategyName.ENAS_MEMORY),
             resolved.settings().run().seed());
-    Optional<Corpus> corpus = ConfiguredCorpus.loadForSearch(resolved.settings());
+    Workload workload = resolved.settings().problem().load();
+    Optional<Corpus> corpus =
+        workload instanceof CorpusWorkload cells ? Optional.of(cells.text()) : Optional.empty();
     if (corpus.isPresent() && (!noTraining || resolved.settings().study().retrainedCells() > 0)) {
-      ConfiguredCorpus.requireForTraining(resolved.settings(), corpus.get());
+      ConfiguredCorpus.requireForTraining(
+          resolved.settings().scratch(), resolved.settings().model().cells(), corpus.get());
     }
+    // A scratch search has trained its best cell already.
+    noTraining |= corpus.isEmpty() || workload.supernet().isEmpty();
     SearchProgram.require(resolved.settings());
     FoundDevices.require(resolved.settings());
     Path study = open(resolved);
@@ -147,8 +154,7 @@ final class StudyCommand implements Callable<Integer> {
     if (complete.isEmpty()) {
       return stopped(end, study, "its searches");
     }
-    int trained =
-        settings.evaluation().isByProgram() || noTraining ? 0 : trainBest(complete, study);
+    int trained = noTraining ? 0 : trainBest(complete, study);
     if (trained != ExitCode.OK.code()) {
       return stopped(trained, study, "the training of the best cell");
     }

@@ -9,7 +9,7 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.run.SettingNotes;
 import org.actornas.deploy.run.StartFolder;
 import org.actornas.deploy.study.StudyRun;

@@ -19,13 +19,14 @@ import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.logging.LogOrigin;
 import org.actornas.deploy.logging.RunLogging;
-import org.actornas.deploy.run.ConfiguredCorpus;
+import org.actornas.deploy.recurrent.ConfiguredCorpus;
+import org.actornas.deploy.recurrent.RecurrentProblem;
 import org.actornas.deploy.run.FolderLock;
 import org.actornas.deploy.run.FoundDevices;
 import org.actornas.deploy.run.RunDirectory;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TrainingJson;
@@ -204,8 +205,8 @@ final class TrainCommand implements Callable<Integer> {
     if (best && run != null && !Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
-    Corpus corpus = ConfiguredCorpus.load(settings.corpus());
-    ConfiguredCorpus.requireForTraining(settings, corpus);
+    Corpus corpus = settings.corpus().load();
+    ConfiguredCorpus.requireForTraining(settings.scratch(), settings.model().cells(), corpus);
     if (best && run != null) {
       CorpusChecks.requireSame(run, corpus);
     }
@@ -237,7 +238,7 @@ final class TrainCommand implements Callable<Integer> {
     } catch (InvalidConfigException e) {
       return; // the options repair or replace the stored configuration
     }
-    if (!stored.evaluation().isByProgram() && stored.model().hidden() != trained) {
+    if (stored.problem() instanceof RecurrentProblem && stored.model().hidden() != trained) {
       err.printf(
           Locale.ROOT,
           "note: the search used model.hidden-size = %d, but the training uses"

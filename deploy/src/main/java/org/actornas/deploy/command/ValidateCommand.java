@@ -5,8 +5,8 @@ import java.util.concurrent.Callable;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.run.FoundDevices;
-import org.actornas.deploy.run.SearchFailedException;
 import org.actornas.deploy.run.SettingNotes;
 import org.actornas.deploy.run.StartFolder;
 import org.actornas.tensorflow.Device;
@@ -39,7 +39,9 @@ final class ValidateCommand implements Callable<Integer> {
     SettingNotes.of(StartFolder.record(config.sources()).resolve())
         .forEach(note -> err.println(note.text()));
     SearchChecks.ofNew(CorpusChecks.here(resolved).settings(), ValidateCommand::requireDevices)
-        .ifPresent(corpus -> CorpusChecks.warn(corpus, err));
+        .warning()
+        .ifPresent(warning -> err.println("warning: " + warning));
+    err.flush();
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       out.println(resolved.json());
@@ -53,8 +55,7 @@ final class ValidateCommand implements Callable<Integer> {
 
   /** Every machine has a CPU, so only other devices are worth the seconds to load TensorFlow. */
   private static void requireDevices(SearchConfig settings) throws SearchFailedException {
-    if (settings.evaluation().kind().hasCorpus()
-        && !settings.workers().devices().stream().allMatch(Device.CPU::equals)) {
+    if (!settings.tensorFlowDevices().stream().allMatch(Device.CPU::equals)) {
       FoundDevices.require(settings);
     }
   }

@@ -95,8 +95,11 @@ record Key<T>(
 
   /** A key whose value is the {@linkplain Labelled label} of an enum's constant. */
   static <E extends Enum<E>> Key<E> choice(String path, Class<E> type) {
-    List<E> constants = List.of(type.getEnumConstants());
-    List<String> labels = constants.stream().map(Labelled::labelOf).toList();
+    return choice(path, List.of(type.getEnumConstants()), Labelled::labelOf);
+  }
+
+  static <T> Key<T> choice(String path, List<T> constants, Function<T, String> label) {
+    List<String> labels = constants.stream().map(label).toList();
     return new Key<>(
         path,
         "one of " + String.join(", ", labels),

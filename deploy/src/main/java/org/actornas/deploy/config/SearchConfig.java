@@ -12,19 +12,15 @@ import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.deploy.config.ProblemKind.Keys;
 import org.actornas.deploy.folder.Plan;
 import org.actornas.deploy.folder.Problem;
+import org.actornas.deploy.recurrent.ConfiguredCorpus;
 import org.actornas.deploy.recurrent.LanguageModelSettings;
-import org.actornas.deploy.recurrent.RecurrentProblem;
-import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.ArchitectureJson;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.cell.Regularization;
-import org.actornas.worker.cell.WeightsShape;
-import org.actornas.worker.corpus.Reading;
 import org.actornas.worker.program.ProgramSettings;
 import org.actornas.worker.scratch.ScratchSettings;
 import org.slf4j.event.Level;
@@ -32,12 +28,13 @@ import org.slf4j.event.Level;
 /**
  * All settings of a run. reference.conf describes them, and {@link SearchKeys} validates them.
  *
+ * @param writtenSpace the decisions, or else those of a cell. A problem may have its own
  * @param values the value of each key as text, except for the keys of {@code nas.cluster}
  */
 public record SearchConfig(
     Run run,
-    Corpus corpus,
-    SearchSpace space,
+    ConfiguredCorpus corpus,
+    SearchSpace writtenSpace,
     LanguageModelSettings model,
     Regularization regularization,
     SearchSettings search,
@@ -76,15 +73,6 @@ public record SearchConfig(
   private static final List<String> RETRAINING =
       List.of("nas.from-scratch", "nas.study.retrain-epochs");
 
-  /** The keys that determine the rewards from the user's program. */
-  private static final List<String> PROGRAM_REWARD =
-      List.of("nas.evaluation.kind", "nas.evaluation.command");
-
-  /** The keys that determine the rewards of cells that are trained from scratch. */
-  private static final List<String> SCRATCH_REWARD =
-      List.of(
-          "nas.evaluation.kind", "nas.corpus.vocabulary", "nas.search-space", "nas.from-scratch");
-
   /** The key that says when a search ends. A resumed search may change its value. */
   private static final String SEARCH_LIMIT = "nas.search.epochs";
 
@@ -109,9 +97,31 @@ public record SearchConfig(
 
   /** What the search looks for. */
   public Problem problem() {
-    return evaluation.isByProgram()
-        ? new ProgramProblem(this)
-        : new RecurrentProblem(model, search);
+    return evaluation.kind().problem(this);
+  }
+
+  public SearchSpace space() {
+    return problem().space();
+  }
+
+  /** The corpus; empty if the search reads none. */
+  public Optional<ConfiguredCorpus> text() {
+    return evaluation.kind().reads(Keys.CORPUS) ? Optional.of(corpus) : Optional.empty();
+  }
+
+  /** The devices that TensorFlow must find. A user's program may use GPUs that it cannot. */
+  public List<Device> tensorFlowDevices() {
+    return text().isPresent() ? workers.devices() : List.of();
+  }
+
+  /** Whether the user's own program evaluates the architectures. */
+  public boolean hasCommand() {
+    return !evaluation.program().command().isEmpty();
+  }
+
+  /** Whether the program that evaluates the cells is {@code nas train}. */
+  public boolean trainsFromScratch() {
+    return text().isPresent() && evaluation.kind().reads(Keys.PROGRAM);
   }
 
   public Plan plan() {
@@ -120,14 +130,7 @@ public record SearchConfig(
 
   /** Whether the architectures are recurrent cells. */
   public boolean searchesCells() {
-    return space.equals(RecurrentCell.space(model.cells().nodes()));
-  }
-
-  /** The content of {@code architecture.json}: a cell, or the choices keyed by decision name. */
-  public String json(Architecture architecture) {
-    return searchesCells()
-        ? new ArchitectureJson(model.cell(architecture), model.cells().nodeForm()).text().strip()
-        : space.json(architecture);
+    return writtenSpace.equals(model.cells().space());
   }
 
   /**
@@ -151,54 +154,17 @@ public record SearchConfig(
   }
 
   /**
-   * The corpus of a search.
-   *
-   * @param path {@link #GLOSSES}, a folder or a file
-   */
-  public record Corpus(String path, Reading reading) {
-    /** The special path that selects the bundled corpus. */
-    public static final String GLOSSES = "glosses";
-
-    public boolean isGlosses() {
-      return path.equals(GLOSSES);
-    }
-
-    /** The largest size of the vocabulary; 0 for all words. */
-    public int maxVocabulary() {
-      return reading.maxVocabulary();
-    }
-  }
-
-  /** How architectures are evaluated. */
-  public enum EvaluationKind {
-    /** Cells are evaluated in a language model with shared weights. */
-    SHARED,
-    /** Each cell is trained from scratch in a language model. */
-    SCRATCH,
-    /** A worker runs the user's program. */
-    COMMAND,
-    /** The Java program that starts the search supplies the evaluator. */
-    JAVA;
-
-    /** Whether the architectures are cells that learn from the corpus. */
-    public boolean hasCorpus() {
-      return this == SHARED || this == SCRATCH;
-    }
-  }
-
-  /**
    * How architectures are evaluated.
    *
    * @param batch the number of parallel streams in the minibatch from which a reward is computed
    * @param splitStreams the number of parallel streams used to score a whole split
-   * @param program how the user's program runs. The command is empty unless the kind is {@link
-   *     EvaluationKind#COMMAND}
+   * @param program how the user's program runs. The command is empty unless the kind reads it
    * @param compareFromStep the step at which early stopping first compares an architecture with the
    *     others. A value of 0 disables early stopping
    * @param repeats how often a program evaluates each architecture; 0 for whenever it is proposed
    */
   public record Evaluation(
-      EvaluationKind kind,
+      ProblemKind kind,
       int batch,
       int splitStreams,
       ProgramSettings program,
@@ -206,12 +172,7 @@ public record SearchConfig(
       int repeats) {
     /** Whether a program evaluates the architectures. */
     public boolean isByProgram() {
-      return kind != EvaluationKind.SHARED;
-    }
-
-    /** Names the program that evaluates the architectures. */
-    public String programText() {
-      return kind == EvaluationKind.SCRATCH ? "nas train" : String.join(" ", program.command());
+      return kind.reads(Keys.PROGRAM);
     }
   }
 
@@ -271,8 +232,8 @@ public record SearchConfig(
     String text = node.cluster().storage().corpusPath();
     return new SearchConfig(
         new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
-        text.isEmpty() ? corpus : new Corpus(text, corpus.reading()),
-        space,
+        text.isEmpty() ? corpus : new ConfiguredCorpus(text, corpus.reading()),
+        writtenSpace,
         model,
         regularization,
         search,
@@ -321,7 +282,7 @@ public record SearchConfig(
   /** The settings that determine a search's results and its length, keyed by name. */
   public Map<String, String> searchSettings() {
     Map<String, String> settings = settings(SEARCH);
-    if (evaluation.kind() == EvaluationKind.SCRATCH) {
+    if (trainsFromScratch()) {
       settings.putAll(trainingSettings());
     }
     return settings;
@@ -340,30 +301,16 @@ public record SearchConfig(
     return settings(List.of("nas.corpus.tokens", "nas.corpus.text-field"));
   }
 
-  private Map<String, String> settings(List<String> groups) {
+  /** The settings of some keys or groups of keys, keyed by name. */
+  public Map<String, String> settings(List<String> groups) {
     Map<String, String> settings = new TreeMap<>(values);
     settings.keySet().removeIf(key -> !Key.isIn(groups, key));
     return settings;
   }
 
-  /** The settings that affect the evaluation program's rewards, keyed by name. */
-  public Map<String, String> rewardSettings() {
-    return settings(evaluation.kind() == EvaluationKind.SCRATCH ? SCRATCH_REWARD : PROGRAM_REWARD);
-  }
-
   /** The hidden size H of the model that is trained during the search. */
   int trainedHidden() {
-    return evaluation.kind() == EvaluationKind.SCRATCH ? scratch.sizes().hidden() : model.hidden();
-  }
-
-  /** The sizes of the shared weights for a vocabulary of V words. */
-  public WeightsShape shape(int vocabulary) {
-    return new WeightsShape(
-        vocabulary,
-        model.embedding(),
-        model.hidden(),
-        model.cells().nodes(),
-        model.cells().nodeForm());
+    return trainsFromScratch() ? scratch.sizes().hidden() : model.hidden();
   }
 
   /**

@@ -33,8 +33,8 @@ import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.Key.Range;
-import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.deploy.recurrent.Cells;
+import org.actornas.deploy.recurrent.ConfiguredCorpus;
 import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.NodeForm;
@@ -77,9 +77,9 @@ final class SearchKeys {
           choice("run.strategy", StrategyName.class),
           file("run.warm-start"));
 
-  private static final Setting<SearchConfig.Corpus> CORPUS =
+  private static final Setting<ConfiguredCorpus> CORPUS =
       record(
-          SearchConfig.Corpus.class,
+          ConfiguredCorpus.class,
           folder("corpus.path", "\"glosses\" or a folder or a file").as(Path::toString),
           record(
               Reading.class,
@@ -271,7 +271,7 @@ final class SearchKeys {
           POLICY,
           record(
               SearchConfig.Evaluation.class,
-              choice("evaluation.kind", EvaluationKind.class),
+              choice("evaluation.kind", ProblemKind.all(), ProblemKind::toString),
               whole("evaluation.batch-size", 1, MAX_SIZE),
               whole("evaluation.split-streams", 1, MAX_SIZE),
               record(

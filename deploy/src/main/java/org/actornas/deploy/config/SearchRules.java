@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.strategy.StrategyName;
-import org.actornas.deploy.config.SearchConfig.EvaluationKind;
+import org.actornas.deploy.config.ProblemKind.Keys;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.worker.cell.WeightsShape;
@@ -42,25 +42,25 @@ final class SearchRules {
     keys.compare(
         "evaluation.command",
         "evaluation.kind",
-        (List<String> command, EvaluationKind kind) ->
-            command.isEmpty() == (kind != EvaluationKind.COMMAND),
+        (List<String> command, ProblemKind kind) -> command.isEmpty() == !kind.reads(Keys.COMMAND),
         "does not fit nas.evaluation.kind = %s: set a command only with kind = command, which requires one");
     keys.compare(
         "search-space.decisions",
         "evaluation.kind",
-        (List<Decision> decisions, EvaluationKind kind) -> decisions.isEmpty() || !kind.hasCorpus(),
+        (List<Decision> decisions, ProblemKind kind) ->
+            decisions.isEmpty() || !kind.reads(Keys.CORPUS),
         "does not fit nas.evaluation.kind = %s, which is for recurrent cells. Set it to command, with a program that evaluates these decisions");
     keys.compare(
         "run.strategy",
         "evaluation.kind",
-        (StrategyName strategy, EvaluationKind kind) ->
-            strategy != StrategyName.JAVA || kind == EvaluationKind.JAVA,
+        (StrategyName strategy, ProblemKind kind) ->
+            strategy != StrategyName.JAVA || kind.reads(Keys.JAVA),
         "does not fit nas.evaluation.kind = %s: only a Java program that runs the search itself can bring a strategy");
     keys.compare(
         "run.strategy",
         "evaluation.kind",
-        (StrategyName strategy, EvaluationKind kind) ->
-            !strategy.learnsFromGradients() || kind == EvaluationKind.SHARED,
+        (StrategyName strategy, ProblemKind kind) ->
+            !strategy.learnsFromGradients() || kind.reads(Keys.SHARED_WEIGHTS),
         "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared weights give");
     keys.compare(
         "evaluation.compare-from-step",
@@ -70,10 +70,11 @@ final class SearchRules {
     keys.compare(
         "evaluation.repeats",
         "evaluation.kind",
-        (Integer repeats, EvaluationKind kind) -> repeats <= 1 || !kind.hasCorpus(),
+        (Integer repeats, ProblemKind kind) ->
+            repeats <= 1 || kind.reads(Keys.COMMAND) || kind.reads(Keys.JAVA),
         "expected 1 with nas.evaluation.kind = %s: only your own program or Java method can be"
             + " repeated");
-    if (keys.has("evaluation.kind", EvaluationKind.SCRATCH)) {
+    if (keys.has("evaluation.kind", "scratch")) {
       keys.compare(
           "from-scratch.time-budget",
           "evaluation.timeout",

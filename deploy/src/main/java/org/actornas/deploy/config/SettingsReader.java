@@ -94,7 +94,7 @@ final class SettingsReader {
 
   /** Whether a previously read key has the given value. */
   boolean has(String path, Object value) {
-    return value.equals(values.get(name(path)));
+    return value.toString().equals(String.valueOf(values.get(name(path))));
   }
 
   /**

@@ -80,7 +80,7 @@ final class ComparedRuns {
     for (Path run : runs) {
       configs.add(config(run));
     }
-    for (String key : configs.get(0).rewardSettings().keySet()) {
+    for (String key : configs.get(0).problem().identity().keySet()) {
       requireSame(
           "values of " + key,
           runs,

@@ -95,7 +95,7 @@ public final class EvidenceReader {
         facts
             .corpus()
             .map(text -> "training from scratch on " + corpusText(text))
-            .orElse("program " + config.evaluation().programText());
+            .orElse("program " + config.problem().presentation().program().orElse(""));
     return new ProgramEvidence(
         search(run, facts, config, evaluatedBy, Map.of()),
         config.space(),

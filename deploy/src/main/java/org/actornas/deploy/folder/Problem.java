@@ -30,6 +30,13 @@ public interface Problem {
     return space().json(architecture);
   }
 
+  /**
+   * Loads the data and checks that it fits the settings.
+   *
+   * @throws SearchFailedException if no search can run; the message says why
+   */
+  Workload load() throws SearchFailedException;
+
   default Presentation presentation() {
     return new Presentation() {};
   }

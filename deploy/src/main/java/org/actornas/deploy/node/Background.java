@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.tensorflow.NativeResources;
 import org.slf4j.Logger;

@@ -20,13 +20,11 @@ import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.config.SearchConfig.EvaluationKind;
-import org.actornas.deploy.run.ConfiguredCorpus;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.deploy.run.OutOfMemoryEnd;
 import org.actornas.deploy.run.RunDirectory;
 import org.actornas.deploy.run.SearchCore;
-import org.actornas.deploy.run.SearchFailedException;
-import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.deploy.run.SearchProgram;
 import org.actornas.deploy.run.SettingNote;
@@ -158,7 +156,7 @@ final class SubmittedRuns {
    */
   SearchParts parts(String run, String config) throws SearchFailedException {
     SearchConfig settings = settings(run, config);
-    return new SearchParts(settings, directory(run), ConfiguredCorpus.loadForSearch(settings));
+    return new SearchParts(settings, directory(run), settings.problem().load());
   }
 
   /**
@@ -250,7 +248,7 @@ final class SubmittedRuns {
     }
     String config = completed(submitted, folder);
     SearchParts parts = partsOfCore(run, config);
-    parts.corpus().ifPresent(ConfiguredCorpus::log);
+    parts.workload().log();
     try {
       return new Ready(
           parts, SearchCore.Resources.open(parts, folder, node.cluster().address().host()), config);
@@ -303,7 +301,7 @@ final class SubmittedRuns {
       throws SearchFailedException {
     SearchParts own = parts(search.run(), withProgram(search.run(), search.config()));
     SettingNotes.onNode(own.config()).forEach(SettingNote::log);
-    own.corpus().ifPresent(ConfiguredCorpus::log);
+    own.workload().log();
     TransferSettings transfer = transfer(own);
     boolean isShared = Files.exists(RunFile.CLUSTER_SEARCH.in(directory(search.run())));
     SearchParts parts = isShared ? own : own.copying(new FolderCopier(search.weights(), transfer));
@@ -334,8 +332,7 @@ final class SubmittedRuns {
    */
   private String withProgram(String run, String config) throws SearchFailedException {
     SearchConfig search = settings(run, config);
-    if (search.evaluation().kind() == EvaluationKind.COMMAND
-        && !node.cluster().access().allowPrograms()) {
+    if (search.hasCommand() && !node.cluster().access().allowPrograms()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "the search runs the program %s, which this node does not allow: set nas.cluster.allow-programs = true in its configuration, and start it again"

@@ -2,6 +2,7 @@ package org.actornas.deploy.recurrent;
 
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.worker.cell.WeightsShape;
 
 /**
  * The settings of the language model that uses the shared weights. In formulas, its sizes are H
@@ -12,5 +13,10 @@ public record LanguageModelSettings(
   /** Converts an architecture to a cell. */
   public RecurrentCell cell(Architecture architecture) {
     return cells.cell(architecture);
+  }
+
+  /** The sizes of the shared weights for a vocabulary of V words. */
+  public WeightsShape shape(int vocabulary) {
+    return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm());
   }
 }

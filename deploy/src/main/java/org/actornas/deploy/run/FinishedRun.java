@@ -21,22 +21,21 @@ import org.actornas.controller.Controller;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Effort;
 import org.actornas.controller.search.SearchEnd;
-import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.RunState;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.deploy.folder.ShownPhase;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.recurrent.LanguageModelSettings;
-import org.actornas.deploy.run.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
-import org.actornas.worker.corpus.Split;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tensorflow.TensorFlow;
@@ -163,9 +162,7 @@ public final class FinishedRun {
             .map(
                 corpus ->
                     new CorpusEvidence(
-                        corpus.vocabulary().size(),
-                        corpus.unigramPerplexity(Split.VALID),
-                        corpus.unknownWords())),
+                        corpus.vocabulary(), corpus.unigramPerplexity(), corpus.unknownWords())),
         new Summary.Cost(tokens(ended.effort()), phases(ended, preparing)),
         doubts(run, complete ? RunState.FINISHED : RunState.STOPPED));
   }
@@ -208,7 +205,7 @@ public final class FinishedRun {
     Path run = fence.run();
     try {
       Files.createDirectories(RunFile.BEST.in(run));
-      write(RunFile.BEST_ARCHITECTURE.in(run), parts.config().json(architecture) + "\n");
+      write(RunFile.BEST_ARCHITECTURE.in(run), parts.problem().json(architecture) + "\n");
       if (parts.config().searchesCells()) {
         RecurrentCell cell = parts.config().model().cell(architecture);
         write(RunFile.BEST_SVG.in(run), CellSvg.draw(cell));
@@ -242,7 +239,7 @@ public final class FinishedRun {
             code,
             summary.run().complete(),
             summary.run().epochs(),
-            parts.corpus().map(CorpusFacts::of),
+            parts.corpusFacts(),
             new RunFacts.MachineFacts(
                 System.getProperty("os.name") + " " + System.getProperty("os.arch"),
                 Runtime.getRuntime().availableProcessors(),

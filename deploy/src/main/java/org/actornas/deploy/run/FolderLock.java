@@ -9,7 +9,8 @@ import java.nio.file.StandardOpenOption;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.deploy.text.FailureText;
 import org.jspecify.annotations.Nullable;
 

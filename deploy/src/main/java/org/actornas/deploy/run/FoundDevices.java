@@ -2,7 +2,8 @@ package org.actornas.deploy.run;
 
 import java.util.List;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Devices;
@@ -33,9 +34,8 @@ public final class FoundDevices {
         config.threads().intraOp(),
         config.threads().interOp(),
         TensorFlow.version());
-    for (Device device : used) {
-      // skip the check for the user's program, which may use GPUs that TensorFlow cannot
-      if (config.evaluation().kind().hasCorpus() && !found.contains(device)) {
+    for (Device device : config.tensorFlowDevices()) {
+      if (!found.contains(device)) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,
             "nas.workers.devices names %s, but TensorFlow finds only %s on this machine%s"

@@ -14,9 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.worker.corpus.Corpus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,17 +47,18 @@ public final class LocalSearch implements SearchRunner {
   private static RunningSearch begin(SearchRequest request) throws SearchFailedException {
     SearchConfig config = request.settings();
     FoundDevices.require(config);
-    Optional<Corpus> corpus = request.corpus();
-    corpus.ifPresent(ConfiguredCorpus::log);
-    SearchParts parts = new SearchParts(config, request.run().path(), corpus, request.java());
+    request.workload().log();
+    SearchParts parts =
+        new SearchParts(
+            config, request.run().path(), request.workload(), request.java(), Optional.empty());
     SearchCore.Resources resources = resources(parts, request.run().path());
     LogEvent.SEARCH_STARTED.log(
         LOG,
         config.run().strategy().label(),
         config.search().epochs(),
         config.run().seed(),
-        corpus.map(Corpus::name),
-        corpus.map(text -> text.vocabulary().size()),
+        parts.corpusFacts().map(CorpusFacts::name),
+        parts.corpusFacts().map(CorpusFacts::vocabulary),
         config.workers().count());
     CompletableFuture<Controller.Ended> result = new CompletableFuture<>();
     ProgressReport report = new ProgressReport(request.listener(), parts, request.started());

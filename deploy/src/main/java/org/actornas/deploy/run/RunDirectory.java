@@ -21,7 +21,8 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.RunFacts;
-import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.deploy.text.FailureText;
 
 /**

@@ -1,5 +1,6 @@
 package org.actornas.deploy.run;
 
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.Summary;
 
 public interface RunningSearch {

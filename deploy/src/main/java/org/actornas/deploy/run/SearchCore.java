@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.actornas.analysis.drawing.CellImage;
 import org.actornas.buffer.MemoryBuffer;
 import org.actornas.buffer.state.BufferState;
 import org.actornas.checkpoint.Disk;
@@ -23,7 +22,6 @@ import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.recorder.SavedSearch;
-import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
@@ -89,10 +87,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
               host,
               InstantSource.system(),
               Disk.local(),
-              architecture ->
-                  parts.config().searchesCells()
-                      ? CellImage.draw(parts.config().model().cell(architecture))
-                      : Optional.empty());
+              parts.problem().presentation()::picture);
       storage
           .damaged()
           .forEach(
@@ -104,13 +99,13 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
       try {
         requireEpochs(parts, saved);
         RunFacts.delete(storage.fence());
-        if (parts.corpus().isPresent()) {
-          CorpusFacts.of(parts.corpus().get()).write(storage.fence());
+        if (parts.corpusFacts().isPresent()) {
+          parts.corpusFacts().get().write(storage.fence());
         }
         return new Resources(
             storage,
             saved.map(SavedSearch::withoutWeights),
-            parts.config().evaluation().isByProgram()
+            parts.supernet().isEmpty()
                 ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of(),
             saved.isPresent() ? saved.map(SavedSearch::policy) : WarmStart.policy(parts.config()),

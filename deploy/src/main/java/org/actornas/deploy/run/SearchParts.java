@@ -1,21 +1,15 @@
 package org.actornas.deploy.run;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.actornas.checkpoint.Identity;
-import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.EntropyUse;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.LeaseDesk;
 import org.actornas.controller.strategy.Explorer;
@@ -23,10 +17,11 @@ import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Problem;
 import org.actornas.deploy.folder.RemainingTime;
+import org.actornas.deploy.folder.Workload;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
-import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.Supernet;
@@ -37,86 +32,52 @@ import org.actornas.tensorflow.ProcessEnd;
 import org.actornas.weights.block.SharedWeights;
 import org.actornas.weights.block.StalenessScaling;
 import org.actornas.worker.BusyTime;
-import org.actornas.worker.corpus.Corpus;
-import org.actornas.worker.corpus.Split;
 import org.actornas.worker.engine.Engine;
-import org.actornas.worker.engine.EngineSettings;
-import org.actornas.worker.engine.WorkerEngine;
 import org.actornas.worker.lease.WorkerSettings;
-import org.actornas.worker.model.InitialWeights;
-import org.actornas.worker.model.ModelSettings;
-import org.actornas.worker.model.RecurrentSupernet;
-import org.actornas.worker.program.CheckedProgram;
-import org.actornas.worker.program.EvaluationMethod;
-import org.actornas.worker.program.PortableProgram;
-import org.actornas.worker.program.Program;
-import org.actornas.worker.program.ProgramEngine;
-import org.actornas.worker.program.StepWatch;
 
-/**
- * Creates the parts of a search from its configuration and corpus. If a program evaluates the
- * architectures, the pool of shared weights is empty.
- */
+/** Creates the parts of a search from its configuration and its {@link Workload}. */
 public final class SearchParts {
   private final SearchConfig config;
+  private final Problem problem;
   private final Path folder;
-  private final Optional<Corpus> corpus;
+  private final Workload workload;
   private final Optional<JavaParts> java;
   private final Optional<FolderCopier> copier;
   private final Map<Integer, AtomicLong> progress = new ConcurrentHashMap<>();
   private final Map<Integer, BusyTime> busy = new ConcurrentHashMap<>();
   private final AtomicLong actors = new AtomicLong();
-  private final AtomicBoolean programWorks = new AtomicBoolean();
-  private final StepWatch steps;
-
-  /** Creates an in-process {@link EvaluationMethod} for each worker. */
-  @FunctionalInterface
-  public interface EvaluatorSource {
-    /**
-     * Creates the evaluation method for one worker.
-     *
-     * @param progress a callback to invoke at least once a second during an evaluation
-     */
-    EvaluationMethod open(Runnable progress);
-  }
 
   /**
-   * The evaluator and the strategy that the user supplies through the Java API.
+   * What the user supplies through the Java API, besides the workload.
    *
    * @param explorer the user's strategy; empty unless the configured strategy is {@link
    *     StrategyName#JAVA}
    */
-  public record JavaParts(EvaluatorSource evaluators, Optional<Explorer> explorer) {}
+  public record JavaParts(Optional<Explorer> explorer) {}
 
   /**
    * @param folder the folder of the run. Programs that evaluate architectures write their files
    *     there
-   * @param corpus the corpus; empty if the search needs no corpus
    */
-  public SearchParts(SearchConfig config, Path folder, Optional<Corpus> corpus) {
-    this(config, folder, corpus, Optional.empty(), Optional.empty());
+  public SearchParts(SearchConfig config, Path folder, Workload workload) {
+    this(config, folder, workload, Optional.empty(), Optional.empty());
   }
 
   /**
-   * @param java the evaluator and strategy supplied through the Java API; empty for a search
-   *     started by the {@code nas} command
+   * @param java empty for a search started by the {@code nas} command
    */
-  SearchParts(SearchConfig config, Path folder, Optional<Corpus> corpus, Optional<JavaParts> java) {
-    this(config, folder, corpus, java, Optional.empty());
-  }
-
-  private SearchParts(
+  SearchParts(
       SearchConfig config,
       Path folder,
-      Optional<Corpus> corpus,
+      Workload workload,
       Optional<JavaParts> java,
       Optional<FolderCopier> copier) {
     this.config = config;
+    this.problem = config.problem();
     this.folder = folder;
-    this.corpus = corpus;
+    this.workload = workload;
     this.java = java;
     this.copier = copier;
-    this.steps = new StepWatch(config.evaluation().compareFromStep());
   }
 
   /**
@@ -124,31 +85,39 @@ public final class SearchParts {
    * runs. Use it on nodes that share no storage with the leader.
    */
   public SearchParts copying(FolderCopier toLeader) {
-    return new SearchParts(config, folder, corpus, java, Optional.of(toLeader));
+    return new SearchParts(config, folder, workload, java, Optional.of(toLeader));
   }
 
   public SearchConfig config() {
     return config;
   }
 
-  /** The corpus; empty if the search needs none. */
-  public Optional<Corpus> corpus() {
-    return corpus;
+  public Problem problem() {
+    return problem;
+  }
+
+  public Workload workload() {
+    return workload;
+  }
+
+  /** The facts about the corpus; empty if the search needs none. */
+  public Optional<CorpusFacts> corpusFacts() {
+    return workload.corpus();
   }
 
   /** The corpus for training the shared weights; empty if a program evaluates the architectures. */
-  Optional<Corpus> sharedCorpus() {
-    return config.evaluation().isByProgram() ? Optional.empty() : corpus;
+  Optional<CorpusFacts> sharedCorpus() {
+    return supernet().flatMap(any -> corpusFacts());
   }
 
   /** Creates the estimate for a search that begins or is resumed now. */
   public RemainingTime remainingTime() {
-    return RemainingTime.of(config, sharedCorpus().map(CorpusFacts::of));
+    return RemainingTime.of(config, sharedCorpus());
   }
 
   /** The hash of the corpus that each worker must have; empty without a corpus. */
   public String corpusHash() {
-    return corpus.map(Corpus::hash).orElse("");
+    return workload.hash();
   }
 
   /** Creates a random number generator from the run's seed. */
@@ -158,10 +127,7 @@ public final class SearchParts {
 
   /** The model whose weights are shared; empty if there is none. */
   public Optional<Supernet> supernet() {
-    InitialWeights initial = new InitialWeights(random(), config.model().initialRange());
-    return sharedCorpus()
-        .map(text -> text.streams(Split.TRAIN, config.model().batch()))
-        .map(streams -> new RecurrentSupernet(model(), initial, streams.length()));
+    return workload.supernet();
   }
 
   private Map<BlockName, BlockSize> blocks() {
@@ -214,14 +180,14 @@ public final class SearchParts {
 
   public ControllerSettings controllerSettings() {
     return new ControllerSettings(
-        config.evaluation().isByProgram() ? config.search().byProgram() : config.search(),
+        problem.schedule(),
         config.run().strategy().usesMemory(),
         config.run().strategy().hasPolicy() && config.policy().entropy().use() == EntropyUse.REWARD
             ? config.policy().entropy().weight()
             : 0f,
         new ControllerSettings.TrainingData(
             id -> supernet().orElseThrow().start(id),
-            sharedCorpus().map(text -> text.vocabulary().size()).orElse(0)),
+            sharedCorpus().map(CorpusFacts::vocabulary).orElse(0)),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
@@ -229,10 +195,10 @@ public final class SearchParts {
             config.workers().recovery().maxAttempts(),
             config.workers().recovery().stallTimeouts()),
         config.checkpoints(),
-        config.evaluation().isByProgram() && config.evaluation().repeats() > 0
+        supernet().isEmpty() && config.evaluation().repeats() > 0
             ? Optional.of(
                 new ControllerSettings.Distinct(
-                    config.space(),
+                    problem.space(),
                     config.evaluation().repeats(),
                     random(),
                     config.evaluation().program()::allowsMoreTime))
@@ -247,13 +213,13 @@ public final class SearchParts {
   public SearchStrategy strategy(Optional<PolicySnapshot> saved) {
     SearchStrategy strategy =
         java.flatMap(JavaParts::explorer)
-            .map(explorer -> SearchStrategy.of(config.space(), random(), explorer))
+            .map(explorer -> SearchStrategy.of(problem.space(), random(), explorer))
             .orElseGet(
                 () ->
                     SearchStrategy.open(
                         config.run().strategy(),
                         config.policy(),
-                        config.space(),
+                        problem.space(),
                         random(),
                         config.session(Device.CPU)));
     try {
@@ -265,79 +231,13 @@ public final class SearchParts {
     }
   }
 
-  /** Returns the settings of the shared model. The search must have a corpus. */
-  public ModelSettings model() {
-    return new ModelSettings(
-        config.shape(sharedCorpus().orElseThrow().vocabulary().size()),
-        config.model().batch(),
-        config.model().bpttSteps(),
-        config.regularization());
-  }
-
   /**
    * Opens an engine on a device.
    *
    * @param progress a counter that the engine increments as it works
    */
   public Engine engine(Device device, AtomicLong progress) {
-    if (config.evaluation().isByProgram()) {
-      return new ProgramEngine(
-          java.map(parts -> parts.evaluators().open(progress::incrementAndGet))
-              .orElseGet(() -> program(device, progress)),
-          config::json,
-          steps);
-    }
-    return new WorkerEngine(
-        new EngineSettings(
-            model(),
-            config.model().cells().output(),
-            config.evaluation().batch(),
-            config.evaluation().splitStreams(),
-            config.run().strategy().learnsFromGradients(),
-            config.retraining()),
-        corpus.orElseThrow(),
-        config.session(device),
-        random(),
-        progress);
-  }
-
-  private EvaluationMethod program(Device device, AtomicLong progress) {
-    Map<String, String> environment =
-        new HashMap<>(
-            SearchProgram.environment(
-                device, System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")));
-    environment.putAll(
-        SearchProgram.threads(
-            Runtime.getRuntime().availableProcessors(), config.workers().count(), System.getenv()));
-    Program program =
-        new Program(
-            SearchProgram.settings(config, device),
-            RunFile.EVALUATIONS.in(folder),
-            environment,
-            progress::incrementAndGet);
-    if (copier.isEmpty() && Files.notExists(RunFile.CLUSTER_SEARCH.in(folder))) {
-      return new CheckedProgram(program, this::succeeded, programWorks, System::nanoTime);
-    }
-    return copier.isEmpty()
-        ? program
-        : new PortableProgram(
-            program,
-            copier.get(),
-            config.checkpoints().interval(),
-            progress::incrementAndGet,
-            System::nanoTime);
-  }
-
-  /** Returns the JSON of the best architecture in the run's history. */
-  private Optional<String> succeeded() {
-    try {
-      List<Trial> history = HistoryFile.read(RunFile.HISTORY.in(folder), config.space()).lines();
-      return Trial.best(history, 1).stream()
-          .findFirst()
-          .map(line -> config.json(line.architecture()));
-    } catch (IOException e) {
-      return Optional.empty(); // the recorder reports what is wrong with the file
-    }
+    return workload.engine(new Workload.Seat(config.session(device), progress, folder, copier));
   }
 
   /**
@@ -383,13 +283,8 @@ public final class SearchParts {
         .toList();
   }
 
-  /**
-   * Returns how many tokens the workers have trained on or evaluated; 0 if a program evaluates the
-   * architectures.
-   */
+  /** Returns how many tokens the workers have trained on or evaluated. */
   public long tokens() {
-    return config.evaluation().isByProgram()
-        ? 0
-        : progress.values().stream().mapToLong(AtomicLong::get).sum();
+    return workload.tokens(progress.values().stream().mapToLong(AtomicLong::get).sum());
   }
 }

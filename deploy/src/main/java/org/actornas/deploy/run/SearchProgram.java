@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.config.SearchConfig.EvaluationKind;
-import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.program.Program;
 import org.actornas.worker.program.ProgramMissingException;
@@ -26,7 +26,7 @@ public final class SearchProgram {
   /** Returns the settings for running the program on a device. */
   static ProgramSettings settings(SearchConfig config, Device device) {
     ProgramSettings program = config.evaluation().program();
-    return config.evaluation().kind() == EvaluationKind.SCRATCH
+    return config.trainsFromScratch()
         ? new ProgramSettings(
             training(config, device), program.timeout(), program.attempts(), program.maxOutput())
         : program;
@@ -100,10 +100,7 @@ public final class SearchProgram {
       ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
       new Program(there, Path.of(""), environment(Device.CPU, ""), () -> {}).close();
     } catch (ProgramMissingException e) {
-      String key =
-          config.evaluation().kind() == EvaluationKind.SCRATCH
-              ? "nas.evaluation.kind = scratch"
-              : "nas.evaluation.command";
+      String key = config.hasCommand() ? "nas.evaluation.command" : "nas.evaluation.kind = scratch";
       throw new SearchFailedException(Reason.CONFIGURATION, key + ": " + e.getMessage(), e);
     }
   }

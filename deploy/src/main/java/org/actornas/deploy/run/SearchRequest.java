@@ -3,24 +3,24 @@ package org.actornas.deploy.run;
 import com.typesafe.config.Config;
 import java.util.Optional;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.worker.corpus.Corpus;
+import org.actornas.deploy.folder.Workload;
 
 /**
  * A request to start a search.
  *
  * @param run the folder of the run; contains config.conf and logs/
  * @param settings the settings with all defaults resolved
- * @param corpus the loaded corpus; empty if the search needs none
+ * @param workload the loaded problem
  * @param started the value of {@link System#nanoTime} when the preparation of the search began
  * @param akka the user's Akka settings, which override Akka's defaults
  * @param listener receives the progress
- * @param java the evaluator and strategy supplied through the Java API; empty for a search started
- *     by the {@code nas} command
+ * @param java what the user supplies through the Java API; empty for a search started by the {@code
+ *     nas} command
  */
 public record SearchRequest(
     RunDirectory run,
     SearchConfig settings,
-    Optional<Corpus> corpus,
+    Workload workload,
     long started,
     Config akka,
     ProgressListener listener,
@@ -30,10 +30,10 @@ public record SearchRequest(
   public SearchRequest(
       RunDirectory run,
       SearchConfig settings,
-      Optional<Corpus> corpus,
+      Workload workload,
       long started,
       Config akka,
       ProgressListener listener) {
-    this(run, settings, corpus, started, akka, listener, Optional.empty());
+    this(run, settings, workload, started, akka, listener, Optional.empty());
   }
 }

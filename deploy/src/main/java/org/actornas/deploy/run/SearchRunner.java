@@ -1,5 +1,7 @@
 package org.actornas.deploy.run;
 
+import org.actornas.deploy.folder.SearchFailedException;
+
 /** Starts searches in this process. */
 @FunctionalInterface
 public interface SearchRunner {

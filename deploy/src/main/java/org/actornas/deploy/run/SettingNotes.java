@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.deploy.config.ProblemKind;
+import org.actornas.deploy.config.ProblemKind.Keys;
 import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.config.SearchConfig.EvaluationKind;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.program.CommandPaths;
 import org.actornas.worker.program.ProgramSettings;
@@ -43,7 +44,16 @@ public final class SettingNotes {
       evaluation.timeout evaluation.attempts evaluation.max-output evaluation.compare-from-step
       evaluation.repeats\
       """;
-  private static final String FOLDERS = "evaluation.working-directory evaluation.link-paths";
+  private static final List<Group> OF_SOME_KINDS =
+      List.of(
+          new Group(Keys.SHARED_WEIGHTS, SHARED_WEIGHTS, ", which has no shared weights"),
+          new Group(Keys.CORPUS, "corpus", ", because the program reads its own data"),
+          new Group(Keys.PROGRAM, PROGRAM, ", which runs no program"),
+          new Group(
+              Keys.COMMAND,
+              "evaluation.working-directory evaluation.link-paths",
+              ", but only with kind = command"));
+
   private static final String NETWORK =
       """
       policy.hidden-size policy.temperature policy.tanh-constant policy.initial-range
@@ -53,6 +63,8 @@ public final class SettingNotes {
   private final ResolvedConfig resolved;
   private final SearchConfig config;
   private final List<SettingNote> notes = new ArrayList<>();
+
+  private record Group(Keys name, String keys, String reason) {}
 
   private SettingNotes(ResolvedConfig resolved) {
     this.resolved = resolved;
@@ -94,16 +106,14 @@ public final class SettingNotes {
   }
 
   private void addKind() {
-    EvaluationKind kind = config.evaluation().kind();
-    String withKind = "with evaluation.kind = " + config.values().get("nas.evaluation.kind");
-    idle(kind != EvaluationKind.SHARED, SHARED_WEIGHTS, withKind + ", which has no shared weights");
-    idle(!kind.hasCorpus(), "corpus", withKind + ", because the program reads its own data");
+    ProblemKind kind = config.evaluation().kind();
+    String withKind = "with evaluation.kind = " + kind;
+    OF_SOME_KINDS.forEach(
+        group -> idle(!kind.reads(group.name), group.keys, withKind + group.reason));
     idle(
         !config.searchesCells(), CELLS, "with search-space.decisions, but only on recurrent cells");
-    idle(kind == EvaluationKind.SHARED, PROGRAM, withKind + ", which runs no program");
-    idle(kind != EvaluationKind.COMMAND, FOLDERS, withKind + ", but only with kind = command");
     idle(
-        kind == EvaluationKind.COMMAND
+        config.hasCommand()
             && config.evaluation().program().folders().working() == WorkingDirectory.START,
         "evaluation.link-paths",
         "with evaluation.working-directory = start");
@@ -213,8 +223,7 @@ public final class SettingNotes {
       SearchConfig config, Optional<String> visible, boolean hasGpu) {
     boolean isOffered = visible.map(ids -> !ids.isBlank() && !ids.startsWith("-")).orElse(hasGpu);
     if (!isOffered
-        || config.evaluation().kind() == EvaluationKind.JAVA
-        || (visible.isEmpty() && config.evaluation().kind() != EvaluationKind.COMMAND)
+        || (!config.hasCommand() && (visible.isEmpty() || config.text().isEmpty()))
         || config.workers().devices().stream().anyMatch(Device::isGpu)) {
       return Optional.empty();
     }
@@ -226,7 +235,7 @@ public final class SettingNotes {
                     visible
                         .map(ids -> "CUDA_VISIBLE_DEVICES is " + ids)
                         .orElse("this machine has a GPU"),
-                    config.evaluation().isByProgram()
+                    config.hasCommand() || config.trainsFromScratch()
                         ? ", so the program gets an empty CUDA_VISIBLE_DEVICES and sees no GPU"
                         : "")));
   }

@@ -22,12 +22,14 @@ import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Run;
-import org.actornas.deploy.run.SearchFailedException.Reason;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.work.Report;
 import org.actornas.tensorflow.SessionSettings;
@@ -96,13 +98,13 @@ public final class WarmStart {
     }
     boolean hasPopulation =
         !strategy.hasPolicy() && !strategy.learnsFromGradients() && strategy != StrategyName.JAVA;
-    if (hasPopulation && !config.evaluation().isByProgram()) {
+    boolean isComparable = config.problem().objectives().span() == Objectives.Span.SEARCH;
+    if (hasPopulation && !isComparable) {
       throw new IOException(
           "the strategy %s needs a program that evaluates the architectures: rewards under the shared weights of two searches cannot be compared"
               .formatted(strategy.label()));
     }
-    boolean takesResults =
-        hasPopulation || (strategy.hasPolicy() && config.evaluation().isByProgram());
+    boolean takesResults = hasPopulation || (strategy.hasPolicy() && isComparable);
     if (takesResults && Files.isRegularFile(earlier)) {
       return Optional.of(history(earlier, spaceBeside(earlier), config));
     }
@@ -144,14 +146,13 @@ public final class WarmStart {
 
   private static void requireSameRewards(Path earlier, SearchConfig before, SearchConfig now)
       throws IOException {
-    for (Map.Entry<String, String> setting : now.rewardSettings().entrySet()) {
+    for (Map.Entry<String, String> setting : now.problem().identity().entrySet()) {
       require(
           setting.getKey(), before.values().getOrDefault(setting.getKey(), ""), setting.getValue());
     }
     Optional<CorpusFacts> text = CorpusFacts.read(earlier);
     try {
-      if (text.isPresent()
-          && !text.get().hash().equals(ConfiguredCorpus.load(now.corpus()).hash())) {
+      if (text.isPresent() && !text.get().hash().equals(now.corpus().load().hash())) {
         throw new IOException(
             "that search had another text than nas.corpus.path = " + now.corpus().path());
       }

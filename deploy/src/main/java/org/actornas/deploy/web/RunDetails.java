@@ -188,7 +188,7 @@ record RunDetails(
     SearchConfig config = record.config();
     long failed = record.history().stream().filter(line -> !line.succeeded()).count();
     return List.of(
-        List.of("program", config.evaluation().programText()),
+        List.of("program", config.problem().presentation().program().orElse("")),
         List.of("evaluations", String.format(Locale.ROOT, "%,d", record.history().size())),
         List.of("failed evaluations", String.format(Locale.ROOT, "%,d", failed)),
         List.of("stopped early", String.format(Locale.ROOT, "%,d", record.stopped())),

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.StoredRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,10 +75,9 @@ class GivenTextsTest {
     var old = new ConfigSources().run(stored).resolve().settings().onNode(node, "old", 1);
     var fresh = new ConfigSources().resolve().settings().onNode(node, "new", 1);
 
-    assertThat(ConfiguredCorpus.load(old.corpus()).vocabulary().words())
+    assertThat(old.corpus().load().vocabulary().words())
         .containsExactly("{\"text\":\"a\u00A0b\"}", "<eos>");
-    assertThat(ConfiguredCorpus.load(fresh.corpus()).vocabulary().words())
-        .containsExactly("a", "b", "<eos>");
+    assertThat(fresh.corpus().load().vocabulary().words()).containsExactly("a", "b", "<eos>");
   }
 
   @ParameterizedTest

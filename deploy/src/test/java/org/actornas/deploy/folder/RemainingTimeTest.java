@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Map;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.ConfiguredCorpus;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.status.Standing;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +37,7 @@ class RemainingTimeTest {
     SearchConfig config =
         new ConfigSources().assignment("evaluation.kind=scratch").resolve().settings();
     RemainingTime scratch =
-        new SearchParts(config, Path.of(""), ConfiguredCorpus.loadForSearch(config))
-            .remainingTime();
+        new SearchParts(config, Path.of(""), config.problem().load()).remainingTime();
     scratch.epochEnded(Duration.ofSeconds(100), Duration.ofSeconds(400));
 
     assertThat(scratch.estimate(standing(EPOCHS, "controller", 0, 10), Duration.ofSeconds(400), 0))

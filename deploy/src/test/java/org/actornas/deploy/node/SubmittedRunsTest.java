@@ -12,7 +12,7 @@ import org.actornas.deploy.command.SmallSearch;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.SearchFailedException;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
@@ -131,7 +130,8 @@ class EarlierResultsTest {
   private List<String> best(String strategy, int count) throws Exception {
     SearchConfig config = config(RATE + "," + OPTIMIZER, strategy);
     try (SearchStrategy warm =
-        new SearchParts(config, folder, Optional.empty()).strategy(WarmStart.policy(config))) {
+        new SearchParts(config, folder, config.problem().load())
+            .strategy(WarmStart.policy(config))) {
       return warm.best(0, count).stream()
           .map(SampledArchitecture::architecture)
           .map(config.space()::json)

@@ -50,7 +50,7 @@ class JournalImportTest {
     ConfigSources sources = new ConfigSources().run(RunFile.CONFIG.in(run));
     List.of(assignments).forEach(sources::assignment);
     SearchConfig config = sources.resolve().settings();
-    return new SearchParts(config, run, ConfiguredCorpus.loadForSearch(config));
+    return new SearchParts(config, run, config.problem().load());
   }
 
   /** The state with which a search continues. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.ConfigSources;
+import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
@@ -34,11 +35,10 @@ class ProgressReportTest {
   @BeforeEach
   void start() throws Exception {
     Part part = new Part("text", new int[] {0, 1, 0});
+    SearchConfig config = new ConfigSources().resolve().settings();
+    Corpus corpus = new Corpus("tiny", new Vocabulary(List.of("a", "b")), part, part, part);
     parts =
-        new SearchParts(
-            new ConfigSources().resolve().settings(),
-            Path.of(""),
-            Optional.of(new Corpus("tiny", new Vocabulary(List.of("a", "b")), part, part, part)));
+        new SearchParts(config, Path.of(""), new ProblemKinds.Shared().problem(config).on(corpus));
     report =
         new ProgressReport(
             new ProgressListener() {

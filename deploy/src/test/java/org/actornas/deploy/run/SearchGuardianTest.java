@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Vocabulary;
 import org.junit.jupiter.api.AfterEach;
@@ -85,7 +86,7 @@ class SearchGuardianTest {
     Corpus.Part part = new Corpus.Part("text", new int[] {0, 1, 0});
     Corpus corpus = new Corpus("wide", new Vocabulary(words), part, part, part);
 
-    assertThatThrownBy(() -> ConfiguredCorpus.requireForSearch(large, corpus))
+    assertThatThrownBy(() -> new ProblemKinds.Shared().problem(large).requireFit(corpus))
         .isInstanceOfSatisfying(
             SearchFailedException.class,
             failure ->

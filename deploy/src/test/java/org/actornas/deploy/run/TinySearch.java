@@ -2,7 +2,6 @@ package org.actornas.deploy.run;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.deploy.config.ConfigSources;
@@ -17,7 +16,9 @@ final class TinySearch {
 
   /** Returns the parts of the search, with the given configuration overrides. */
   static SearchParts parts(String... assignments) throws InvalidConfigException {
-    return new SearchParts(config(assignments), Path.of(""), Optional.of(corpus()));
+    SearchConfig config = config(assignments);
+    return new SearchParts(
+        config, Path.of(""), new ProblemKinds.Shared().problem(config).on(corpus()));
   }
 
   private static SearchConfig config(String... assignments) throws InvalidConfigException {

@@ -225,4 +225,9 @@ public final class Corpus {
     digest.update(buffer.flip());
     buffer.clear();
   }
+
+  /** The most serious doubt about the text. */
+  public Optional<String> warning() {
+    return doubt().or(() -> unknownWords().warning());
+  }
 }

@@ -1,20 +1,39 @@
-package org.actornas.deploy.config;
+package org.actornas.deploy.run;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.controller.search.SearchSettings;
+import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.Presentation;
 import org.actornas.deploy.folder.Problem;
+import org.actornas.deploy.folder.SearchFailedException;
+import org.actornas.deploy.folder.Workload;
 import org.actornas.deploy.recurrent.CellPresentation;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 
 /** Finds the architecture with the highest reward from a program. */
-record ProgramProblem(SearchConfig config) implements Problem {
+class ProgramProblem implements Problem {
+  private final SearchConfig config;
+  private final String program;
+  private final List<String> identity;
+
+  /**
+   * @param program names the program for users
+   * @param identity the keys that determine the rewards, besides the kind
+   */
+  ProgramProblem(SearchConfig config, String program, String... identity) {
+    this.config = config;
+    this.program = program;
+    this.identity = Stream.concat(Stream.of("nas.evaluation.kind"), Stream.of(identity)).toList();
+  }
+
   @Override
   public SearchSpace space() {
-    return config.space();
+    return config.writtenSpace();
   }
 
   @Override
@@ -29,17 +48,24 @@ record ProgramProblem(SearchConfig config) implements Problem {
 
   @Override
   public Map<String, String> identity() {
-    return config.rewardSettings();
+    return config.settings(identity);
   }
 
   @Override
   public String json(Architecture architecture) {
-    return config.json(architecture);
+    return config.searchesCells()
+        ? config.model().cells().json(architecture)
+        : space().json(architecture);
+  }
+
+  @Override
+  public Workload load() throws SearchFailedException {
+    return ProgramWorkload.of(config);
   }
 
   @Override
   public Presentation presentation() {
-    Optional<String> program = Optional.of(config.evaluation().programText());
+    Optional<String> program = Optional.of(this.program);
     return config.searchesCells()
         ? new CellPresentation(config.model().cells(), program)
         : new Presentation() {

@@ -1,4 +1,4 @@
-package org.actornas.deploy.run;
+package org.actornas.deploy.folder;
 
 /** A search could not begin or has failed. The message is for the user. */
 public final class SearchFailedException extends Exception {
