@@ -3,6 +3,7 @@ package org.actornas.deploy.folder;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
@@ -57,5 +58,31 @@ public interface Presentation {
   /** Draws an architecture for TensorBoard. */
   default Optional<BufferedImage> picture(Architecture architecture) {
     return Optional.empty();
+  }
+
+  /**
+   * A form for {@link #write}.
+   *
+   * @param label the name for people
+   */
+  record Form(String name, String label) {}
+
+  default List<Form> forms() {
+    return List.of();
+  }
+
+  /** Describes the parts of an architecture, as a record for JSON. */
+  default Optional<Object> structure(Architecture architecture) {
+    return Optional.empty();
+  }
+
+  /** Names the group of similar decisions that a decision belongs to; empty if there is none. */
+  default String group(int decision) {
+    return "";
+  }
+
+  /** Texts that replace the general ones of the page, by their keys in its objective.js. */
+  default Map<String, String> words() {
+    return Map.of();
   }
 }

@@ -3,7 +3,10 @@ package org.actornas.deploy.recurrent;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellImage;
 import org.actornas.analysis.drawing.CellSvg;
@@ -58,5 +61,49 @@ public class CellPresentation implements Presentation {
   @Override
   public Optional<BufferedImage> picture(Architecture architecture) {
     return CellImage.draw(cells.cell(architecture));
+  }
+
+  @Override
+  public List<Form> forms() {
+    return List.of(
+        new Form("json", "architecture.json"),
+        new Form("ints", "integers (ENAS)"),
+        new Form("fixed-arc", "fixed_arc (enas_lm)"),
+        new Form("dag-json", "DAG (ENAS-pytorch)"),
+        new Form("genotype", "genotype (DARTS)"),
+        new Form("dot", "Graphviz"),
+        new Form("svg", "SVG"));
+  }
+
+  /**
+   * The nodes of a cell.
+   *
+   * @param node what a node computes: {@code highway} or {@code plain}
+   * @param output the nodes whose mean is the output: {@code leaves} or {@code all}
+   * @param parents the index of each node's input node. Node 0 has no entry
+   */
+  private record Structure(
+      int nodes, String node, String output, List<String> activations, List<Integer> parents) {}
+
+  @Override
+  public Optional<Object> structure(Architecture architecture) {
+    RecurrentCell cell = cells.cell(architecture);
+    return Optional.of(
+        new Structure(
+            cell.nodes(),
+            cells.nodeForm().label(),
+            cell.output().label(),
+            IntStream.range(0, cell.nodes()).mapToObj(i -> cell.activation(i).label()).toList(),
+            IntStream.range(1, cell.nodes()).mapToObj(cell::parent).toList()));
+  }
+
+  @Override
+  public String group(int decision) {
+    return decision % 2 == 0 ? "activations" : "connections";
+  }
+
+  @Override
+  public Map<String, String> words() {
+    return Map.of("choice_prefix", "node ");
   }
 }

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
 import org.actornas.protocol.log.Labelled;
 
 /**
@@ -18,6 +17,9 @@ import org.actornas.protocol.log.Labelled;
 public record Objectives(Objective main, Span span) {
   /** The highest reward of the whole search. */
   public static final Objectives REWARD = new Objectives(Objective.REWARD, Span.SEARCH);
+
+  private static final List<Phase> STAGES =
+      List.of(Phase.CONTROLLER, Phase.RETRAINING, Phase.DERIVATION);
 
   /** The trials whose values can be compared. */
   public enum Span implements Labelled {
@@ -57,10 +59,13 @@ public record Objectives(Objective main, Span span) {
 
   /** Divides a history into groups of trials that can be compared, in the order of the history. */
   public List<List<Trial>> groups(List<Trial> history) {
-    Function<Trial, Object> group =
-        trial -> span == Span.SEARCH ? span : List.of(trial.epoch(), trial.stage());
     return List.copyOf(
-        history.stream().collect(groupingBy(group, LinkedHashMap::new, toList())).values());
+        history.stream().collect(groupingBy(this::group, LinkedHashMap::new, toList())).values());
+  }
+
+  /** The number of a trial's group. Groups with higher numbers say more about the result. */
+  int group(Trial trial) {
+    return span == Span.SEARCH ? 0 : trial.epoch() * STAGES.size() + STAGES.indexOf(trial.stage());
   }
 
   /**

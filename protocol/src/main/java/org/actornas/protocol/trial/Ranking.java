@@ -111,6 +111,24 @@ public final class Ranking {
         .orElse(Double.NaN);
   }
 
+  /** The result whose mean a trial counts in; empty if it counts in none. */
+  public Optional<Entry> meanOf(Trial trial) {
+    return Optional.ofNullable(entries.get(trial.architecture()))
+        .filter(entry -> objectives.span() == Objectives.Span.SEARCH && objectives.succeeded(trial))
+        .filter(entry -> entry.report().progress() == trial.result().progress());
+  }
+
+  /**
+   * Orders all trials of a history. A repeat stands where its mean stands. If not all trials can be
+   * compared, later epochs come first, and in an epoch the final candidates.
+   */
+  public Comparator<Trial> trialsBestFirst() {
+    return Comparator.comparingInt((Trial trial) -> -objectives.group(trial))
+        .thenComparing(
+            trial -> meanOf(trial).orElseGet(() -> new Entry(trial, 1, 1, false)),
+            bestFirst.comparator());
+  }
+
   /** Whether each architecture of the space has a trial. */
   public boolean covers(SearchSpace space) {
     Untried untried = new Untried(space);
