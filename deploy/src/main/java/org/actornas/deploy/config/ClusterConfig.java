@@ -2,7 +2,6 @@ package org.actornas.deploy.config;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.actornas.deploy.security.NodeCertificates;
 import org.actornas.protocol.log.Labelled;
 
 /** The settings of one node of a cluster. reference.conf describes them. */
@@ -51,7 +50,7 @@ public record ClusterConfig(
   public record Http(String host, int port, String token, List<String> allowedHosts) {}
 
   /** TLS between nodes. */
-  public record Tls(boolean enabled, NodeCertificates files) {}
+  public record Tls(boolean enabled, Path key, Path certificate, Path authority) {}
 
   public ClusterConfig {
     roles = roles.stream().distinct().toList();

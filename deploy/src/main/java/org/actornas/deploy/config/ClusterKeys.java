@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.actornas.deploy.security.NodeCertificates;
 
 /** The keys of {@code nas.cluster}, which are the settings of one node. */
 final class ClusterKeys {
@@ -68,11 +67,9 @@ final class ClusterKeys {
               record(
                   ClusterConfig.Tls.class,
                   flag("cluster.tls.enabled"),
-                  record(
-                      NodeCertificates.class,
-                      file("cluster.tls.key"),
-                      file("cluster.tls.certificate"),
-                      file("cluster.tls.authority"))),
+                  file("cluster.tls.key"),
+                  file("cluster.tls.certificate"),
+                  file("cluster.tls.authority")),
               flag("cluster.trusted-network"),
               flag("cluster.allow-programs")));
 

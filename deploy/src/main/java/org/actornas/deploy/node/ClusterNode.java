@@ -41,7 +41,7 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.deploy.metrics.NodeMetrics;
-import org.actornas.deploy.security.KnownHosts;
+import org.actornas.deploy.web.KnownHosts;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.log.LogEvent;

@@ -14,6 +14,7 @@ import org.actornas.deploy.config.ClusterConfig;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.deploy.security.ClusterTls;
+import org.actornas.deploy.security.NodeCertificates;
 import org.actornas.deploy.security.UnusableCertificateException;
 import org.actornas.protocol.log.LogEvent;
 import org.slf4j.Logger;
@@ -100,7 +101,7 @@ final class NodeAkka {
 
   private static ClusterTls checked(ClusterConfig.Tls tls) throws SearchFailedException {
     try {
-      return ClusterTls.check(tls.files(), Clock.systemUTC());
+      return ClusterTls.check(NodeCertificates.of(tls), Clock.systemUTC());
     } catch (UnusableCertificateException e) {
       throw new SearchFailedException(
           Reason.CONFIGURATION, e.part().configKey() + ": " + e.getMessage(), e);

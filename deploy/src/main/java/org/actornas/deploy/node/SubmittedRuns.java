@@ -32,6 +32,7 @@ import org.actornas.deploy.run.SettingNotes;
 import org.actornas.deploy.run.StartFolder;
 import org.actornas.deploy.run.WarmStart;
 import org.actornas.deploy.run.WorkerCrew;
+import org.actornas.deploy.security.NodeCertificates;
 import org.actornas.deploy.text.FailureText;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.WeightsProtocol;
@@ -354,7 +355,7 @@ final class SubmittedRuns {
         TRANSFER_PIECE_TIMEOUT,
         parts.workerSettings().answerTimeout(),
         TRANSFER_RETRY,
-        tls.enabled() ? Optional.of(tls.files()) : Optional.empty());
+        tls.enabled() ? Optional.of(NodeCertificates.of(tls)) : Optional.empty());
   }
 
   private SearchFailedException unwritable(Path folder, IOException e) {

@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.actornas.deploy.config.ClusterConfig;
 import org.actornas.protocol.transfer.TlsContexts;
 
 /**
@@ -20,6 +21,10 @@ import org.actornas.protocol.transfer.TlsContexts;
  * @param authority a file with only the certificate of the authority
  */
 public record NodeCertificates(Path key, Path certificate, Path authority) implements TlsContexts {
+
+  public static NodeCertificates of(ClusterConfig.Tls tls) {
+    return new NodeCertificates(tls.key(), tls.certificate(), tls.authority());
+  }
 
   @Override
   public SSLContext current() throws IOException {

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import org.actornas.deploy.security.KnownHosts;
 
 /** Serves the page for the runs in a folder, without a cluster. */
 public final class WebServer implements AutoCloseable {

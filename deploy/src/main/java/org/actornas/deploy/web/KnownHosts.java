@@ -1,4 +1,4 @@
-package org.actornas.deploy.security;
+package org.actornas.deploy.web;
 
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
