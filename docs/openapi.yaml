@@ -635,6 +635,16 @@ components:
             checkpoint_fails: {type: boolean, description: whether the last attempt to save a checkpoint failed}
             elapsed_seconds: {$ref: "#/components/schemas/Number", description: since the search was submitted}
             remaining_seconds: {$ref: "#/components/schemas/Number", description: estimate}
+            objective:
+              type: object
+              description: the number that ranks architectures. Its name is in the keys of its mean and its best value
+              additionalProperties: false
+              required: [name, goal, decimals, span]
+              properties:
+                name: {type: string}
+                goal: {enum: [min, max]}
+                decimals: {type: integer, description: decimal places to show; negative for four significant digits}
+                span: {enum: [search, stage], description: the trials whose values can be compared}
         workers:
           type: array
           items:

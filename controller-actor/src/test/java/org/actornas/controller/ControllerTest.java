@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.LeaseDesk;
@@ -29,6 +30,7 @@ import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
@@ -231,8 +233,10 @@ class ControllerTest {
                 SmallSchedule.of(2, 3, 1, 2, new SearchSettings.Candidates(2, 1, 0)),
                 true,
                 0,
-                new ControllerSettings.TrainingData(
-                    id -> new StreamCursor(id, 0, new float[0]), 2000),
+                new ControllerSettings.Subject(
+                    Objectives.PERPLEXITY,
+                    id -> new StreamCursor(id, 0, new float[0]),
+                    OptionalDouble.of(2000)),
                 new LeaseDesk.Rules("corpus-1", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),
                 Optional.empty()),

@@ -23,6 +23,7 @@ import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.ScriptedSearch;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
@@ -57,6 +58,7 @@ class RunRecorderTest {
         folder,
         new Identity("a", Map.of()),
         RecurrentCell.space(3),
+        Objectives.PERPLEXITY,
         Map.of(),
         "host",
         InstantSource.system(),

@@ -76,8 +76,9 @@ final class Curves {
   void epoch(EpochSummary epoch) {
     Map<String, Double> values = new LinkedHashMap<>();
     for (Metric metric : Metric.values()) {
-      if (!metric.curve().isEmpty()) {
-        values.put(metric.curve(), metric.of(epoch).doubleValue());
+      String curve = metric.curve(epoch.objectives());
+      if (!curve.isEmpty()) {
+        values.put(curve, metric.of(epoch).doubleValue());
       }
     }
     events.scalars(epoch.epoch(), values);

@@ -13,10 +13,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.Metric;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 
 /**
  * {@code epochs.csv}: a header and a row for each epoch, with a column for each {@link Metric}. A
@@ -33,8 +37,8 @@ public final class EpochsFile {
   /** The number of columns in the first version of the file. Later versions have more. */
   private static final int COLUMNS_AT_FIRST = TIMES + 2;
 
-  private static final List<String> COLUMNS = row("epoch", Metric::column, "seconds", "time");
-  private static final String HEADER = String.join(",", COLUMNS);
+  private static final int COLUMNS = Metric.values().length + 3;
+  private static final Pattern OBJECTIVE = Pattern.compile(",evaluations,mean_([^,]+),");
   private static final MathContext DIGITS = new MathContext(7);
 
   private EpochsFile() {}
@@ -62,9 +66,9 @@ public final class EpochsFile {
     return row;
   }
 
-  /** The header, with its line feed. */
-  static byte[] header() {
-    return (HEADER + "\n").getBytes(StandardCharsets.US_ASCII);
+  /** The header, without its line feed. */
+  static String header(Objectives objectives) {
+    return String.join(",", row("epoch", metric -> metric.column(objectives), "seconds", "time"));
   }
 
   /** The row of an epoch, with its line feed. */
@@ -75,14 +79,14 @@ public final class EpochsFile {
             metric -> text(metric.of(epoch)),
             text(took.toMillis() / 1000.0),
             time.truncatedTo(ChronoUnit.MILLIS).toString());
-    return (String.join(",", row) + "\n").getBytes(StandardCharsets.US_ASCII);
+    return (String.join(",", row) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /** Returns the header and the rows, with an empty field for each column that a row lacks. */
   static Stream<String> withAllColumns(List<String> rows) {
     return Stream.concat(
-        Stream.of(HEADER),
-        rows.stream().map(row -> row + ",".repeat(COLUMNS.size() - row.split(",", -1).length)));
+        Stream.of(header(Objectives.PERPLEXITY)),
+        rows.stream().map(row -> row + ",".repeat(COLUMNS - row.split(",", -1).length)));
   }
 
   private static String text(Number value) {
@@ -95,29 +99,36 @@ public final class EpochsFile {
   }
 
   /**
-   * Reads the file.
+   * Reads the file, whatever objective its header names.
    *
    * @throws DamagedFileException if a line is invalid
    */
   public static RecordedLines<Epoch> read(Path file) throws IOException {
-    return RecordedLines.read(file, HEADER, EpochsFile::parse);
+    return RecordedLines.read(file, EpochsFile::expectedHeader, EpochsFile::parse);
+  }
+
+  private static String expectedHeader(String found) {
+    Matcher name = OBJECTIVE.matcher(found);
+    Objective objective =
+        name.find() ? new Objective(name.group(1), Objective.Goal.MIN, 0) : Objective.REWARD;
+    return header(new Objectives(objective, Objectives.Span.STAGE));
   }
 
   private static Epoch parse(String line) {
     List<String> cells = List.of(line.split(",", -1));
-    if (cells.size() < COLUMNS_AT_FIRST || cells.size() > COLUMNS.size()) {
+    if (cells.size() < COLUMNS_AT_FIRST || cells.size() > COLUMNS) {
       throw new IllegalArgumentException(
-          "has %d cells, expected %d".formatted(cells.size(), COLUMNS.size()));
+          "has %d cells, expected %d".formatted(cells.size(), COLUMNS));
     }
     Map<Metric, Double> values = new EnumMap<>(Metric.class);
     for (Metric metric : Metric.values()) {
-      values.put(metric, number(cells, metric.column()));
+      int column = metric.ordinal() + 1;
+      values.put(metric, number(cells, column < TIMES ? column : column + 2));
     }
-    return new Epoch((int) number(cells, "epoch"), values, number(cells, "seconds"));
+    return new Epoch((int) number(cells, 0), values, number(cells, TIMES));
   }
 
-  private static double number(List<String> cells, String column) {
-    int index = COLUMNS.indexOf(column);
+  private static double number(List<String> cells, int index) {
     String cell = index < cells.size() ? cells.get(index) : "";
     return cell.isEmpty() ? Double.NaN : Double.parseDouble(cell);
   }

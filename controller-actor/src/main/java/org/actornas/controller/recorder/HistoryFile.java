@@ -154,7 +154,7 @@ public final class HistoryFile {
    * @throws DamagedFileException if a line is invalid
    */
   public static RecordedLines<Trial> read(Path file, SearchSpace space) throws IOException {
-    return RecordedLines.read(file, "", line -> parse(line, space));
+    return RecordedLines.read(file, any -> "", line -> parse(line, space));
   }
 
   /**
@@ -164,7 +164,7 @@ public final class HistoryFile {
    * @throws DamagedFileException if a line is invalid
    */
   public static List<NamedResult> readNamed(Path file, SearchSpace space) throws IOException {
-    return RecordedLines.read(file, "", line -> named(line, space)).lines().stream()
+    return RecordedLines.read(file, any -> "", line -> named(line, space)).lines().stream()
         .flatMap(Optional::stream)
         .toList();
   }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.actornas.checkpoint.DamagedFileException;
 
 /**
@@ -24,17 +25,18 @@ public record RecordedLines<T>(List<T> lines, boolean torn) {
   /**
    * Reads a file.
    *
-   * @param header the first line; empty if the file has none. Files from older releases may lack
-   *     the last columns.
+   * @param expected returns the header that the file should have, given its first line; empty if it
+   *     should have none. Files from older releases may lack the last columns.
    * @param parser a function that parses one line. It throws {@link IllegalArgumentException} if a
    *     line is invalid
    * @throws DamagedFileException if a line is invalid
    */
-  public static <T> RecordedLines<T> read(Path file, String header, Function<String, T> parser)
-      throws IOException {
+  public static <T> RecordedLines<T> read(
+      Path file, UnaryOperator<String> expected, Function<String, T> parser) throws IOException {
     String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     int whole = text.lastIndexOf('\n') + 1;
     List<String> lines = text.substring(0, whole).lines().toList();
+    String header = expected.apply(lines.isEmpty() ? "" : lines.get(0));
     int first = header.isEmpty() ? 0 : 1;
     if (first == 1 && (lines.isEmpty() || !(header + ",").startsWith(lines.get(0) + ","))) {
       throw new DamagedFileException(file, "its first line should be " + header);

@@ -2,6 +2,7 @@ package org.actornas.controller.recorder;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
@@ -99,6 +101,7 @@ public final class RunFiles implements AutoCloseable {
   static RunFiles open(
       Path run,
       SearchSpace space,
+      Objectives objectives,
       String host,
       InstantSource clock,
       FileChanges changes,
@@ -118,6 +121,7 @@ public final class RunFiles implements AutoCloseable {
         reopened(changes, run, name, extent).close();
       }
     }
+    byte[] header = (EpochsFile.header(objectives) + "\n").getBytes(StandardCharsets.UTF_8);
     Map<String, GrowingFile> growing = new HashMap<>();
     try {
       for (String name : List.of(HISTORY, EPOCHS)) {
@@ -126,9 +130,7 @@ public final class RunFiles implements AutoCloseable {
             name,
             extent == null
                 ? changes.create(
-                    run,
-                    () -> name,
-                    out -> out.write(name.equals(EPOCHS) ? EpochsFile.header() : new byte[0]))
+                    run, () -> name, out -> out.write(name.equals(EPOCHS) ? header : new byte[0]))
                 : reopened(changes, run, name, extent));
       }
       EventFile events = EventFile.create(folder, host, clock, changes);

@@ -25,6 +25,7 @@ import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.WeightsSnapshot;
 
 /**
@@ -71,6 +72,7 @@ public final class RunStorage implements AutoCloseable {
       Path run,
       Identity identity,
       SearchSpace space,
+      Objectives objectives,
       Map<String, String> settings,
       String host,
       InstantSource clock,
@@ -93,6 +95,7 @@ public final class RunStorage implements AutoCloseable {
         RunFiles.open(
             run,
             space,
+            objectives,
             host,
             clock,
             fence,

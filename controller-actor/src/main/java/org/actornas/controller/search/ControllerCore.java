@@ -75,7 +75,7 @@ public final class ControllerCore<W> {
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
     this.endings = new Endings(settings.search(), state);
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
-    this.health = new SearchHealth(log, settings.text().vocabulary());
+    this.health = new SearchHealth(log, (int) settings.subject().guessing().orElse(0));
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
     this.clock = new PhaseClock(state.phase(), effort.nanos(), now);
     this.checkpoints = new CheckpointSchedule(settings.checkpoints(), log, now);

@@ -2,10 +2,12 @@ package org.actornas.controller.search;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 
@@ -23,7 +25,7 @@ public record ControllerSettings(
     SearchSettings search,
     boolean usesMemory,
     float rewardEntropyWeight,
-    TrainingData text,
+    Subject subject,
     LeaseDesk.Rules leases,
     Checkpoints checkpoints,
     Optional<Distinct> distinct) {
@@ -39,12 +41,13 @@ public record ControllerSettings(
       SearchSpace space, int repeats, CounterRandom random, Predicate<Report> isOutdated) {}
 
   /**
-   * What the controller knows of the data of shared training.
+   * What the controller knows of the problem.
    *
    * @param starts the supernet's new cursor for each id. Only shared training asks for one
-   * @param vocabulary the number of words in the vocabulary
+   * @param guessing the value of the objective that mere guessing reaches; empty if it is unknown
    */
-  public record TrainingData(IntFunction<StreamCursor> starts, int vocabulary) {}
+  public record Subject(
+      Objectives objectives, IntFunction<StreamCursor> starts, OptionalDouble guessing) {}
 
   /**
    * When a search is saved.
@@ -57,7 +60,7 @@ public record ControllerSettings(
 
   /** Creates the state of a new search. */
   public SearchState newSearch() {
-    return new SearchState(search, usesMemory, rewardEntropyWeight, text.starts(), distinct);
+    return new SearchState(search, usesMemory, rewardEntropyWeight, subject, distinct);
   }
 
   /** How often the controller checks leases and checkpoints. */

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.Optional;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
@@ -20,6 +21,7 @@ public record EpochSummary(
     TrainingTally training,
     EpochStatistics statistics,
     Policy policy,
+    Objectives objectives,
     Optional<Trial> best) {
 
   /**

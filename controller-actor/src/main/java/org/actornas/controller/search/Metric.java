@@ -1,20 +1,23 @@
 package org.actornas.controller.search;
 
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.actornas.controller.search.EpochStatistics.Sum;
+import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report.NamedNumber;
 
 /**
  * A number that a search reports. All outputs share these definitions: epochs.csv, TensorBoard, the
  * console, {@code --json}, the HTTP status and the log.
+ *
+ * <p>In a name, {@code %s} stands for the name of the main objective. The reward has metrics of its
+ * own. If it is the objective, the metrics with such names have no values.
  *
  * <p>The constants are in the column order of epochs.csv, so add new metrics at the end.
  */
@@ -22,36 +25,30 @@ import org.actornas.protocol.status.Standing;
 public enum Metric {
   /** Learning rate of the shared weights. */
   LEARNING_RATE("learning_rate", "epoch/learning_rate", EpochSummary::learningRate),
-  /** The perplexity of shared training: exp of the mean loss of the applied minibatches. */
-  TRAIN_PERPLEXITY(
-      "train_perplexity", "epoch/train_perplexity", epoch -> Math.exp(epoch.training().loss())),
+  /** The mean loss of the applied minibatches of shared training, or its perplexity. */
+  TRAINING("train_%s", "epoch/train_%s", Metric::training),
   /** Minibatches of shared training. */
   MINIBATCHES("minibatches", "", epoch -> epoch.training().minibatches()),
   /** Minibatches that were not applied, because loss or gradient was not finite. */
   DROPPED_MINIBATCHES("dropped_minibatches", "", epoch -> epoch.training().dropped()),
   /** Cells evaluated for rewards. */
   EVALUATIONS("evaluations", "", epoch -> epoch.statistics().count(Sum.EVALUATIONS)),
-  /** Arithmetic mean of the evaluated cells' perplexities. Only finite values count. */
-  MEAN_PERPLEXITY(
-      "mean_perplexity",
-      "mean_perplexity",
-      "mean ppl",
-      2,
-      epoch -> epoch.statistics().meanPerplexity()),
+  /** Arithmetic mean of the main objective. Only finite values count. */
+  MEAN_VALUE("mean_%s", "mean_%s", "mean %s", 0, epoch -> epoch.statistics().meanPerplexity()),
   /**
-   * Lowest perplexity among the cells evaluated in the epoch. The live status instead shows the
-   * perplexity of the best cell so far.
+   * Best value of the main objective in the epoch. The live status instead shows the value of the
+   * best architecture so far.
    */
-  BEST_PERPLEXITY(
-      "best_perplexity",
-      "epoch/best_perplexity",
-      "best_perplexity",
-      "best ppl",
-      2,
+  BEST_VALUE(
+      "best_%s",
+      "epoch/best_%s",
+      "best_%s",
+      "best %s",
+      0,
       EpochSummary::bestPerplexity,
       epoch -> epoch.statistics().bestPerplexity()),
-  /** Highest perplexity of an evaluated cell. */
-  WORST_PERPLEXITY("worst_perplexity", "", epoch -> epoch.statistics().worstPerplexity()),
+  /** Worst value of the main objective in the epoch. */
+  WORST_VALUE("worst_%s", "", epoch -> epoch.statistics().worstPerplexity()),
   /** Mean reward of the evaluated cells, or of the complete evaluations of a program. */
   MEAN_REWARD("mean_reward", "reward", "reward", 3, epoch -> epoch.statistics().meanReward()),
   /** Moving average of the rewards. */
@@ -91,47 +88,88 @@ public enum Metric {
       "mean_importance_weight",
       "epoch/importance_weight",
       epoch -> epoch.statistics().mean(Sum.IMPORTANCE_WEIGHT, Sum.STEPS)),
-  /** Evaluated cells without a finite perplexity. The mean perplexity leaves them out. */
+  /** Evaluated cells without a finite value. The mean value leaves them out. */
   INFINITE_EVALUATIONS("infinite_evaluations", "", epoch -> epoch.statistics().count(Sum.INFINITE)),
   /** The reward of the best architecture of a program so far. */
   BEST_REWARD("best_reward", "best_reward", "best reward", 4, EpochSummary::bestReward),
   /** Architectures whose program failed. The mean reward leaves them out. */
   FAILED_EVALUATIONS("failed_evaluations", "", epoch -> epoch.statistics().count(Sum.FAILED));
 
-  private static final List<Metric> OF_CELLS =
-      List.of(
-          MEAN_PERPLEXITY,
-          BEST_PERPLEXITY,
-          MEAN_ENTROPY,
-          MEAN_REWARD,
-          BASELINE,
-          RECONSTRUCTION_LOSS,
-          BUFFER_SIZE);
+  // Transitional: these go when their callers have moved.
+  public static final Metric TRAIN_PERPLEXITY = TRAINING;
+  public static final Metric MEAN_PERPLEXITY = MEAN_VALUE;
+  public static final Metric BEST_PERPLEXITY = BEST_VALUE;
+  public static final Set<Metric> REWARDS = Set.of(MEAN_REWARD, BEST_REWARD);
 
-  private static final List<Metric> OF_PROGRAM =
-      List.of(MEAN_REWARD, BEST_REWARD, MEAN_ENTROPY, RECONSTRUCTION_LOSS, BUFFER_SIZE);
-
-  /**
-   * The metrics that are rewards. If a program reports the rewards, they can have any magnitude.
-   */
-  public static final Set<Metric> REWARDS =
-      Collections.unmodifiableSet(EnumSet.of(MEAN_REWARD, BEST_REWARD));
-
-  /**
-   * The metrics that the live status shows, in the order of the console's table.
-   *
-   * @param byProgram whether a program evaluates the architectures
-   */
   public static List<Metric> ofStatus(boolean byProgram) {
-    return byProgram ? OF_PROGRAM : OF_CELLS;
+    return ofStatus(byProgram ? Objectives.REWARD : Objectives.PERPLEXITY);
+  }
+
+  public String column() {
+    return column(Objectives.PERPLEXITY);
+  }
+
+  public String heading() {
+    return heading(Objectives.PERPLEXITY);
+  }
+
+  public int decimals() {
+    return this == MEAN_VALUE || this == BEST_VALUE ? 2 : decimals;
+  }
+
+  // End of the transitional members.
+
+  /** The mean of the main objective in an epoch. */
+  public static Metric mean(Objectives objectives) {
+    return isReward(objectives) ? MEAN_REWARD : MEAN_VALUE;
+  }
+
+  /** The best value of the main objective: of the search if it is the reward, else of an epoch. */
+  public static Metric best(Objectives objectives) {
+    return isReward(objectives) ? BEST_REWARD : BEST_VALUE;
+  }
+
+  /** The metrics that the live status shows, in the order of the console's table. */
+  public static List<Metric> ofStatus(Objectives objectives) {
+    return isReward(objectives)
+        ? List.of(MEAN_REWARD, BEST_REWARD, MEAN_ENTROPY, RECONSTRUCTION_LOSS, BUFFER_SIZE)
+        : List.of(
+            MEAN_VALUE,
+            BEST_VALUE,
+            MEAN_ENTROPY,
+            MEAN_REWARD,
+            BASELINE,
+            RECONSTRUCTION_LOSS,
+            BUFFER_SIZE);
+  }
+
+  private static boolean isReward(Objectives objectives) {
+    return objectives.main().name().equals(Objective.REWARD.name());
+  }
+
+  /** The objective whose name the columns have. Released files of programs have the paper's. */
+  private static Objective namesake(Objectives objectives) {
+    return isReward(objectives) ? Objective.PERPLEXITY : objectives.main();
+  }
+
+  /** Whether the columns have their released names, in which the loss is a perplexity. */
+  private static boolean isReleased(Objectives objectives) {
+    return namesake(objectives).name().equals(Objective.PERPLEXITY.name());
+  }
+
+  private static double training(EpochSummary epoch) {
+    double loss = epoch.training().loss();
+    return isReleased(epoch.objectives()) ? Math.exp(loss) : loss;
   }
 
   /** Computes {@link Standing#metrics} from the running epoch. */
-  static Map<String, Number> current(EpochSummary epoch, boolean byProgram) {
-    // Always include the cell metrics, because the wire format requires them.
-    return Stream.concat(OF_CELLS.stream(), ofStatus(byProgram).stream())
-        .distinct()
-        .collect(Collectors.toMap(Metric::column, metric -> metric.now.apply(epoch)));
+  static List<NamedNumber> current(EpochSummary epoch) {
+    return ofStatus(epoch.objectives()).stream()
+        .map(
+            metric ->
+                new NamedNumber(
+                    metric.column(epoch.objectives()), metric.now.apply(epoch).doubleValue()))
+        .toList();
   }
 
   /**
@@ -140,7 +178,8 @@ public enum Metric {
    */
   public static Map<String, Number> byKey(Standing status) {
     Map<String, Number> values = new LinkedHashMap<>();
-    ofStatus(status.isByProgram()).forEach(metric -> values.put(metric.key, metric.of(status)));
+    Objectives objectives = status.objectives();
+    ofStatus(objectives).forEach(metric -> values.put(metric.key(objectives), metric.of(status)));
     return values;
   }
 
@@ -181,28 +220,41 @@ public enum Metric {
   }
 
   /** The column of epochs.csv. */
-  public String column() {
-    return column;
+  public String column(Objectives objectives) {
+    return named(column, objectives);
   }
 
   /** The tag of the curve in TensorBoard; empty if there is none. */
-  public String curve() {
-    return curve;
+  public String curve(Objectives objectives) {
+    return named(curve, objectives);
   }
 
   /** The key in JSON. */
-  public String key() {
-    return key;
+  public String key(Objectives objectives) {
+    return named(key, objectives);
   }
 
   /** The heading in human-readable tables. */
-  public String heading() {
-    return heading;
+  public String heading(Objectives objectives) {
+    return heading.replace("%s", shortName(objectives.main()));
   }
 
-  /** The number of decimal places in human-readable tables. */
-  public int decimals() {
-    return decimals;
+  /** The name of an objective where space is short. */
+  public static String shortName(Objective objective) {
+    return objective.equals(Objective.PERPLEXITY) ? "ppl" : objective.name();
+  }
+
+  private String named(String pattern, Objectives objectives) {
+    return pattern.replace(
+        "%s", this == TRAINING && !isReleased(objectives) ? "loss" : namesake(objectives).name());
+  }
+
+  /** A value of this metric as people see it. */
+  public String text(Objectives objectives, double value) {
+    if (this == mean(objectives) || this == best(objectives) || this == WORST_VALUE) {
+      return objectives.main().text(value);
+    }
+    return decimals == 0 ? NumberText.fourDigits(value) : NumberText.decimal(value, decimals);
   }
 
   /**
@@ -210,7 +262,11 @@ public enum Metric {
    * average.
    */
   public Number of(Standing status) {
-    return status.metrics().getOrDefault(column, Double.NaN);
+    double value = NamedNumber.find(status.metrics(), column(status.objectives()));
+    if (this == BUFFER_SIZE && Double.isFinite(value)) {
+      return (int) value;
+    }
+    return value;
   }
 
   /** The value for an epoch that has ended. */

@@ -200,9 +200,9 @@ public final class SearchLog {
     log(
         LogEvent.EPOCH_FINISHED,
         epoch.epoch(),
-        known(rounded(Metric.TRAIN_PERPLEXITY.of(epoch))),
-        known(rounded(Metric.MEAN_PERPLEXITY.of(epoch))),
-        known(rounded(Metric.BEST_PERPLEXITY.of(epoch))),
+        known(rounded(Metric.TRAINING.of(epoch))),
+        known(rounded(Metric.MEAN_VALUE.of(epoch))),
+        known(rounded(Metric.BEST_VALUE.of(epoch))),
         rounded(Metric.MEAN_REWARD.of(epoch)),
         rounded(Metric.MEAN_ENTROPY.of(epoch)),
         epoch.statistics().reconstructionLoss().isPresent()

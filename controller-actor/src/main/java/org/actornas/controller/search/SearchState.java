@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
@@ -12,7 +11,6 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 
 /**
@@ -37,6 +35,7 @@ import org.actornas.protocol.work.Work;
  */
 public final class SearchState {
   private final SearchSettings settings;
+  private final Objectives objectives;
   private final boolean usesMemory;
 
   private int epoch = 1;
@@ -59,18 +58,18 @@ public final class SearchState {
    * @param settings the schedule
    * @param usesMemory whether the strategy fills and reads the memory buffer
    * @param rewardEntropyWeight the weight of a cell's entropy in its reward
-   * @param starts returns a new cursor of shared training with a given id
    */
   public SearchState(
       SearchSettings settings,
       boolean usesMemory,
       float rewardEntropyWeight,
-      IntFunction<StreamCursor> starts,
+      ControllerSettings.Subject subject,
       Optional<ControllerSettings.Distinct> distinct) {
     this.coverage = new Coverage(distinct);
     this.settings = settings;
+    this.objectives = subject.objectives();
     this.usesMemory = usesMemory;
-    this.training = new SharedTraining(settings, new CursorPool(starts));
+    this.training = new SharedTraining(settings, new CursorPool(subject.starts()));
     this.policy =
         new PolicyProgress(
             settings,
@@ -325,6 +324,7 @@ public final class SearchState {
             policy.version(),
             baseline().rewards() == 0 ? Double.NaN : baseline().value(),
             bufferSize),
+        objectives,
         best());
   }
 
@@ -503,6 +503,7 @@ public final class SearchState {
         total,
         training.tally().loss(),
         usesMemory ? settings.memory().capacity() : 0,
-        Metric.current(summary(), !settings.usesSharedWeights()));
+        objectives,
+        Metric.current(summary()));
   }
 }

@@ -13,11 +13,12 @@ import java.util.OptionalDouble;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.Metric;
+import org.actornas.protocol.trial.Objectives;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EpochsFileTest {
-  private static final String HEADER = new String(EpochsFile.header(), StandardCharsets.UTF_8);
+  private static final String HEADER = EpochsFile.header(Objectives.PERPLEXITY) + "\n";
 
   @TempDir Path folder;
 
@@ -79,7 +80,7 @@ class EpochsFileTest {
             HEADER.replace(",infinite_evaluations,best_reward,failed_evaluations", "")
                 + row.replace("Z,0,,0\n", "Z\n"));
 
-    assertThat(read.lines().get(0).value(Metric.MEAN_PERPLEXITY)).isEqualTo(55);
+    assertThat(read.lines().get(0).value(Metric.MEAN_VALUE)).isEqualTo(55);
     assertThat(read.lines().get(0).value(Metric.INFINITE_EVALUATIONS)).isNaN();
   }
 

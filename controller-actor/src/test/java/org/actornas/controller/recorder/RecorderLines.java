@@ -11,6 +11,7 @@ import org.actornas.controller.search.EpochStatistics;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.TrainingTally;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
@@ -53,6 +54,7 @@ final class RecorderLines {
                 entry(Sum.DROPPED_UPDATES, 2.0),
                 entry(Sum.STALE_STEPS, 3.0))),
         new EpochSummary.Policy(17, 0.25, 100),
+        Objectives.PERPLEXITY,
         Optional.empty());
   }
 }

@@ -21,6 +21,7 @@ import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.Test;
@@ -199,6 +200,7 @@ class RunFilesTest {
     return RunFiles.open(
         folder,
         RecurrentCell.space(3),
+        Objectives.PERPLEXITY,
         "host",
         clock(),
         FileChanges.unfenced(),

@@ -24,6 +24,7 @@ import org.actornas.controller.search.ScriptedSearch;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
@@ -60,6 +61,7 @@ class RunStorageTest {
         run,
         search,
         RecurrentCell.space(3),
+        Objectives.PERPLEXITY,
         Map.of(),
         "host",
         InstantSource.fixed(RecorderLines.TIME),

@@ -10,12 +10,14 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.actornas.controller.FakeStrategy;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
@@ -805,7 +807,10 @@ class ControllerCoreTest {
             SmallSchedule.of(2, 2, 2, 2, new SearchSettings.Candidates(3, 1, retrained)),
             usesMemory,
             0,
-            new ControllerSettings.TrainingData(id -> new StreamCursor(id, 0, new float[0]), 2000),
+            new ControllerSettings.Subject(
+                Objectives.PERPLEXITY,
+                id -> new StreamCursor(id, 0, new float[0]),
+                OptionalDouble.of(2000)),
             new LeaseDesk.Rules(
                 "corpus-1", TIMEOUT, Integer.MAX_VALUE, MAX_ATTEMPTS, STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.StreamCursor;
 import org.junit.jupiter.api.Test;
@@ -103,7 +104,10 @@ class PolicyScheduleTest {
                     ScriptedSearch.settings(0),
                     false,
                     0.25f,
-                    id -> new StreamCursor(id, 0, new float[0]),
+                    new ControllerSettings.Subject(
+                        Objectives.PERPLEXITY,
+                        id -> new StreamCursor(id, 0, new float[0]),
+                        OptionalDouble.empty()),
                     Optional.empty()),
                 1)
             .play();

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.actornas.controller.FakeStrategy;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
@@ -63,7 +65,10 @@ class ProgramSearchTest {
                 .byProgram(),
             false,
             0,
-            new ControllerSettings.TrainingData(id -> new StreamCursor(id, 0, new float[0]), 0),
+            new ControllerSettings.Subject(
+                Objectives.REWARD,
+                id -> new StreamCursor(id, 0, new float[0]),
+                OptionalDouble.empty()),
             new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
             Optional.empty()),

@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
@@ -71,7 +72,14 @@ public final class ScriptedSearch {
 
   static SearchState state(SearchSettings settings, boolean usesMemory) {
     return new SearchState(
-        settings, usesMemory, 0, id -> new StreamCursor(id, 0, new float[0]), Optional.empty());
+        settings,
+        usesMemory,
+        0,
+        new ControllerSettings.Subject(
+            Objectives.PERPLEXITY,
+            id -> new StreamCursor(id, 0, new float[0]),
+            OptionalDouble.empty()),
+        Optional.empty());
   }
 
   static SearchSettings settings(int lag) {

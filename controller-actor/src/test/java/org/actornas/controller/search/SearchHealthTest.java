@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.trial.Objectives;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,7 @@ class SearchHealthTest {
         TrainingTally.NONE,
         statistics,
         new EpochSummary.Policy(0, 0, 0),
+        Objectives.PERPLEXITY,
         Optional.empty());
   }
 }

@@ -14,10 +14,10 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.wire.StandingWire;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.junit.jupiter.api.Test;
@@ -122,7 +122,7 @@ class SearchStateTest {
       assertThat(epoch.training().minibatches()).isEqualTo(MINIBATCHES);
       assertThat(epoch.training().loss()).isEqualTo(4);
       assertThat(Metric.EVALUATIONS.of(epoch)).isEqualTo(STEPS * CELLS);
-      assertThat(Metric.MEAN_PERPLEXITY.of(epoch).doubleValue())
+      assertThat(Metric.MEAN_VALUE.of(epoch).doubleValue())
           .isCloseTo(
               lines.stream().mapToDouble(Trial::perplexity).average().orElseThrow(), within(1e-9));
       assertThat(epoch.bestPerplexity())
@@ -222,7 +222,7 @@ class SearchStateTest {
     search.state.apply(new SearchEvent.RewardAccepted(open.get(1).id(), "w", evaluated(90, 80)));
 
     assertThat(search.state.best().orElseThrow().perplexity()).isEqualTo(80);
-    assertThat(Metric.BEST_PERPLEXITY.of(search.state.standing()).doubleValue()).isEqualTo(80);
+    assertThat(Metric.BEST_VALUE.of(search.state.standing()).doubleValue()).isEqualTo(80);
   }
 
   @Test
@@ -327,24 +327,20 @@ class SearchStateTest {
     assertThat(search.state.standing().bufferCapacity()).isEqualTo(7);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void each_metric_of_the_status_has_a_field_of_its_type_in_the_message_between_nodes(
-      boolean byProgram) {
-    EpochSummary epoch =
-        new EpochSummary(
-            1,
-            1,
-            TrainingTally.NONE,
-            EpochStatistics.NONE,
-            new EpochSummary.Policy(0, 0, 0),
-            Optional.empty());
+  @Test
+  void the_status_has_a_number_for_each_of_its_metrics() {
+    Standing standing = ScriptedSearch.state(ScriptedSearch.settings(0), true).standing();
 
-    assertThat(Metric.current(epoch, byProgram))
-        .isNotEmpty()
-        .allSatisfy(
-            (name, value) ->
-                assertThat(StandingWire.getDescriptor().findFieldByName(name).getDefaultValue())
-                    .hasSameClassAs(value));
+    assertThat(standing.metrics())
+        .extracting(Report.NamedNumber::name)
+        .containsExactly(
+            "mean_perplexity",
+            "best_perplexity",
+            "mean_entropy",
+            "mean_reward",
+            "baseline",
+            "reconstruction_loss",
+            "buffer_size");
+    assertThat(Metric.byKey(standing)).containsEntry("buffer_size", 0);
   }
 }

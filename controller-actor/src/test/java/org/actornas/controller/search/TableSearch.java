@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.actornas.controller.strategy.Results;
@@ -14,6 +15,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
@@ -89,7 +91,8 @@ final class TableSearch {
             .byProgram(),
         false,
         0,
-        new ControllerSettings.TrainingData(id -> new StreamCursor(id, 0, new float[0]), 0),
+        new ControllerSettings.Subject(
+            Objectives.REWARD, id -> new StreamCursor(id, 0, new float[0]), OptionalDouble.empty()),
         new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)

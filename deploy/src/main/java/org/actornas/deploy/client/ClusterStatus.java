@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,11 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objective.Goal;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Objectives.Span;
+import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +64,8 @@ public record ClusterStatus(
       double checkpointSeconds,
       boolean checkpointFails,
       double elapsedSeconds,
-      double remainingSeconds) {
+      double remainingSeconds,
+      @Nullable ObjectiveRow objective) {
 
     static Details of(Status status, SearchStatus search) {
       Standing now = status.standing();
@@ -76,17 +83,39 @@ public record ClusterStatus(
           status.checkpointSeconds(),
           status.checkpointFails(),
           search.elapsedSeconds(),
-          search.remainingSeconds());
+          search.remainingSeconds(),
+          ObjectiveRow.of(now.objectives()));
     }
 
     Standing standing() {
-      Map<String, Number> values = new HashMap<>();
-      for (Metric metric : Metric.ofStatus(metrics.containsKey(Metric.BEST_REWARD.key()))) {
-        values.put(
-            metric.column(),
-            metrics.get(metric.key()) instanceof Number known ? known : Double.NaN);
+      // A node of the first release names no objective, and has only two.
+      Objectives objectives =
+          objective != null
+              ? objective.objectives()
+              : metrics.containsKey("best_reward") ? Objectives.REWARD : Objectives.PERPLEXITY;
+      List<NamedNumber> values = new ArrayList<>();
+      for (Metric metric : Metric.ofStatus(objectives)) {
+        if (metrics.get(metric.key(objectives)) instanceof Number known) {
+          values.add(new NamedNumber(metric.column(objectives), known.doubleValue()));
+        }
       }
-      return new Standing(epoch, epochs, phase, done, total, trainLoss, bufferCapacity, values);
+      return new Standing(
+          epoch, epochs, phase, done, total, trainLoss, bufferCapacity, objectives, values);
+    }
+  }
+
+  /** The main objective, and which of its values can be compared. */
+  record ObjectiveRow(String name, String goal, int decimals, String span) {
+    static ObjectiveRow of(Objectives all) {
+      Objective main = all.main();
+      return new ObjectiveRow(
+          main.name(), main.goal().label(), main.decimals(), all.span().label());
+    }
+
+    Objectives objectives() {
+      return new Objectives(
+          new Objective(name, goal.equals(Goal.MIN.label()) ? Goal.MIN : Goal.MAX, decimals),
+          span.equals(Span.STAGE.label()) ? Span.STAGE : Span.SEARCH);
     }
   }
 

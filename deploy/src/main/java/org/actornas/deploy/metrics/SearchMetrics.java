@@ -4,11 +4,10 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.controller.search.Metric;
@@ -65,17 +64,12 @@ final class SearchMetrics {
             "phase_ratio",
             "Part of the current phase that is done, 0 to 1.",
             now -> now.total() == 0 ? Double.NaN : (double) now.done() / now.total()));
-    Set<Metric> ofStatus = EnumSet.copyOf(Metric.ofStatus(false));
-    ofStatus.addAll(Metric.ofStatus(true));
-    for (Metric metric : ofStatus) {
+    for (String key : keys()) {
       metrics.add(
           ofStanding(
-              metric.key(),
-              "The current " + metric.key().replace('_', ' ') + ", as in GET /status.",
-              now ->
-                  Metric.ofStatus(now.isByProgram()).contains(metric)
-                      ? metric.of(now).doubleValue()
-                      : Double.NaN));
+              PrometheusNaming.sanitizeMetricName(key),
+              "The current " + key.replace('_', ' ') + ", as in GET /status.",
+              now -> Metric.byKey(now).getOrDefault(key, Double.NaN).doubleValue()));
     }
     metrics.add(
         ofSearches(
@@ -92,6 +86,15 @@ final class SearchMetrics {
             "actornas_workers",
             "Workers of the search, by whether they hold a lease.",
             searches.stream().flatMap(SearchMetrics::workers)));
+  }
+
+  /** The keys of the live metrics of all searches. */
+  private List<String> keys() {
+    return searches.stream()
+        .flatMap(search -> search.status().stream())
+        .flatMap(status -> Metric.byKey(status.standing()).keySet().stream())
+        .distinct()
+        .toList();
   }
 
   private static Stream<GaugeDataPointSnapshot> stages(SearchStatus search) {

@@ -83,6 +83,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
               run,
               parts.identity(),
               parts.config().space(),
+              parts.config().problem().objectives(),
               parts.config().searchSettings(),
               host,
               InstantSource.system(),

@@ -185,9 +185,10 @@ public final class SearchParts {
         config.run().strategy().hasPolicy() && config.policy().entropy().use() == EntropyUse.REWARD
             ? config.policy().entropy().weight()
             : 0f,
-        new ControllerSettings.TrainingData(
+        new ControllerSettings.Subject(
+            config.problem().objectives(),
             id -> supernet().orElseThrow().start(id),
-            sharedCorpus().map(CorpusFacts::vocabulary).orElse(0)),
+            sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst()),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),

@@ -49,12 +49,12 @@ public final class LineScreen implements Screen {
   }
 
   private List<String> rows(Progress end) {
-    List<Metric> columns = Metric.ofStatus(end.standing().isByProgram());
+    List<Metric> columns = Metric.ofStatus(end.standing().objectives());
     String row = ProgressView.row(end, columns);
     List<String> rows =
         hasHeading
             ? List.of(row)
-            : List.of(ProgressView.caption(end), ProgressView.heading(columns), row);
+            : List.of(ProgressView.caption(end), ProgressView.heading(end, columns), row);
     hasHeading = true;
     return rows;
   }

@@ -75,7 +75,7 @@ public final class LiveScreen implements Screen {
                     .toList());
           }
           if (needsHeading) {
-            terminal.print(List.of(style.dim(ProgressView.heading(columns))));
+            terminal.print(List.of(style.dim(ProgressView.heading(end, columns))));
             needsHeading = false;
           }
           lastEpoch = end;

@@ -8,8 +8,9 @@ import java.util.function.UnaryOperator;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.text.Style;
-import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.jspecify.annotations.Nullable;
 
 /** Shows progress as text. */
@@ -19,8 +20,8 @@ public final class ProgressView {
   private static final int FIELD = 19;
   private static final int BEST_FIELD = 25;
 
-  /** The width of a reward such as {@code -2.500e-06}. */
-  private static final int REWARD = 10;
+  /** The width of a number with four significant digits, such as {@code -2.500e-06}. */
+  private static final int FOUR_DIGITS = 10;
 
   private static final int MIN_BAR = 5;
   private static final int MAX_BAR = 30;
@@ -34,7 +35,15 @@ public final class ProgressView {
           Metric.MEAN_REWARD,
           Metric.MEAN_ENTROPY);
 
+  /** The metrics of the block's line about the controller. */
+  private static final List<Metric> OF_CONTROLLER =
+      List.of(Metric.MEAN_ENTROPY, Metric.RECONSTRUCTION_LOSS, Metric.BUFFER_SIZE);
+
   private ProgressView() {}
+
+  private static boolean sharesWeights(Progress progress) {
+    return progress.standing().objectives().span() == Objectives.Span.STAGE;
+  }
 
   /**
    * Returns a block of four lines. No line is wider than the terminal.
@@ -43,21 +52,16 @@ public final class ProgressView {
    *     the current epoch has its own
    */
   public static List<String> block(Progress now, @Nullable Progress last, Style style) {
-    boolean byProgram = now.standing().isByProgram();
-    FittedLine quality = named(byProgram ? "reward" : "perplexity", style);
-    for (Metric metric :
-        byProgram
-            ? List.of(Metric.MEAN_REWARD, Metric.BEST_REWARD)
-            : List.of(
-                Metric.MEAN_PERPLEXITY,
-                Metric.BEST_PERPLEXITY,
-                Metric.MEAN_REWARD,
-                Metric.BASELINE)) {
-      add(quality, metric, now, last, style);
+    Standing standing = now.standing();
+    Objectives objectives = standing.objectives();
+    FittedLine quality = named(objectives.main().name(), style);
+    for (Metric metric : Metric.ofStatus(objectives)) {
+      if (!OF_CONTROLLER.contains(metric)) {
+        add(quality, metric, now, last, style);
+      }
     }
     FittedLine controller = named("controller", style);
     add(controller, Metric.MEAN_ENTROPY, now, last, style);
-    Standing standing = now.standing();
     if (standing.bufferCapacity() > 0) {
       add(controller, Metric.RECONSTRUCTION_LOSS, now, last, style);
       add(
@@ -67,7 +71,7 @@ public final class ProgressView {
     }
     FittedLine machine = named("machine", style);
     add(machine, "workers", part(now.busyWorkers(), now.workers()) + " busy");
-    if (!now.standing().isByProgram()) {
+    if (sharesWeights(now)) {
       add(machine, "tokens/s", Numbers.rough(now.tokensPerSecond()));
     }
     add(machine, "elapsed", Numbers.duration(now.elapsed()));
@@ -110,20 +114,18 @@ public final class ProgressView {
 
   private static void add(
       FittedLine line, Metric metric, Progress progress, UnaryOperator<String> colour) {
-    if (metric == Metric.BEST_PERPLEXITY) {
+    Objectives objectives = progress.standing().objectives();
+    if (metric == Metric.BEST_VALUE) {
       boolean isOfSplit = progress.standing().bestMeasuredOn().equals("whole-split");
       String name = isOfSplit ? "best on split" : "minibatch best";
       line.field(name, text(metric, progress), BEST_FIELD, colour);
     } else {
+      // the line's label already names the objective
       String name =
-          metric
-              .heading()
-              .replaceFirst(" (ppl|reward)$", ""); // the line's label already names the metric
-      line.field(
-          metric == Metric.MEAN_REWARD && progress.standing().isByProgram() ? "mean" : name,
-          text(metric, progress),
-          FIELD,
-          colour);
+          metric == Metric.mean(objectives)
+              ? "mean"
+              : metric == Metric.best(objectives) ? "best" : metric.heading(objectives);
+      line.field(name, text(metric, progress), FIELD, colour);
     }
   }
 
@@ -140,23 +142,17 @@ public final class ProgressView {
   }
 
   private static String text(Metric metric, Progress progress) {
-    if (metric == Metric.BUFFER_SIZE) {
-      Standing now = progress.standing();
-      return now.bufferCapacity() == 0
-          ? "-"
-          : String.format(Locale.ROOT, "%,d", metric.of(now).intValue());
-    }
-    double value = metric.of(progress.standing()).doubleValue();
-    return progress.standing().isByProgram() && Metric.REWARDS.contains(metric)
-        ? NumberText.fourDigits(value)
-        : NumberText.decimal(value, metric.decimals());
+    Standing now = progress.standing();
+    return metric == Metric.BUFFER_SIZE && now.bufferCapacity() == 0
+        ? "-"
+        : metric.text(now.objectives(), metric.of(now).doubleValue());
   }
 
   /** Returns the columns of the table that fit into the terminal. */
   static List<Metric> columns(Progress end, int width) {
-    List<Metric> columns = new ArrayList<>(Metric.ofStatus(end.standing().isByProgram()));
+    List<Metric> columns = new ArrayList<>(Metric.ofStatus(end.standing().objectives()));
     for (Metric expendable : EXPENDABLE) {
-      if (heading(columns).length() > width) {
+      if (heading(end, columns).length() > width) {
         columns.remove(expendable);
       }
     }
@@ -165,19 +161,25 @@ public final class ProgressView {
 
   /** Returns the table's legend. */
   static String caption(Progress end) {
-    return end.standing().isByProgram()
-        ? "Reward of the architectures of each epoch, as the program reports it"
-        : "Perplexity of the cells of each epoch, each on one validation minibatch";
+    Objective objective = end.standing().objectives().main();
+    String name = objective.name();
+    return "%s of the %s of each epoch, %s"
+        .formatted(
+            name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1),
+            objective.equals(Objective.PERPLEXITY) ? "cells" : "architectures",
+            sharesWeights(end) ? "each on one validation minibatch" : "as the program reports it");
   }
 
   /** The heading of {@link #row}. */
-  static String heading(List<Metric> columns) {
-    return row("epoch", columns, Metric::heading, "time");
+  static String heading(Progress end, List<Metric> columns) {
+    Objectives objectives = end.standing().objectives();
+    return row(objectives, "epoch", columns, metric -> metric.heading(objectives), "time");
   }
 
   /** The numbers of an epoch as a row of a table. */
   static String row(Progress end, List<Metric> columns) {
     return row(
+        end.standing().objectives(),
         end.standing().epoch() + "/" + end.standing().epochs(),
         columns,
         metric -> text(metric, end),
@@ -185,11 +187,15 @@ public final class ProgressView {
   }
 
   private static String row(
-      String epoch, List<Metric> columns, Function<Metric, String> cell, String time) {
-    boolean byProgram = columns.contains(Metric.BEST_REWARD);
+      Objectives objectives,
+      String epoch,
+      List<Metric> columns,
+      Function<Metric, String> cell,
+      String time) {
+    int least = objectives.main().decimals() < 0 ? FOUR_DIGITS : 0;
     StringBuilder row = new StringBuilder("%7s".formatted(epoch));
     for (Metric metric : columns) {
-      int width = Math.max(metric.heading().length() + 1, byProgram ? REWARD : 0);
+      int width = Math.max(metric.heading(objectives).length() + 1, least);
       row.append((" %" + width + "s").formatted(cell.apply(metric)));
     }
     return row.append(" %8s".formatted(time)).toString();

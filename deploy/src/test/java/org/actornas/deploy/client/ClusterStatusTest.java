@@ -18,7 +18,9 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 
 class ClusterStatusTest {
@@ -33,19 +35,21 @@ class ClusterStatusTest {
             6,
             4,
             9,
-            Map.of(
-                "mean_perplexity",
-                Double.NaN,
-                "best_perplexity",
-                7.5,
-                "mean_reward",
-                1.25,
-                "baseline",
-                1.5,
-                "mean_entropy",
-                30.0,
-                "buffer_size",
-                7));
+            Objectives.PERPLEXITY,
+            Report.NamedNumber.all(
+                Map.of(
+                    "mean_perplexity",
+                    Double.NaN,
+                    "best_perplexity",
+                    7.5,
+                    "mean_reward",
+                    1.25,
+                    "baseline",
+                    1.5,
+                    "mean_entropy",
+                    30.0,
+                    "buffer_size",
+                    7)));
     WorkerStatus.HeldLease lease =
         new WorkerStatus.HeldLease(new Lease.LeaseId(7, 2, 1), "train-shared");
     Status status =
@@ -100,7 +104,8 @@ class ClusterStatusTest {
                     + "'reconstruction_loss':null,'buffer_size':7,'buffer_capacity':9,"
                     + "'last_failure':'the worker is gone','failure_seconds':70.0,"
                     + "'checkpoint_seconds':12.0,'checkpoint_fails':true,"
-                    + "'elapsed_seconds':60.0,'remaining_seconds':null},"
+                    + "'elapsed_seconds':60.0,'remaining_seconds':null,"
+                    + "'objective':{'name':'perplexity','goal':'min','decimals':2,'span':'stage'}},"
                     + "'workers':[{'id':'w-1','device':'cpu','tasks_done':3,"
                     + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
                     + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"
@@ -116,7 +121,7 @@ class ClusterStatusTest {
     ClusterStatus.Details read =
         JsonText.read("{\"best_reward\": null, \"future\": [1]}", ClusterStatus.Details.class);
 
-    assertThat(read.standing().isByProgram()).isTrue();
+    assertThat(read.standing().objectives()).isEqualTo(Objectives.REWARD);
     assertThat(read.remainingSeconds()).isNaN();
   }
 }

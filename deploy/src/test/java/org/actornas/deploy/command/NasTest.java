@@ -23,6 +23,8 @@ import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.SearchRunner;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,21 +65,23 @@ class NasTest {
             1,
             4,
             1,
-            Map.of(
-                "mean_perplexity",
-                50.0,
-                "best_perplexity",
-                40.0,
-                "mean_reward",
-                1.0,
-                "baseline",
-                1.0,
-                "mean_entropy",
-                30.0,
-                "reconstruction_loss",
-                1.0,
-                "buffer_size",
-                0)),
+            Objectives.PERPLEXITY,
+            Report.NamedNumber.all(
+                Map.of(
+                    "mean_perplexity",
+                    50.0,
+                    "best_perplexity",
+                    40.0,
+                    "mean_reward",
+                    1.0,
+                    "baseline",
+                    1.0,
+                    "mean_entropy",
+                    30.0,
+                    "reconstruction_loss",
+                    1.0,
+                    "buffer_size",
+                    0))),
         Duration.ZERO,
         null,
         1,

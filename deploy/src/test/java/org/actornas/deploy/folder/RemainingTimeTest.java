@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -123,6 +124,6 @@ class RemainingTimeTest {
   }
 
   private static Standing standing(int epoch, String phase, int done, int total) {
-    return new Standing(epoch, EPOCHS, phase, done, total, 4, 0, Map.of());
+    return new Standing(epoch, EPOCHS, phase, done, total, 4, 0, Objectives.PERPLEXITY, List.of());
   }
 }

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +34,7 @@ import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Asynchrony;
+import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.EpochStatistics;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.Schedule;
@@ -49,6 +51,7 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.serialization.WireSerializer;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockValue;
@@ -140,6 +143,7 @@ final class Targets {
                   new TrainingTally(400, 1, 800),
                   new EpochStatistics(50, 60, Map.of(EpochStatistics.Sum.EVALUATIONS, 30.0)),
                   new EpochSummary.Policy(17, 0.25, 9),
+                  Objectives.PERPLEXITY,
                   Optional.empty()),
               Duration.ofSeconds(3));
     }
@@ -151,7 +155,7 @@ final class Targets {
     Path run = StoredRuns.named("journal").folder().resolve("stored/killed");
     String name = "weights-00000000000000000000.log";
     WeightsShape shape =
-        new ConfigSources().run(run.resolve("config.conf")).resolve().settings().shape(24);
+        new ConfigSources().run(run.resolve("config.conf")).resolve().settings().model().shape(24);
     Supernet supernet =
         new RecurrentSupernet(
             new ModelSettings(shape, 1, 1, Regularization.none(1, 1)),
@@ -225,7 +229,10 @@ final class Targets {
                 new SearchSettings.Candidates(1, 1, 0)),
             true,
             0,
-            id -> new StreamCursor(id, 0, new float[0]),
+            new ControllerSettings.Subject(
+                Objectives.PERPLEXITY,
+                id -> new StreamCursor(id, 0, new float[0]),
+                OptionalDouble.empty()),
             Optional.empty());
     var unused = search.apply(new SearchEvent.TrainingSampled(CELLS));
     Path manifest;
@@ -284,6 +291,7 @@ final class Targets {
         run,
         SEARCH,
         RecurrentCell.space(2),
+        Objectives.PERPLEXITY,
         Map.of(),
         "host",
         InstantSource.fixed(Instant.EPOCH),

@@ -29,6 +29,8 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
 
 /**
  * Lists the product's metrics. Only a metric's values show its labels, so this class first gives
@@ -104,9 +106,12 @@ public final class MetricCatalogue {
   }
 
   private static SearchStatus search(String run, boolean byProgram) {
+    Objectives objectives = byProgram ? Objectives.REWARD : Objectives.PERPLEXITY;
     Map<String, Number> values =
-        Metric.ofStatus(byProgram).stream().collect(toMap(Metric::column, metric -> 1.0));
-    Standing standing = new Standing(1, 1, "controller", 1, 1, 1, 1, values);
+        Metric.ofStatus(objectives).stream()
+            .collect(toMap(metric -> metric.column(objectives), metric -> 1.0));
+    Standing standing =
+        new Standing(1, 1, "controller", 1, 1, 1, 1, objectives, Report.NamedNumber.all(values));
     ControllerProtocol.Status status =
         new ControllerProtocol.Status(standing, List.of(), "", 0, 0, false);
     return new SearchStatus(run, SearchStage.RUNNING, 0, 1, "", Optional.of(status), 1, 1);

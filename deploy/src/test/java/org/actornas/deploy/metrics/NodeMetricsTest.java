@@ -34,6 +34,8 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,21 +95,23 @@ class NodeMetricsTest {
                             160,
                             4.5,
                             10_000,
-                            Map.of(
-                                "mean_perplexity",
-                                120.0,
-                                "best_perplexity",
-                                80.0,
-                                "mean_reward",
-                                0.9,
-                                "baseline",
-                                0.8,
-                                "mean_entropy",
-                                33.0,
-                                "reconstruction_loss",
-                                1.4,
-                                "buffer_size",
-                                2000)),
+                            Objectives.PERPLEXITY,
+                            Report.NamedNumber.all(
+                                Map.of(
+                                    "mean_perplexity",
+                                    120.0,
+                                    "best_perplexity",
+                                    80.0,
+                                    "mean_reward",
+                                    0.9,
+                                    "baseline",
+                                    0.8,
+                                    "mean_entropy",
+                                    33.0,
+                                    "reconstruction_loss",
+                                    1.4,
+                                    "buffer_size",
+                                    2000))),
                         List.of(new WorkerStatus("gpu-1", "gpu:0", Optional.empty(), 12, "paused")),
                         "",
                         0,

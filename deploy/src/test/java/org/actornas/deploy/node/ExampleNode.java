@@ -6,7 +6,6 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.http.javadsl.Http;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,9 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease.LeaseId;
+import org.actornas.protocol.work.Report;
 
 /**
  * Serves the real {@link HttpApi} for an example cluster in which every optional value is known.
@@ -89,14 +90,14 @@ public final class ExampleNode {
   }
 
   private static SearchStatus search(String name, boolean byProgram) {
-    List<Metric> metrics = new ArrayList<>(Metric.ofStatus(false));
-    metrics.addAll(Metric.ofStatus(byProgram));
+    Objectives objectives = byProgram ? Objectives.REWARD : Objectives.PERPLEXITY;
     Map<String, Number> values = new HashMap<>();
-    metrics.forEach(metric -> values.put(metric.column(), 1));
+    Metric.ofStatus(objectives).forEach(metric -> values.put(metric.column(objectives), 1));
     WorkerStatus.HeldLease lease = new WorkerStatus.HeldLease(new LeaseId(7, 1, 1), "evaluate");
     Status status =
         new Status(
-            new Standing(1, 2, "controller", 3, 4, 5, 6, values),
+            new Standing(
+                1, 2, "controller", 3, 4, 5, 6, objectives, Report.NamedNumber.all(values)),
             List.of(
                 new WorkerStatus("node-1", "cpu", Optional.of(lease), 3, ""),
                 new WorkerStatus("node-2", "cpu", Optional.empty(), 0, "paused")),

@@ -5,17 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.actornas.deploy.folder.HostedSearch;
 import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
 import org.junit.jupiter.api.Test;
 
 class LedSearchTest {
   private static final Instant SUBMITTED = Instant.parse("2026-01-01T00:00:00Z");
-  private static final Standing STANDING = new Standing(2, 9, "shared", 1, 6, 4, 0, Map.of());
+  private static final Standing STANDING =
+      new Standing(2, 9, "shared", 1, 6, 4, 0, Objectives.PERPLEXITY, List.of());
 
   private final WorkerNodes noNodes =
       new WorkerNodes(() -> new ClusterView("", List.of()), () -> 0);

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.Controller;
 import org.actornas.deploy.config.ConfigSources;
@@ -15,6 +14,7 @@ import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease;
 import org.actornas.worker.corpus.Corpus;
 import org.actornas.worker.corpus.Corpus.Part;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ProgressReportTest {
   private static final Duration ELAPSED = Duration.ofSeconds(1_000);
   private static final Standing STANDING =
-      new Standing(3, 20, "controller", 7, 30, 4, 900, Map.of());
+      new Standing(3, 20, "controller", 7, 30, 4, 900, Objectives.PERPLEXITY, List.of());
 
   private final List<Progress> seen = new ArrayList<>();
   private final List<Progress> epochs = new ArrayList<>();

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
 
 /** An actor system with remoting on its own port, and an actor that accepts remote requests. */
 final class RemoteNode implements AutoCloseable {
@@ -34,19 +36,21 @@ final class RemoteNode implements AutoCloseable {
               1,
               1,
               1,
-              Map.of(
-                  "mean_perplexity",
-                  1.0,
-                  "best_perplexity",
-                  1.0,
-                  "mean_reward",
-                  1.0,
-                  "baseline",
-                  1.0,
-                  "mean_entropy",
-                  1.0,
-                  "buffer_size",
-                  1)),
+              Objectives.PERPLEXITY,
+              Report.NamedNumber.all(
+                  Map.of(
+                      "mean_perplexity",
+                      1.0,
+                      "best_perplexity",
+                      1.0,
+                      "mean_reward",
+                      1.0,
+                      "baseline",
+                      1.0,
+                      "mean_entropy",
+                      1.0,
+                      "buffer_size",
+                      1))),
           List.of(),
           "",
           0,

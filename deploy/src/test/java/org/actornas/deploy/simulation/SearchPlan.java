@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.Asynchrony;
 import org.actornas.controller.search.ControllerSettings;
@@ -16,6 +17,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.worker.cell.Regularization;
 import org.actornas.worker.cell.WeightsShape;
@@ -52,7 +54,8 @@ record SearchPlan(ControllerSettings settings) {
                     1 + (int) world.below(5), 1 + (int) world.below(3), (int) world.below(3))),
             true,
             0,
-            new ControllerSettings.TrainingData(supernet(2)::start, 2000),
+            new ControllerSettings.Subject(
+                Objectives.PERPLEXITY, supernet(2)::start, OptionalDouble.of(2000)),
             new LeaseDesk.Rules(
                 CORPUS,
                 Duration.ofNanos(World.TIMEOUT),

@@ -37,6 +37,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
@@ -73,7 +74,8 @@ final class StepwiseSearch implements AutoCloseable {
               new SearchSettings.Candidates(2, 1, 1)),
           true,
           0,
-          new ControllerSettings.TrainingData(SUPERNET::start, 2000),
+          new ControllerSettings.Subject(
+              Objectives.PERPLEXITY, SUPERNET::start, OptionalDouble.of(2000)),
           new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), 1, 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
           Optional.empty());
@@ -106,6 +108,7 @@ final class StepwiseSearch implements AutoCloseable {
             run,
             new Identity("corpus", Map.of()),
             RecurrentCell.space(3),
+            Objectives.PERPLEXITY,
             Map.of(),
             "host",
             InstantSource.fixed(Instant.EPOCH),

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
@@ -23,6 +24,7 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Asynchrony;
+import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchState;
@@ -41,6 +43,7 @@ import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.transfer.RemoteStore;
 import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.protocol.transfer.WeightsServer;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
@@ -227,6 +230,7 @@ class ToySupernetTest {
         run,
         new Identity("images", Map.of()),
         SPACE,
+        Objectives.PERPLEXITY,
         Map.of(),
         "host",
         InstantSource.system(),
@@ -245,7 +249,7 @@ class ToySupernetTest {
             new SearchSettings.Candidates(1, 1, 0)),
         false,
         0,
-        TOY::start,
+        new ControllerSettings.Subject(Objectives.PERPLEXITY, TOY::start, OptionalDouble.empty()),
         Optional.empty());
   }
 

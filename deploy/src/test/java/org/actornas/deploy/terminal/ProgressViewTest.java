@@ -80,6 +80,6 @@ class ProgressViewTest {
 
   private static List<String> rows(int width) {
     List<Metric> columns = ProgressView.columns(MIDDLE, width);
-    return List.of(ProgressView.heading(columns), ProgressView.row(MIDDLE, columns));
+    return List.of(ProgressView.heading(MIDDLE, columns), ProgressView.row(MIDDLE, columns));
   }
 }

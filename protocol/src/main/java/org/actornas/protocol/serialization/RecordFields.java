@@ -10,11 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Maps the components of a record to the fields of protobuf messages. If the record implements a
@@ -24,12 +21,6 @@ import java.util.stream.Stream;
 final class RecordFields {
   private final Constructor<?> constructor;
   private final List<Component> components = new ArrayList<>();
-
-  /**
-   * The accessor of the record's catch-all map. The map collects the protobuf fields that have no
-   * record component of their own. Empty if the record has no map.
-   */
-  private final Optional<Method> others;
 
   private record Component(Method accessor, FieldDescriptor field, RecordMapper.Form form) {
     /** Returns whichever of the two messages declares the field. */
@@ -50,13 +41,7 @@ final class RecordFields {
     } catch (NoSuchMethodException e) {
       throw new IllegalArgumentException(type + " is not public", e);
     }
-    this.others =
-        Arrays.stream(all)
-            .reduce((first, second) -> second)
-            .filter(last -> last.getType() == Map.class)
-            .map(RecordComponent::getAccessor);
-    for (RecordComponent component :
-        Arrays.copyOf(all, all.length - (others.isPresent() ? 1 : 0))) {
+    for (RecordComponent component : all) {
       String name = RecordMapper.snakeCase(component.getName());
       String fieldName = component.getType() == Duration.class ? name + "_millis" : name;
       Message message =
@@ -83,10 +68,6 @@ final class RecordFields {
   }
 
   void write(Object record, Message.Builder own, Message.Builder common) {
-    if (others.isPresent()) {
-      ((Map<?, ?>) valueOf(others.get(), record))
-          .forEach((name, value) -> own.setField(field(own, (String) name), value));
-    }
     for (Component component : components) {
       FieldDescriptor field = component.field();
       Message.Builder message = component.holder(own, common);
@@ -115,10 +96,8 @@ final class RecordFields {
    */
   Object read(Message own, Message common) {
     Object[] values =
-        Stream.concat(
-                components.stream()
-                    .map(component -> read(component, component.holder(own, common))),
-                others.stream().map(map -> otherFields(own)))
+        components.stream()
+            .map(component -> read(component, component.holder(own, common)))
             .toArray();
     try {
       return constructor.newInstance(values);
@@ -126,14 +105,6 @@ final class RecordFields {
       throw new IllegalArgumentException(
           "cannot make a %s".formatted(constructor.getDeclaringClass().getSimpleName()), e);
     }
-  }
-
-  private Map<String, Object> otherFields(Message message) {
-    return message.getDescriptorForType().getFields().stream()
-        .filter(
-            field -> components.stream().noneMatch(component -> component.field().equals(field)))
-        .filter(field -> !field.hasPresence() || message.hasField(field))
-        .collect(Collectors.toMap(FieldDescriptor::getName, message::getField));
   }
 
   private static Object read(Component component, Message message) {

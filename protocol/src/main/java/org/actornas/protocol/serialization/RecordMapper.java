@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * enum                       an enum, whose values begin with its name: SEARCH_STAGE_RUNNING
  * List                       a repeated field
  * Optional                   a field that may be absent
- * Map (the last component)   all other fields, by name; they must be numbers
  * float[]                    bytes: float32, little-endian
  * Duration                   milliseconds, in a field whose name ends with _millis
  * ActorRef                   the text of Akka's ActorRefResolver

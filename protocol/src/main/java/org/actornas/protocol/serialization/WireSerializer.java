@@ -37,7 +37,7 @@ public final class WireSerializer extends SerializerWithStringManifest
   /** Identifies this serializer in messages between nodes, so it must never change. */
   public static final int IDENTIFIER = 790_438;
 
-  /** The message types by manifest. Never reuse a manifest for a different type. */
+  /** The message types by manifest. Never reuse a manifest, nor the retired C3, C7 and H9. */
   static final Map<String, Class<? extends WireMessage>> MESSAGES =
       Map.ofEntries(
           entry("C1", ControllerProtocol.RequestWork.class),
@@ -46,7 +46,7 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("C4", ControllerProtocol.WorkFailed.class),
           entry("C5", ControllerProtocol.GetStatus.class),
           entry("C6", ControllerProtocol.StopSearch.class),
-          entry("C7", ControllerProtocol.Status.class),
+          entry("C12", ControllerProtocol.Status.class),
           entry("C8", ControllerProtocol.PauseSearch.class),
           entry("C9", ControllerProtocol.ContinueSearch.class),
           entry("C10", ControllerProtocol.WithdrawRequest.class),
@@ -65,7 +65,7 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("H6", HostProtocol.DrainNode.class),
           entry("H7", HostProtocol.GetOverview.class),
           entry("H8", HostProtocol.Answered.class),
-          entry("H9", HostProtocol.Overview.class),
+          entry("H12", HostProtocol.Overview.class),
           entry("H10", HostProtocol.Prioritize.class),
           entry("H11", HostProtocol.Weigh.class),
           entry("N1", NodeProtocol.Assigned.class),

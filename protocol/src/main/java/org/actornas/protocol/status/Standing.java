@@ -1,6 +1,8 @@
 package org.actornas.protocol.status;
 
-import java.util.Map;
+import java.util.List;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report.NamedNumber;
 
 /**
  * The progress of a search in numbers. A mean is NaN if there is nothing to average.
@@ -11,9 +13,9 @@ import java.util.Map;
  * @param done the number of steps completed in this phase. A step is a minibatch, an update or a
  *     candidate, depending on the phase
  * @param total the number of steps of this phase
- * @param trainLoss the mean training loss of this epoch so far, in nats per token
+ * @param trainLoss the mean training loss of this epoch so far
  * @param bufferCapacity the capacity of the memory buffer; 0 if the strategy has none
- * @param metrics the current values of metrics, keyed by column name in epochs.csv
+ * @param metrics the current values of metrics, named like their columns in epochs.csv
  */
 public record Standing(
     int epoch,
@@ -23,19 +25,15 @@ public record Standing(
     int total,
     double trainLoss,
     int bufferCapacity,
-    Map<String, Number> metrics) {
+    Objectives objectives,
+    List<NamedNumber> metrics) {
 
   public Standing {
-    metrics = Map.copyOf(metrics);
-  }
-
-  /** Whether the architectures are evaluated by a program, instead of with shared weights. */
-  public boolean isByProgram() {
-    return metrics.containsKey("best_reward"); // only searches with a program have this metric
+    metrics = List.copyOf(metrics);
   }
 
   /**
-   * The validation data used to measure the best cell's perplexity: {@code whole-split} or {@code
+   * The validation data used to measure the best architecture: {@code whole-split} or {@code
    * minibatch}.
    */
   public String bestMeasuredOn() {

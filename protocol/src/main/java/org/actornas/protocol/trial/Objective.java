@@ -14,6 +14,12 @@ public record Objective(String name, Goal goal, int decimals) {
   /** The reward of a report, which can have any magnitude. */
   public static final Objective REWARD = new Objective("reward", Goal.MAX, -1);
 
+  /**
+   * The objective of the paper. Released files, keys and events spell its name, so their writers
+   * need to know it.
+   */
+  public static final Objective PERPLEXITY = new Objective("perplexity", Goal.MIN, 2);
+
   /** Whether lower or higher values are better. */
   public enum Goal implements Labelled {
     MIN,

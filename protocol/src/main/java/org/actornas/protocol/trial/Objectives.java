@@ -21,6 +21,9 @@ public record Objectives(Objective main, Span span) {
   private static final List<Phase> STAGES =
       List.of(Phase.CONTROLLER, Phase.RETRAINING, Phase.DERIVATION);
 
+  /** The lowest perplexity with shared weights. */
+  public static final Objectives PERPLEXITY = new Objectives(Objective.PERPLEXITY, Span.STAGE);
+
   /** The trials whose values can be compared. */
   public enum Span implements Labelled {
     /** All trials. The repeats of an architecture count by their mean. */

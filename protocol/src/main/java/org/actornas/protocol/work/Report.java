@@ -119,16 +119,28 @@ public record Report(
         : values.stream().mapToDouble(value -> value / values.size()).sum();
   }
 
-  public record NamedNumber(String name, double value) {}
+  public record NamedNumber(String name, double value) {
+    /** The entries of a map, in its order. */
+    public static List<NamedNumber> all(Map<String, ? extends Number> numbers) {
+      return numbers.entrySet().stream()
+          .map(number -> new NamedNumber(number.getKey(), number.getValue().doubleValue()))
+          .toList();
+    }
+
+    /** The value with a name; NaN if there is none. */
+    public static double find(List<NamedNumber> numbers, String name) {
+      for (NamedNumber number : numbers) {
+        if (number.name.equals(name)) {
+          return number.value;
+        }
+      }
+      return Double.NaN;
+    }
+  }
 
   /** One of the numbers; NaN if the report lacks it. */
   public double number(String name) {
-    for (NamedNumber number : numbers) {
-      if (number.name().equals(name)) {
-        return number.value();
-      }
-    }
-    return Double.NaN;
+    return NamedNumber.find(numbers, name);
   }
 
   /** The reported numbers, keyed by name, in their original order. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
@@ -18,6 +19,7 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
@@ -117,21 +119,24 @@ final class SampleMessages {
                 240,
                 4.5,
                 10_000,
-                Map.of(
-                    "mean_perplexity",
-                    Double.NaN,
-                    "best_perplexity",
-                    Double.NaN,
-                    "mean_reward",
-                    Double.NaN,
-                    "baseline",
-                    0.8,
-                    "mean_entropy",
-                    Double.NaN,
-                    "reconstruction_loss",
-                    1.25,
-                    "buffer_size",
-                    2_000)),
+                Objectives.PERPLEXITY,
+                Report.NamedNumber.all(
+                    new TreeMap<>(
+                        Map.of(
+                            "mean_perplexity",
+                            Double.NaN,
+                            "best_perplexity",
+                            Double.NaN,
+                            "mean_reward",
+                            Double.NaN,
+                            "baseline",
+                            0.8,
+                            "mean_entropy",
+                            Double.NaN,
+                            "reconstruction_loss",
+                            1.25,
+                            "buffer_size",
+                            2_000)))),
             List.of(
                 new WorkerStatus(
                     "worker-1",
@@ -153,19 +158,22 @@ final class SampleMessages {
                 1,
                 1,
                 0,
-                Map.of(
-                    "mean_perplexity",
-                    1.0,
-                    "best_perplexity",
-                    1.0,
-                    "mean_reward",
-                    1.0,
-                    "baseline",
-                    1.0,
-                    "mean_entropy",
-                    1.0,
-                    "buffer_size",
-                    0)),
+                Objectives.PERPLEXITY,
+                Report.NamedNumber.all(
+                    new TreeMap<>(
+                        Map.of(
+                            "mean_perplexity",
+                            1.0,
+                            "best_perplexity",
+                            1.0,
+                            "mean_reward",
+                            1.0,
+                            "baseline",
+                            1.0,
+                            "mean_entropy",
+                            1.0,
+                            "buffer_size",
+                            0)))),
             List.of(),
             "disk full",
             70,
