@@ -54,8 +54,8 @@ public final class Search implements AutoCloseable {
     return new SearchResult(
         summary.run().folder(),
         summary.run().complete(),
-        summary.trials().ranked().stream()
-            .map(ranked -> EventQueue.evaluated(ranked.choices(), ranked.report()))
+        summary.result().top().stream()
+            .map(one -> EventQueue.evaluated(summary.choices(one.architecture()), one.report()))
             .toList());
   }
 

@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunOutline;
-import org.actornas.deploy.folder.RunsFolder;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.TextTable;
-import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.trial.Objective;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -42,7 +42,7 @@ final class ListCommand implements Callable<Integer> {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE"));
     try {
-      new RunsFolder(folder).runs().forEach(run -> rows.add(row(run)));
+      Runs.below(folder).runs().forEach(run -> rows.add(row(run)));
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.USAGE, "%s can't be read: %s".formatted(folder, e.getMessage()), e);
@@ -76,11 +76,7 @@ final class ListCommand implements Callable<Integer> {
   }
 
   private static String result(RunOutline outline, double value) {
-    if (Double.isNaN(value)) {
-      return UNKNOWN;
-    }
-    return outline.isByProgram()
-        ? "reward " + NumberText.fourDigits(value)
-        : "perplexity " + NumberText.perplexity(value);
+    Objective objective = outline.objectives().main();
+    return Double.isNaN(value) ? UNKNOWN : objective.name() + " " + objective.text(value);
   }
 }

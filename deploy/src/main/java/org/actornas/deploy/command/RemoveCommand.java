@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.checkpoint.Disk;
-import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.run.RunDirectory;
@@ -55,7 +55,7 @@ final class RemoveCommand implements Callable<Integer> {
   private static void requireIdle(Path run)
       throws CommandException, SearchFailedException, IOException {
     RunDirectory.config(run);
-    RunState state = Run.in(run).state();
+    RunState state = Runs.at(run).state();
     if (RunState.isLocked(run) || state == RunState.RUNNING || state == RunState.PAUSED) {
       throw new CommandException(
           ExitCode.CONFIGURATION,

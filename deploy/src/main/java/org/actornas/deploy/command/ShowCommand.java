@@ -1,6 +1,7 @@
 package org.actornas.deploy.command;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,9 +15,9 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.config.ProblemKind;
-import org.actornas.deploy.config.SearchConfig;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.folder.Note;
+import org.actornas.deploy.folder.Presentation;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunOutline;
 import org.actornas.deploy.folder.RunSnapshot;
@@ -29,10 +30,10 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.deploy.text.Style;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import picocli.CommandLine.Command;
@@ -44,8 +45,6 @@ import picocli.CommandLine.Spec;
     description =
         "Show a search: progress, epochs, best architectures and doubts. Or show a training run.")
 final class ShowCommand implements Callable<Integer> {
-  private static final int LISTED = 10;
-
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "RUN", description = "Folder of the run.")
@@ -59,7 +58,7 @@ final class ShowCommand implements Callable<Integer> {
     if (Run.isTraining(run)) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {
-      showSearch(Run.in(run).read(), probe, console);
+      showSearch(run, probe, console);
       Optional<TrainingSummary> trained = TrainingRun.summary(run);
       if (trained.isPresent()) {
         console.println();
@@ -70,41 +69,32 @@ final class ShowCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private static void showSearch(RunSnapshot record, TerminalProbe probe, PrintWriter console) {
+  private static void showSearch(Path run, TerminalProbe probe, PrintWriter console)
+      throws UnreadableRunException {
+    RunSnapshot record = Runs.at(run).read();
     TextTable.lines(facts(record, probe.style())).forEach(console::println);
     if (!record.epochs().isEmpty()) {
       console.println();
       TextTable.lines(epochs(record)).forEach(console::println);
     }
-    if (record.isByProgram() && record.best().isPresent()) {
+    if (record.presentation().notation().isEmpty() && !record.top().isEmpty()) {
       console.println();
-      TextTable.lines(architectures(record)).forEach(console::println);
+      TextTable.lines(architectures(record, run)).forEach(console::println);
     }
     console.println();
     probe.wrapped(Note.about(record).stream().map(Note::text).toList()).forEach(console::println);
   }
 
   private static List<List<String>> facts(RunSnapshot record, Style style) {
-    SearchConfig config = record.config();
+    Objective objective = record.objectives().main();
     RunOutline outline = RunOutline.of(record, Instant.now());
     List<List<String>> facts = new ArrayList<>();
     facts.add(List.of("state", record.state().label()));
     facts.add(
         List.of(
             "search",
-            "%s, seed %d".formatted(config.run().strategy().label(), config.run().seed())));
-    record
-        .sharedCorpus()
-        .ifPresent(
-            text ->
-                facts.add(
-                    List.of(
-                        "text",
-                        "%s, %,d words, word frequencies alone reach %s"
-                            .formatted(
-                                text.name(),
-                                text.vocabulary(),
-                                NumberText.perplexity(text.unigramPerplexity())))));
+            "%s, seed %d".formatted(record.plan().strategy().label(), record.plan().seed())));
+    record.presentation().mainFacts(record).forEach((name, fact) -> facts.add(List.of(name, fact)));
     String left =
         outline.remaining().map(time -> ", about " + Numbers.duration(time) + " left").orElse("");
     facts.add(
@@ -117,78 +107,62 @@ final class ShowCommand implements Callable<Integer> {
                     Numbers.duration(outline.elapsed()),
                     left)));
     if (record.epochs().size() > 1) {
-      facts.add(
-          List.of(
-              record.isByProgram() ? "mean reward" : "mean perplexity",
-              Sparkline.of(outline.curve(), style)));
+      facts.add(List.of("mean " + objective.name(), Sparkline.of(outline.curve(), style)));
     }
-    if (!record.isByProgram()) {
-      record.best().filter(Trial::succeeded).ifPresent(best -> addBest(facts, best));
+    Presentation presentation = record.presentation();
+    Optional<Function<Architecture, String>> notation = presentation.notation();
+    if (notation.isPresent() && !record.top().isEmpty()) {
+      Trial best = record.top().get(0).trial();
+      String data = presentation.measuredOn(best).map(name -> " on " + name).orElse("");
+      facts.add(List.of("best " + presentation.noun(), notation.get().apply(best.architecture())));
+      facts.add(
+          List.of("its " + objective.name(), objective.text(objective.of(best.result())) + data));
     }
     return facts;
   }
 
-  private static void addBest(List<List<String>> facts, Trial best) {
-    facts.add(List.of("best cell", best.architecture().text()));
-    facts.add(
-        List.of(
-            "its perplexity",
-            best.resultText()
-                + (best.stage() == Phase.DERIVATION
-                    ? " on the whole validation split"
-                    : " on one minibatch")));
-  }
-
   /**
-   * Returns a row for each of the best architectures: its reward, its choices and the folder of its
-   * output. A hyphen means that the decision does not apply to the architecture.
+   * Returns a row for each of the best architectures: its value, its choices and the folder of its
+   * output. A hyphen means that the decision does not apply, or that there is no output.
    */
-  private static List<List<String>> architectures(RunSnapshot record) {
-    SearchSpace space = record.config().space();
+  private static List<List<String>> architectures(RunSnapshot record, Path run) {
+    SearchSpace space = record.problem().space();
+    Objective objective = record.objectives().main();
     List<String> names = space.names();
+    boolean hasOutput = Files.isDirectory(RunFile.EVALUATIONS.in(run));
     List<List<String>> rows = new ArrayList<>();
-    rows.add(row(names, "best reward", name -> name, "output"));
-    for (Ranking.Entry entry : Objectives.REWARD.rank(record.history()).best(LISTED)) {
+    rows.add(row(names, "best " + objective.name(), name -> name, "output"));
+    for (Ranking.Entry entry : record.top()) {
       Map<String, Object> choices = space.choicesOf(entry.architecture());
       rows.add(
           row(
               names,
-              reward(entry),
+              value(objective, entry),
               name -> choices.getOrDefault(name, "-").toString(),
-              output(record, entry.step())));
+              hasOutput ? RunFile.EVALUATIONS + "/" + entry.step() : "-"));
     }
     return rows;
   }
 
-  private static String reward(Ranking.Entry entry) {
-    return NumberText.fourDigits(entry.report().reward())
+  private static String value(Objective objective, Ranking.Entry entry) {
+    return objective.text(objective.of(entry.report()))
         + (entry.counted() > 1 ? " (mean of %d)".formatted(entry.counted()) : "")
         + (entry.unstable() ? " (a repeat failed)" : "")
         + (entry.report().stopped() ? " (stopped)" : "");
   }
 
-  /** Returns the evaluation program's output folder. Java evaluators have none. */
-  private static String output(RunSnapshot record, long step) {
-    return record.config().evaluation().kind().reads(ProblemKind.Keys.JAVA)
-        ? "-"
-        : RunFile.EVALUATIONS + "/" + step;
-  }
-
   /** Returns a row for each epoch, with the columns that {@code nas run} shows. */
   private static List<List<String>> epochs(RunSnapshot record) {
     List<List<String>> rows = new ArrayList<>();
-    List<Metric> columns = Metric.ofStatus(record.config().evaluation().isByProgram());
-    rows.add(row(columns, "epoch", Metric::heading, "time"));
+    Objectives objectives = record.objectives();
+    List<Metric> columns = Metric.ofStatus(objectives);
+    rows.add(row(columns, "epoch", metric -> metric.heading(objectives), "time"));
     for (EpochsFile.Epoch epoch : record.rankedEpochs()) {
       rows.add(
           row(
               columns,
               Integer.toString(epoch.epoch()),
-              metric ->
-                  metric.decimals() == 0
-                          || (record.isByProgram() && Metric.REWARDS.contains(metric))
-                      ? NumberText.fourDigits(epoch.value(metric))
-                      : NumberText.decimal(epoch.value(metric), metric.decimals()),
+              metric -> metric.text(objectives, epoch.value(metric)),
               Numbers.duration(Duration.ofSeconds((long) epoch.seconds()))));
     }
     return rows;

@@ -6,7 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.actornas.controller.search.Effort;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Trial;
+import org.slf4j.Logger;
 
 /** What a {@link Problem} adds to the summary, the page and the report. Each part is optional. */
 public interface Presentation {
@@ -53,6 +58,59 @@ public interface Presentation {
    */
   default Optional<Object> trained(Path run) throws IOException {
     return Optional.empty();
+  }
+
+  /** Writes an architecture in one line; empty if people read its choices by name instead. */
+  default Optional<Function<Architecture, String>> notation() {
+    return Optional.empty();
+  }
+
+  /** Names the data on which a trial was measured, such as {@code one minibatch}. */
+  default Optional<String> measuredOn(Trial trial) {
+    return Optional.empty();
+  }
+
+  /** The few {@link #facts} that {@code nas show} prints. */
+  default Map<String, String> mainFacts(RunSnapshot run) {
+    return Map.of();
+  }
+
+  /** Adds the problem's own notes to those that any run has. */
+  default List<Note> notes(RunSnapshot run, List<Note> general) {
+    return general;
+  }
+
+  /** The work that a search has done, by its unit, such as {@code tokens}. */
+  default Map<String, Long> amounts(Effort effort) {
+    return Map.of();
+  }
+
+  default ValueTable table(Summary summary) {
+    return ValueTable.of(summary);
+  }
+
+  /** The record that replaces the general results in the summary's JSON. */
+  default Optional<Record> json(Summary summary) {
+    return Optional.empty();
+  }
+
+  /** Names the best architecture and its value in a sentence. */
+  default String sentence(Summary summary, Trial best) {
+    Objective objective = summary.objective();
+    return "the best architecture is %s, %s %s"
+        .formatted(
+            summary.choices(best.architecture()),
+            objective.name(),
+            objective.text(summary.bestValue()));
+  }
+
+  /** Logs the problem's own warnings about a result. */
+  default void warn(Summary summary, Logger log) {}
+
+  /** The arguments of the {@code nas} commands that may follow a finished search, by purpose. */
+  default Map<String, List<String>> nextCommands(Path run) {
+    return Map.of(
+        "compare all results", List.of("web", String.valueOf(run.toAbsolutePath().getParent())));
   }
 
   /** Draws an architecture for TensorBoard. */

@@ -37,6 +37,11 @@ public interface Problem {
    */
   Workload load() throws SearchFailedException;
 
+  /** The sizes of the tasks on a text, for the estimate of the remaining time. */
+  default RemainingTime.Sizes sizes(CorpusFacts corpus) {
+    return RemainingTime.Sizes.UNKNOWN;
+  }
+
   default Presentation presentation() {
     return new Presentation() {};
   }

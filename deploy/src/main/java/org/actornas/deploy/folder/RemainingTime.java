@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.config.SearchConfig;
+import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +21,8 @@ public final class RemainingTime {
    */
   private static final int SCORING_SPEEDUP = 3;
 
-  private final double scoringTokens;
-  private final double retrainingTokens;
+  private final double scoringWork;
+  private final double retrainingWork;
   private @Nullable Duration lastEpoch;
   private Duration epochBegan = Duration.ZERO;
 
@@ -40,32 +40,33 @@ public final class RemainingTime {
   private Duration doneSince = Duration.ZERO;
 
   /**
-   * @param scoringTokens the number of tokens needed to score all candidates
-   * @param retrainingTokens the number of tokens needed to train candidates from scratch
+   * The work of a problem's tasks, in the unit in which its engines count their progress.
+   *
+   * @param minibatch a minibatch of shared training
+   * @param evaluation an evaluation in a controller step
+   * @param pass the scoring of a candidate on all validation data
+   * @param retraining the training of a candidate from scratch
    */
-  public RemainingTime(double scoringTokens, double retrainingTokens) {
-    this.scoringTokens = scoringTokens;
-    this.retrainingTokens = retrainingTokens;
+  public record Sizes(double minibatch, double evaluation, double pass, double retraining) {
+    /** The estimate then covers only the epochs, until the candidates' own times are known. */
+    public static final Sizes UNKNOWN = new Sizes(0, 0, 0, 0);
   }
 
   /**
-   * Creates the estimate for a search that has all its candidates before it.
-   *
-   * @param corpus the corpus of the shared weights; empty if there are none
+   * @param scoringWork the work needed to score all candidates
+   * @param retrainingWork the work needed to train candidates from scratch
    */
-  public static RemainingTime of(SearchConfig config, Optional<CorpusFacts> corpus) {
-    return of(config, corpus, 1, config.search().candidates().retrained());
+  public RemainingTime(double scoringWork, double retrainingWork) {
+    this.scoringWork = scoringWork;
+    this.retrainingWork = retrainingWork;
   }
 
-  private static RemainingTime of(
-      SearchConfig config, Optional<CorpusFacts> corpus, double unscored, int retrainings) {
+  /** Creates the estimate for a search that has all its candidates before it. */
+  public static RemainingTime of(Problem problem, Optional<CorpusFacts> corpus) {
+    Sizes sizes = corpus.map(problem::sizes).orElse(Sizes.UNKNOWN);
+    SearchSettings.Candidates candidates = problem.schedule().candidates();
     return new RemainingTime(
-        unscored
-            * config.search().candidates().passes()
-            * corpus.map(CorpusFacts::validTokens).orElse(0),
-        (double) retrainings
-            * config.study().retrainEpochs()
-            * corpus.map(CorpusFacts::trainTokens).orElse(0));
+        candidates.passes() * sizes.pass(), candidates.retrained() * sizes.retraining());
   }
 
   /**
@@ -76,23 +77,21 @@ public final class RemainingTime {
     if (run.state() != RunState.RUNNING || run.epochs().isEmpty()) {
       return Optional.empty();
     }
-    SearchConfig config = run.config();
+    SearchSettings schedule = run.problem().schedule();
+    Sizes sizes = run.corpus().map(run.problem()::sizes).orElse(Sizes.UNKNOWN);
     double millis = 1000 * run.epochs().get(run.epochs().size() - 1).seconds();
-    double tokens =
-        config.model().bpttSteps()
-            * (run.latest(Metric.MINIBATCHES) * config.model().batch()
-                + run.latest(Metric.EVALUATIONS) * config.evaluation().batch());
+    double work =
+        run.latest(Metric.MINIBATCHES) * sizes.minibatch()
+            + run.latest(Metric.EVALUATIONS) * sizes.evaluation();
     return Optional.of(
-        of(
-                config,
-                run.sharedCorpus(),
-                run.scoringLeft(),
-                Math.max(0, run.cellsToRetrain() - run.retrained()))
+        new RemainingTime(
+                run.scoringLeft() * schedule.candidates().passes() * sizes.pass(),
+                Math.max(0, run.cellsToRetrain() - run.retrained()) * sizes.retraining())
             .left(
-                config.search().epochs() - run.epochs().size(),
+                schedule.epochs() - run.epochs().size(),
                 Duration.ofMillis(Math.round(millis)),
                 Duration.between(run.epochEnded(), now),
-                millis / Math.max(1, tokens)));
+                millis / Math.max(1, work)));
   }
 
   /**
@@ -111,30 +110,30 @@ public final class RemainingTime {
    * finished.
    *
    * @param elapsed the time since the search began or was resumed
-   * @param tokens the number of tokens processed in that time
+   * @param work the work done in that time
    */
-  public @Nullable Duration estimate(Standing now, Duration elapsed, long tokens) {
-    double perToken = (double) elapsed.toMillis() / Math.max(1, tokens);
+  public @Nullable Duration estimate(Standing now, Duration elapsed, long work) {
+    double perUnit = (double) elapsed.toMillis() / Math.max(1, work);
     Phase phase = Phase.labelled(now.phase());
     if (phase.compareTo(Phase.DERIVATION) >= 0) {
       Duration left = restOfPhase(now, elapsed);
       return left != null && phase == Phase.DERIVATION
-          ? left.plusMillis((long) (perToken * retrainingTokens))
+          ? left.plusMillis((long) (perUnit * retrainingWork))
           : left;
     }
     return lastEpoch == null
         ? null
-        : left(now.epochs() - now.epoch() + 1, lastEpoch, elapsed.minus(epochBegan), perToken);
+        : left(now.epochs() - now.epoch() + 1, lastEpoch, elapsed.minus(epochBegan), perUnit);
   }
 
   /**
    * The time of the unfinished epochs, the first of which has run for a while, and of the
    * candidates.
    */
-  private Duration left(int epochs, Duration each, Duration inEpoch, double millisPerToken) {
+  private Duration left(int epochs, Duration each, Duration inEpoch, double millisPerUnit) {
     long inEpochs = epochs * each.toMillis() - Math.min(inEpoch.toMillis(), each.toMillis());
-    double tokens = scoringTokens / SCORING_SPEEDUP + retrainingTokens;
-    return Duration.ofMillis(Math.max(0, inEpochs) + (long) (millisPerToken * tokens));
+    double work = scoringWork / SCORING_SPEEDUP + retrainingWork;
+    return Duration.ofMillis(Math.max(0, inEpochs) + (long) (millisPerUnit * work));
   }
 
   private @Nullable Duration restOfPhase(Standing now, Duration elapsed) {

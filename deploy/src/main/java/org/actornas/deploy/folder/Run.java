@@ -26,7 +26,7 @@ import org.actornas.deploy.config.ResolvedConfig;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.recurrent.TrainedResult;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.jspecify.annotations.Nullable;
 
@@ -95,14 +95,14 @@ public final class Run {
     return reading(
         () -> {
           RunState state = state(); // first, so that a finished run has all its lines
-          List<Trial> evaluated = history(config(), warning -> {});
-          return snapshot(state, config(), epochs(warning -> {}), evaluated);
+          List<Trial> trials = history(warning -> {});
+          return snapshot(state, epochs(warning -> {}), trials);
         });
   }
 
   /**
-   * Reads only as much as a list of runs shows. In a search for cells, it skips the controller
-   * steps of the finished epochs, so the length of the search costs no time.
+   * Reads only as much as a list of runs shows. With shared weights, it skips the controller steps,
+   * so the length of the search costs no time.
    *
    * @throws UnreadableRunException if a file that it needs is missing or damaged
    */
@@ -112,20 +112,19 @@ public final class Run {
           RunState state = state();
           List<EpochsFile.Epoch> epochs = epochs(warning -> {});
           if (state == RunState.FINISHED && RunFacts.exist(folder)) {
-            return RunOutline.finished(
-                RunFacts.read(folder), epochs, after(epochs.size()), changed());
+            RunFacts facts = RunFacts.read(folder);
+            Objectives objectives =
+                facts.objectives().isPresent()
+                    ? facts.objectives().get()
+                    : plans.objectives(RunFile.CONFIG.in(folder));
+            return RunOutline.finished(facts, objectives, epochs, results(objectives), changed());
           }
-          return RunOutline.of(recent(state, config(), epochs, epochs.size()), now);
+          Objectives objectives = plan().problem().objectives();
+          // a history that counts as a whole is cached, and only its new lines are read
+          boolean isWhole = objectives.span() == Objectives.Span.SEARCH;
+          List<Trial> trials = isWhole ? history(warning -> {}) : results(objectives);
+          return RunOutline.of(snapshot(state, epochs, trials), now);
         });
-  }
-
-  /**
-   * Reads the results of a search that this process has just ended. The caller knows the state, and
-   * a look at the lock would release the caller's own.
-   */
-  public RunSnapshot ended(RunState state, SearchConfig config) throws IOException {
-    List<EpochsFile.Epoch> epochs = epochs(warning -> {});
-    return recent(state, config, epochs, epochs.size() - 1);
   }
 
   /** Computes something from the files of a finished search. */
@@ -199,36 +198,21 @@ public final class Run {
     return epochs.lines();
   }
 
-  /** The end of the history: all lines of a program, or the cells after some epochs. */
-  private List<Trial> after(int epochs) throws IOException {
+  private List<Trial> results(Objectives objectives) throws IOException {
     return HistoryFile.end(
-        RunFile.HISTORY.in(folder),
-        line ->
-            line.report().isPresent() || line.stage() != Phase.CONTROLLER || line.epoch() > epochs);
+        RunFile.HISTORY.in(folder), trial -> RunOutline.isResult(objectives, trial));
   }
 
-  /** A snapshot that lacks the cells of the first {@code skipped} epochs. */
-  private RunSnapshot recent(
-      RunState state, SearchConfig config, List<EpochsFile.Epoch> epochs, int skipped)
-      throws IOException {
-    boolean isByProgram = config.evaluation().isByProgram();
-    return snapshot(
-        state, config, epochs, isByProgram ? history(config, warning -> {}) : after(skipped));
-  }
-
-  private RunSnapshot snapshot(
-      RunState state, SearchConfig config, List<EpochsFile.Epoch> epochs, List<Trial> evaluated)
-      throws IOException {
+  private RunSnapshot snapshot(RunState state, List<EpochsFile.Epoch> epochs, List<Trial> trials)
+      throws IOException, InvalidConfigException {
     boolean hasFailed =
-        config.evaluation().isByProgram()
-            && !evaluated.isEmpty()
-            && evaluated.stream().noneMatch(Trial::succeeded);
+        !trials.isEmpty() && trials.stream().allMatch(trial -> trial.result().hasFailed());
     return new RunSnapshot(
         state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state,
-        config,
+        config(),
         corpus(),
         epochs,
-        evaluated,
+        trials,
         time(RunFile.EPOCHS).toInstant(),
         changed());
   }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
@@ -19,6 +22,7 @@ import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Objectives;
 
 /**
  * The content of {@code run.json}: facts about a search, its corpus and its machine. The file is
@@ -32,7 +36,8 @@ import org.actornas.protocol.status.UnknownWords;
  * @param complete true if the search ran to its end; false if it was stopped
  * @param epochs the number of finished epochs
  * @param started when the search was started or resumed, in UTC and ISO 8601
- * @param corpus the facts about the corpus; empty if a program has evaluated the architectures
+ * @param objectives what the search wanted; empty in the files of earlier versions
+ * @param corpus the facts about the corpus; empty if the problem has none
  * @param seconds the wall time of each phase, in seconds
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -44,6 +49,7 @@ public record RunFacts(
     String code,
     boolean complete,
     int epochs,
+    Optional<Objectives> objectives,
     Optional<CorpusFacts> corpus,
     MachineFacts machine,
     String started,
@@ -59,6 +65,8 @@ public record RunFacts(
           .enable(
               DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
               DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
           .build();
 
   /**
@@ -106,8 +114,8 @@ public record RunFacts(
       if (json.path("corpus") instanceof ObjectNode corpus && !corpus.has(UNKNOWN_WORDS)) {
         corpus.putPOJO(UNKNOWN_WORDS, UnknownWords.NOT_RECORDED); // written by an older version
       }
-      if (json instanceof ObjectNode object && !object.has("corpus")) {
-        object.putNull("corpus"); // runs with an evaluation program omit the corpus
+      if (json instanceof ObjectNode object) {
+        List.of("objectives", "corpus").forEach(key -> object.putIfAbsent(key, object.nullNode()));
       }
       RunFacts facts = JSON.treeToValue(json, RunFacts.class);
       if (facts == null || facts.version != VERSION) {

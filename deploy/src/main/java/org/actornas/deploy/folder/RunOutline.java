@@ -6,18 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.recurrent.RecurrentProblem;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 
 /**
  * The facts about a run that a list of runs shows.
  *
  * @param epochs the finished epochs
- * @param best the reward of a program's best architecture, or the lowest perplexity of a candidate
- *     on the whole validation split; NaN if there is none
+ * @param best the value of the best architecture; NaN until there is a {@linkplain #isResult
+ *     result}
  * @param remaining the estimated time until a running search ends
  * @param changed when the search wrote its last result
  */
@@ -33,75 +32,70 @@ public record RunOutline(
   /**
    * What the search was asked to do.
    *
-   * @param corpus the name of the text; empty if a program evaluates the architectures
+   * @param corpus the name of the text; empty if the problem has none
    */
   public record Asked(String strategy, long seed, String corpus, int epochs) {}
 
   public static RunOutline of(RunSnapshot record, Instant now) {
-    SearchConfig config = record.config();
+    Plan plan = record.plan();
     return new RunOutline(
         record.state(),
         new Asked(
-            config.run().strategy().label(),
-            config.run().seed(),
-            record.isByProgram()
-                ? ""
-                : record.corpus().map(CorpusFacts::name).orElse(config.corpus().path()),
-            record.epochsPlanned()),
+            plan.strategy().label(), plan.seed(), name(record.corpus()), record.epochsPlanned()),
         record.objectives(),
         record.epochs(),
-        best(record.isByProgram(), record.history(), record.epochs().size()),
+        best(record.objectives(), record.ranking()),
         RemainingTime.of(record, now),
         record.changed());
   }
 
   /**
-   * Outlines a finished search without its configuration, which takes longer to read than all its
-   * other files.
+   * Outlines a finished search without its plan, which takes longer to read than all its other
+   * files.
    *
-   * @param history all evaluations of a program, or at least the final candidates of cells
+   * @param results the end of the history, with all its {@linkplain #isResult results}
    */
   static RunOutline finished(
-      RunFacts facts, List<EpochsFile.Epoch> epochs, List<Trial> history, Instant changed) {
-    boolean isByProgram =
-        facts.corpus().isEmpty() || history.stream().anyMatch(line -> line.report().isPresent());
+      RunFacts facts,
+      Objectives objectives,
+      List<EpochsFile.Epoch> epochs,
+      List<Trial> results,
+      Instant changed) {
     return new RunOutline(
         RunState.FINISHED,
-        new Asked(
-            facts.strategy(),
-            facts.seed(),
-            isByProgram ? "" : facts.corpus().orElseThrow().name(),
-            facts.epochs()),
-        isByProgram
-            ? Objectives.REWARD
-            : new Objectives(RecurrentProblem.PERPLEXITY, Objectives.Span.STAGE),
+        new Asked(facts.strategy(), facts.seed(), name(facts.corpus()), facts.epochs()),
+        objectives,
         epochs,
-        best(isByProgram, history, epochs.size()),
+        best(objectives, objectives.rank(objectives.deciding(results, epochs.size()))),
         Optional.empty(),
         changed);
   }
 
-  private static double best(boolean isByProgram, List<Trial> history, int epochs) {
-    List<Trial> ranked =
-        isByProgram
-            ? history
-            : history.stream()
-                .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == epochs)
-                .toList();
-    return Trial.best(ranked, 1).stream()
-        .mapToDouble(line -> isByProgram ? line.reward() : line.perplexity())
-        .findFirst()
+  /** Whether a trial's value still holds when the search has ended. */
+  static boolean isResult(Objectives objectives, Trial trial) {
+    return objectives.span() == Objectives.Span.SEARCH || trial.stage() != Phase.CONTROLLER;
+  }
+
+  private static double best(Objectives objectives, Ranking ranking) {
+    return ranking
+        .best()
+        .map(Ranking.Entry::trial)
+        .filter(trial -> isResult(objectives, trial))
+        .map(objectives::of)
         .orElse(Double.NaN);
+  }
+
+  private static String name(Optional<CorpusFacts> corpus) {
+    return corpus.map(CorpusFacts::name).orElse("");
   }
 
   public boolean isByProgram() {
     return objectives.span() == Objectives.Span.SEARCH;
   }
 
-  /** The mean reward or the mean perplexity of each epoch. */
+  /** The mean of the objective in each epoch. */
   public List<Double> curve() {
-    Metric quality = isByProgram() ? Metric.MEAN_REWARD : Metric.MEAN_PERPLEXITY;
-    return epochs.stream().map(epoch -> epoch.value(quality)).toList();
+    return epochs.stream().map(epoch -> epoch.value(Metric.mean(objectives))).toList();
   }
 
   /** The last value of the {@link #curve}; NaN if no epoch has finished. */

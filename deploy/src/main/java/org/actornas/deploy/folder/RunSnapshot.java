@@ -15,7 +15,6 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Report;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link Run} has read at one moment. Thread-safe. */
@@ -124,13 +123,6 @@ public final class RunSnapshot {
     return isByProgram() ? Optional.empty() : corpus;
   }
 
-  /**
-   * The metric that shows whether the search is improving: the mean reward or the mean perplexity.
-   */
-  public Metric quality() {
-    return isByProgram() ? Metric.MEAN_REWARD : Metric.MEAN_PERPLEXITY;
-  }
-
   /** Returns a metric of the last finished epoch; NaN if no epoch has finished. */
   public double latest(Metric metric) {
     return epochs.isEmpty() ? Double.NaN : epochs.get(epochs.size() - 1).value(metric);
@@ -153,9 +145,9 @@ public final class RunSnapshot {
    * upper limit.
    */
   public int cellsToRetrain() {
-    int most = config.search().candidates().retrained();
+    int most = problem().schedule().candidates().retrained();
     long distinct =
-        candidates().filter(Trial::succeeded).map(Trial::architecture).distinct().count();
+        candidates().filter(objectives()::succeeded).map(Trial::architecture).distinct().count();
     return scoringLeft() > 0 ? most : (int) Math.min(most, distinct);
   }
 
@@ -167,9 +159,27 @@ public final class RunSnapshot {
             .count();
   }
 
-  /** The first of the {@link #ranking}; empty until a trial has a value. */
+  /** Whether the {@link #ranking} has all trials, and not only the latest ones. */
+  boolean ranksAllTrials() {
+    return objectives().span() == Objectives.Span.SEARCH;
+  }
+
+  /** The first of the {@link #ranking}, even if its value is infinite; empty if all have failed. */
   public Optional<Trial> best() {
-    return ranking().best().map(Ranking.Entry::trial);
+    return ranking().all().stream()
+        .filter(entry -> !entry.report().hasFailed())
+        .findFirst()
+        .map(Ranking.Entry::trial);
+  }
+
+  /** The ten best architectures, best first. */
+  public List<Ranking.Entry> top() {
+    return ranking().best(10);
+  }
+
+  /** Whether the {@link #ranking} has each architecture of the search space. */
+  public boolean isExhausted() {
+    return ranking().covers(problem().space());
   }
 
   /**
@@ -177,10 +187,10 @@ public final class RunSnapshot {
    * end. The epochs.csv of a stored run may have the reward of a stopped trial or a lucky repeat.
    */
   public List<EpochsFile.Epoch> rankedEpochs() {
-    if (!isByProgram()) {
+    if (!ranksAllTrials()) {
       return epochs;
     }
-    Ranking ranking = new Ranking(Objectives.REWARD);
+    Ranking ranking = new Ranking(objectives());
     Map<Integer, List<Trial>> lines = history.stream().collect(Collectors.groupingBy(Trial::epoch));
     List<EpochsFile.Epoch> ranked = new ArrayList<>();
     for (EpochsFile.Epoch epoch : epochs) {
@@ -196,19 +206,17 @@ public final class RunSnapshot {
 
   /** The number of evaluations that were stopped early. */
   public long stopped() {
-    return history.stream()
-        .flatMap(line -> line.report().stream())
-        .filter(Report::isPartial)
-        .count();
+    return history.stream().filter(trial -> trial.result().isPartial()).count();
   }
 
   /** The number of epochs in all. A search whose space is exhausted has ended sooner. */
   public int epochsPlanned() {
-    return state == RunState.FINISHED ? epochs.size() : config.search().epochs();
+    return state == RunState.FINISHED ? epochs.size() : problem().schedule().epochs();
   }
 
   /** The fraction of the candidates that are not scored yet. */
   double scoringLeft() {
-    return 1 - (double) candidates().count() / config.search().candidates().count();
+    int planned = problem().schedule().candidates().count();
+    return 1 - (double) candidates().count() / Math.max(1, planned);
   }
 }

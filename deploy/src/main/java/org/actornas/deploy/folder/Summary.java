@@ -4,59 +4,38 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.status.Quality;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Report;
 
 /**
- * The result of a search. A perplexity that was not measured is NaN.
+ * The result of a search that has just ended.
  *
- * @param best the best architecture; empty if none was evaluated
- * @param trials what a program's evaluations have found; {@link Trials#NONE} with shared weights
- * @param samples the statistics of the cells that were sampled at the end. If a program evaluates
- *     the architectures, the statistics cover all of them
- * @param corpus the corpus details; empty if a program evaluates the architectures
+ * @param result the trials that the result rests on, such as the final candidates
  * @param doubts a sentence for each reason to doubt the result. Some also say what to change
  */
 public record Summary(
-    Run run,
-    Optional<Trial> best,
-    Trials trials,
-    Samples samples,
-    Optional<CorpusEvidence> corpus,
-    Cost cost,
-    List<String> doubts) {
+    Run run, RunSnapshot result, Samples samples, Cost cost, List<String> doubts) {
 
   /**
    * The work and the time that a search took.
    *
-   * @param tokens the number of training and evaluation tokens processed
+   * @param amounts the {@linkplain Presentation#amounts work}, by its unit
    * @param phases the time of each phase, in display order. The sum is the duration of the search
    */
-  public record Cost(long tokens, Map<ShownPhase, Duration> phases) {
+  public record Cost(Map<String, Long> amounts, Map<ShownPhase, Duration> phases) {
     public Cost {
+      amounts = Map.copyOf(amounts);
       phases = Collections.unmodifiableMap(new LinkedHashMap<>(phases));
     }
   }
-
-  /**
-   * The key in {@code files} for the drawing of the best cell. Only searches for cells produce this
-   * file.
-   */
-  public static final String CELL_PICTURE = "best cell";
 
   /**
    * The identity and completion state of a run.
@@ -80,110 +59,48 @@ public record Summary(
   }
 
   /**
-   * An architecture that a program has evaluated.
+   * Statistics of the final candidates, or of all trials if the search plans no candidates.
    *
-   * @param choices the choices keyed by decision name
-   * @param report the mean of the evaluations that count
-   * @param evaluations the number of its evaluations
-   * @param counted how many of them count. The others failed or were stopped early
-   */
-  public record Ranked(Map<String, Object> choices, Report report, int evaluations, int counted) {
-    public Ranked {
-      choices = Collections.unmodifiableMap(new LinkedHashMap<>(choices));
-    }
-  }
-
-  /**
-   * The evaluations of a program.
-   *
-   * @param ranked the top architectures without duplicates, best first
-   * @param stopped the number of evaluations that were stopped early
-   * @param complete the number of architectures with a complete evaluation
-   * @param exhausted whether each architecture of the search space was evaluated
-   */
-  public record Trials(List<Ranked> ranked, int stopped, int complete, boolean exhausted) {
-    public static final Trials NONE = new Trials(List.of(), 0, 0, false);
-
-    /** The number of top architectures. */
-    private static final int RANKED = 10;
-
-    public Trials {
-      ranked = List.copyOf(ranked);
-    }
-
-    public static Trials of(List<Trial> history, SearchSpace space) {
-      Ranking results = Objectives.REWARD.rank(history);
-      return new Trials(
-          results.best(RANKED).stream()
-              .map(
-                  one ->
-                      new Ranked(
-                          space.choicesOf(one.architecture()),
-                          one.report(),
-                          one.evaluations(),
-                          one.counted()))
-              .toList(),
-          (int)
-              history.stream()
-                  .flatMap(line -> line.report().stream())
-                  .filter(Report::isPartial)
-                  .count(),
-          (int) results.all().stream().filter(one -> one.report().isComplete()).count(),
-          results.covers(space));
-    }
-  }
-
-  /**
-   * Statistics of evaluated architectures. Their results are perplexities on the whole validation
-   * split, or the mean rewards of complete evaluations.
-   *
-   * @param scored the number of architectures that were evaluated
-   * @param planned the number of architectures that should have been evaluated
-   * @param distinct the number of distinct architectures evaluated
-   * @param infinite the number of distinct architectures without a finite result
-   * @param estimated whether a race has estimated the results of cells that could not win
+   * @param scored the number of trials
+   * @param planned the number of candidates that the search plans
+   * @param distinct the number of distinct architectures
+   * @param failed the number of distinct architectures without a finite value
+   * @param averaged the number of distinct architectures with a complete, finite value
    */
   public record Samples(
-      int scored, int planned, int distinct, int infinite, Results results, boolean estimated) {
+      int scored, int planned, int distinct, int failed, int averaged, Values values) {
 
-    /** Summarises the architectures that were evaluated. */
-    public static Samples of(List<Trial> candidates, int planned, boolean estimated) {
-      Map<Architecture, Double> cells = new HashMap<>();
-      candidates.forEach(cell -> cells.put(cell.architecture(), cell.perplexity()));
-      Set<Architecture> stopped = new HashSet<>();
-      for (Ranking.Entry entry : Objectives.REWARD.rank(candidates).all()) {
-        cells.put(entry.architecture(), entry.report().reward());
-        if (entry.report().isPartial()) {
-          stopped.add(entry.architecture());
-        }
-      }
-      double[] finite =
-          cells.entrySet().stream()
-              .filter(cell -> !stopped.contains(cell.getKey()))
-              .mapToDouble(Map.Entry::getValue)
+    public static Samples of(RunSnapshot result) {
+      Objectives objectives = result.objectives();
+      int planned = result.problem().schedule().candidates().count();
+      List<Ranking.Entry> all =
+          result.ranking().all().stream()
+              .filter(entry -> planned == 0 || entry.trial().stage() == Phase.DERIVATION)
+              .toList();
+      double[] complete =
+          all.stream()
+              .filter(entry -> !entry.report().stopped())
+              .mapToDouble(entry -> objectives.of(entry.trial()))
               .filter(Double::isFinite)
               .sorted()
               .toArray();
       return new Samples(
-          candidates.size(),
+          all.stream().mapToInt(Ranking.Entry::evaluations).sum(),
           planned,
-          cells.size(),
-          cells.size() - stopped.size() - finite.length,
-          Results.of(finite),
-          estimated);
+          all.size(),
+          (int) all.stream().filter(entry -> !objectives.succeeded(entry.trial())).count(),
+          complete.length,
+          Values.of(complete));
     }
   }
 
-  /**
-   * Statistics of the results. Each architecture counts once, and non-finite results are ignored.
-   * All values are NaN if no result is finite.
-   */
-  public record Results(double mean, double median, double min, double max) {
-    static Results of(double[] sorted) {
+  /** Statistics of the objective's values. All are NaN if there is no value. */
+  public record Values(double mean, double median, double min, double max) {
+    static Values of(double[] sorted) {
       int count = sorted.length;
       return count == 0
-          ? new Results(Double.NaN, Double.NaN, Double.NaN, Double.NaN)
-          : new Results(
+          ? new Values(Double.NaN, Double.NaN, Double.NaN, Double.NaN)
+          : new Values(
               Arrays.stream(sorted).average().orElseThrow(),
               (sorted[(count - 1) / 2] + sorted[count / 2]) / 2,
               sorted[0],
@@ -195,34 +112,27 @@ public record Summary(
     doubts = List.copyOf(doubts);
   }
 
-  /** Rates the best cell by its perplexity; empty if there is no cell. */
-  public Optional<Quality> quality() {
-    return corpus.flatMap(
-        text ->
-            best.map(
-                cell ->
-                    Quality.of(cell.perplexity(), text.unigramPerplexity(), text.vocabulary())));
+  public Objective objective() {
+    return result.objectives().main();
   }
 
-  /**
-   * The choices of the best architecture keyed by decision name; empty unless a program evaluates
-   * the architectures.
-   */
-  public Map<String, Object> choices() {
-    return trials.ranked().isEmpty() ? Map.of() : trials.ranked().get(0).choices();
+  public Presentation presentation() {
+    return result.presentation();
   }
 
-  public double bestPerplexity() {
-    return best.map(Trial::perplexity).orElse(Double.NaN);
+  /** The best architecture; empty if none has a value. */
+  public Optional<Trial> best() {
+    return result.ranking().best().map(Ranking.Entry::trial);
   }
 
-  /**
-   * The data that the best cell was measured on: {@code whole-split}, {@code minibatch} or {@code
-   * none}. A score on a single minibatch may be optimistic.
-   */
-  public String bestMeasuredOn() {
-    return best.map(cell -> cell.stage() == Phase.DERIVATION ? "whole-split" : "minibatch")
-        .orElse("none");
+  /** The value of the {@link #best}; NaN if there is none. */
+  public double bestValue() {
+    return best().map(result.objectives()::of).orElse(Double.NaN);
+  }
+
+  /** The choices of an architecture, keyed by decision name. */
+  public Map<String, Object> choices(Architecture architecture) {
+    return result.problem().space().choicesOf(architecture);
   }
 
   public Duration elapsed() {

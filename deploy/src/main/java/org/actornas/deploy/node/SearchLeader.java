@@ -35,10 +35,8 @@ import org.actornas.deploy.run.SearchCore;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.SearchStage;
-import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.transfer.WeightsServer;
-import org.actornas.protocol.trial.Trial;
 
 /**
  * Leads a search on this node: opens its files, starts its actors, offers the search to worker
@@ -239,27 +237,8 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                     summary.run().folder().toAbsolutePath().normalize(),
                     summary
                         .best()
-                        .map(best -> result(summary, best))
+                        .map(best -> summary.presentation().sentence(summary, best))
                         .orElse("no architecture was evaluated"))));
-  }
-
-  private static String result(Summary summary, Trial best) {
-    if (best.report().isPresent()) {
-      return "the best architecture is %s, %s".formatted(summary.choices(), best.resultText());
-    }
-    String perplexity = NumberText.perplexity(best.perplexity());
-    return "the best cell is %s, with perplexity %s on %s%s"
-        .formatted(
-            best.architecture(),
-            perplexity,
-            summary.bestMeasuredOn().equals("minibatch")
-                ? "one minibatch"
-                : "the whole validation split",
-            summary
-                .quality()
-                .flatMap(quality -> quality.doubt(perplexity))
-                .map(doubt -> "; " + doubt)
-                .orElse(""));
   }
 
   private static Behavior<Command> onChildFailed(ChildFailed failed) {

@@ -7,10 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellImage;
 import org.actornas.analysis.drawing.CellSvg;
+import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Presentation;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.ArchitectureForm;
 import org.actornas.protocol.architecture.RecurrentCell;
@@ -40,6 +47,19 @@ public class CellPresentation implements Presentation {
   @Override
   public Optional<Object> trained(Path run) throws IOException {
     return TrainedResult.read(run).map(result -> result);
+  }
+
+  @Override
+  public List<Note> notes(RunSnapshot run, List<Note> general) {
+    Optional<String> unknownWords = run.corpus().flatMap(text -> text.unknownWords().warning());
+    return Stream.concat(general.stream(), unknownWords.map(Note::bad).stream()).toList();
+  }
+
+  @Override
+  public Map<String, List<String>> nextCommands(Path run) {
+    Map<String, List<String>> commands = new LinkedHashMap<>(Presentation.super.nextCommands(run));
+    commands.put("train the best cell", List.of("train", "--run", run.toString()));
+    return commands;
   }
 
   @Override

@@ -1,11 +1,25 @@
 package org.actornas.deploy.recurrent;
 
 import java.util.HashMap;
+import static org.actornas.deploy.recurrent.RecurrentProblem.PERPLEXITY;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.actornas.controller.search.Effort;
+import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.folder.Summary;
+import org.actornas.deploy.folder.ValueTable;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Trial;
+import org.slf4j.Logger;
 
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */
 final class LanguageModelPresentation extends CellPresentation {
@@ -63,5 +77,78 @@ final class LanguageModelPresentation extends CellPresentation {
             + " so the final candidates rank first, and then the cells of each epoch, the latest"
             + " first.");
     return words;
+  }
+
+  @Override
+  public Map<String, String> mainFacts(RunSnapshot run) {
+    return run.corpus()
+        .map(
+            text ->
+                Map.of(
+                    "text",
+                    "%s, %s, word frequencies alone reach %s"
+                        .formatted(
+                            text.name(),
+                            text.vocabularyText(),
+                            PERPLEXITY.text(text.unigramPerplexity()))))
+        .orElse(Map.of());
+  }
+
+  @Override
+  public Optional<Function<Architecture, String>> notation() {
+    return Optional.of(Architecture::text);
+  }
+
+  @Override
+  public Optional<String> measuredOn(Trial trial) {
+    return Optional.of(CellResult.measuredOn(trial));
+  }
+
+  @Override
+  public List<Note> notes(RunSnapshot run, List<Note> general) {
+    List<Note> notes = new ArrayList<>();
+    run.corpus().flatMap(text -> new CellResult(run.best(), text).note()).ifPresent(notes::add);
+    notes.addAll(super.notes(run, general));
+    if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {
+      notes.add(
+          new Note(
+              "info",
+              "Only a comparison with random search shows whether the controller finds better cells. Run nas study."));
+    }
+    return notes;
+  }
+
+  @Override
+  public Map<String, Long> amounts(Effort effort) {
+    long trained = effort.minibatches() * model.batch() * model.bpttSteps();
+    return Map.of(CellResult.TOKENS, trained + effort.evaluatedTokens());
+  }
+
+  @Override
+  public ValueTable table(Summary summary) {
+    return CellResult.of(summary).table(summary);
+  }
+
+  @Override
+  public Optional<Record> json(Summary summary) {
+    return Optional.of(CellResult.of(summary).json(summary));
+  }
+
+  @Override
+  public String sentence(Summary summary, Trial best) {
+    return CellResult.of(summary).sentence(best);
+  }
+
+  @Override
+  public void warn(Summary summary, Logger log) {
+    CellResult.of(summary).warn(log);
+  }
+
+  @Override
+  public Map<String, List<String>> nextCommands(Path run) {
+    Map<String, List<String>> commands = new LinkedHashMap<>();
+    commands.put("train the best cell", List.of("train", "--run", run.toString()));
+    commands.put("see what it learned", List.of("report", run.toString()));
+    return commands;
   }
 }

@@ -2,8 +2,10 @@ package org.actornas.deploy.recurrent;
 
 import java.util.Optional;
 import org.actornas.controller.search.SearchSettings;
+import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Presentation;
 import org.actornas.deploy.folder.Problem;
+import org.actornas.deploy.folder.RemainingTime;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -130,6 +132,15 @@ public record RecurrentProblem(
         return progress;
       }
     };
+  }
+
+  @Override
+  public RemainingTime.Sizes sizes(CorpusFacts text) {
+    return new RemainingTime.Sizes(
+        (double) model.bpttSteps() * model.batch(),
+        (double) model.bpttSteps() * validation.batch(),
+        text.validTokens(),
+        (double) retraining.limits().maxEpochs() * text.trainTokens());
   }
 
   @Override

@@ -7,35 +7,35 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.analysis.drawing.CellDot;
-import org.actornas.analysis.drawing.CellSvg;
-import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.Effort;
 import org.actornas.controller.search.SearchEnd;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.folder.Note;
-import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.Presentation;
+import org.actornas.deploy.folder.Problem;
 import org.actornas.deploy.folder.RunFacts;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.deploy.folder.ShownPhase;
 import org.actornas.deploy.folder.Summary;
-import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.status.Quality;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Report;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tensorflow.TensorFlow;
@@ -48,6 +48,8 @@ public final class FinishedRun {
   private final String code;
   private final Fence fence;
   private final SearchParts parts;
+  private final Problem problem;
+  private final Presentation presentation;
 
   /**
    * @param code the version and commit of the program
@@ -58,6 +60,8 @@ public final class FinishedRun {
     this.code = code;
     this.fence = fence;
     this.parts = parts;
+    this.problem = parts.problem();
+    this.presentation = problem.presentation();
   }
 
   /**
@@ -79,98 +83,85 @@ public final class FinishedRun {
     if (ended.how() instanceof SearchEnd.Failed end) {
       throw new SearchFailedException(Reason.SEARCH, "the search failed: " + end.reason());
     }
-    Optional<Trial> best =
-        ended.how() instanceof SearchEnd.Completed end
-            ? Optional.of(end.best())
-            : ((SearchEnd.Stopped) ended.how()).best();
-    if (best.isPresent()) {
-      writeBest(best.get().architecture());
-    }
-    Summary summary = summary(ended, best, preparing);
+    Summary summary = summary(ended, preparing);
     writeFacts(summary, started, workers, devices);
-    if (summary.run().complete() && best.isPresent()) {
-      LogEvent.SEARCH_FINISHED.log(
-          LOG,
-          best.filter(cell -> cell.report().isEmpty()).map(Trial::perplexity),
-          best.get().architecture().text(),
-          summary.elapsed().toMillis() / 1000.0,
-          best.flatMap(Trial::report).map(Report::reward),
-          best.filter(line -> line.report().isPresent())
-              .map(line -> parts.config().space().json(line.architecture())));
+    if (summary.run().complete()) {
+      summary.best().ifPresent(best -> logFinished(summary, best.architecture()));
     }
-    summary
-        .quality()
-        .flatMap(Quality::remedy)
-        .ifPresent(
-            remedy ->
-                LogEvent.RESULT_POOR.log(
-                    LOG,
-                    best.orElseThrow().perplexity(),
-                    summary.corpus().orElseThrow().unigramPerplexity(),
-                    summary.corpus().orElseThrow().vocabulary(),
-                    remedy.text()));
+    presentation.warn(summary, LOG);
     return summary;
   }
 
-  /** The evaluations that the result rests on: all of a program, or else the final candidates. */
-  private List<Trial> results(Run run, SearchEnd end) throws SearchFailedException {
-    if (parts.sharedCorpus().isPresent()) {
-      return end instanceof SearchEnd.Completed completed
-          ? completed.candidates()
-          : ((SearchEnd.Stopped) end).candidates();
-    }
-    try {
-      return run.history(parts.config(), warning -> {});
-    } catch (IOException e) {
-      throw new SearchFailedException(
-          Reason.SEARCH, "%s can't be read: %s".formatted(RunFile.HISTORY.in(run.folder()), e), e);
-    }
+  private void logFinished(Summary summary, Architecture best) {
+    Map<String, Double> value = Map.of(summary.objective().name(), summary.bestValue());
+    LogEvent.SEARCH_FINISHED.log(
+        LOG,
+        Optional.ofNullable(value.get("perplexity")),
+        best.text(),
+        summary.elapsed().toMillis() / 1000.0,
+        Optional.ofNullable(value.get("reward")),
+        Optional.of(problem.space().json(best)).filter(json -> presentation.notation().isEmpty()));
   }
 
-  /** A search must not lose its result because a file that only the doubts need is gone. */
-  private List<String> doubts(Run run, RunState state) {
-    try {
-      return Note.doubts(run.ended(state, parts.config()));
-    } catch (IOException e) {
-      return List.of("The result was not checked, because a file of the run can't be read: " + e);
+  /** The trials that the result rests on. Only the history has all trials of a search. */
+  private List<Trial> trials(SearchEnd end) throws SearchFailedException {
+    if (problem.objectives().span() == Objectives.Span.SEARCH) {
+      Path history = RunFile.HISTORY.in(fence.run());
+      try {
+        return HistoryFile.read(history, problem.space()).lines();
+      } catch (IOException e) {
+        throw new SearchFailedException(
+            Reason.SEARCH, "%s can't be read: %s".formatted(history, e), e);
+      }
     }
+    if (end instanceof SearchEnd.Stopped stopped) {
+      return stopped.candidates().isEmpty()
+          ? stopped.best().stream().toList()
+          : stopped.candidates();
+    }
+    return ((SearchEnd.Completed) end).candidates();
   }
 
-  private Summary summary(Controller.Ended ended, Optional<Trial> best, Duration preparing)
-      throws SearchFailedException {
+  private Summary summary(Controller.Ended ended, Duration preparing) throws SearchFailedException {
     boolean complete = ended.how() instanceof SearchEnd.Completed;
-    Run run = Run.in(fence.run());
-    List<Trial> candidates = results(run, ended.how());
+    List<String> doubts = new ArrayList<>();
+    RunSnapshot result =
+        new RunSnapshot(
+            complete ? RunState.FINISHED : RunState.STOPPED,
+            parts.config(),
+            parts.corpusFacts(),
+            epochs(doubts),
+            trials(ended.how()),
+            Instant.EPOCH,
+            Instant.EPOCH);
+    doubts.addAll(Note.doubts(result));
+    Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
+    if (best.isPresent()) {
+      writeBest(best.get().architecture());
+    }
     return new Summary(
         new Summary.Run(
             id,
-            parts.config().run().strategy().label(),
-            parts.config().run().seed(),
+            result.plan().strategy().label(),
+            result.plan().seed(),
             ended.epochs(),
             complete,
             fence.run(),
             files(best)),
-        best,
-        Summary.Trials.of(candidates, parts.config().space()),
-        Summary.Samples.of(
-            candidates,
-            parts.config().search().candidates().count(),
-            parts.sharedCorpus().isPresent()
-                && parts.config().search().candidates().areEstimated()),
-        parts
-            .sharedCorpus()
-            .map(
-                corpus ->
-                    new CorpusEvidence(
-                        corpus.vocabulary(), corpus.unigramPerplexity(), corpus.unknownWords())),
-        new Summary.Cost(tokens(ended.effort()), phases(ended, preparing)),
-        doubts(run, complete ? RunState.FINISHED : RunState.STOPPED));
+        result,
+        Summary.Samples.of(result),
+        new Summary.Cost(presentation.amounts(ended.effort()), phases(ended, preparing)),
+        doubts);
   }
 
-  /** The number of training and evaluation tokens processed. */
-  private long tokens(Effort effort) {
-    LanguageModelSettings model = parts.config().model();
-    return effort.minibatches() * model.batch() * model.bpttSteps() + effort.evaluatedTokens();
+  /** A search must not lose its result because a file that only the doubts need is gone. */
+  private List<EpochsFile.Epoch> epochs(List<String> doubts) {
+    try {
+      return Runs.at(fence.run()).epochs(warning -> {});
+    } catch (IOException e) {
+      doubts.add("The result was not checked, because a file of the run can't be read: " + e);
+      return List.of();
+    }
   }
 
   private static Map<ShownPhase, Duration> phases(Controller.Ended ended, Duration preparing) {
@@ -188,7 +179,7 @@ public final class FinishedRun {
   private Map<String, Path> files(Optional<Trial> best) {
     Path run = fence.run();
     Map<String, Path> files = new LinkedHashMap<>();
-    files.put(Summary.CELL_PICTURE, RunFile.BEST_SVG.in(run));
+    files.put("best " + presentation.noun(), RunFile.BEST_SVG.in(run));
     files.put("architecture", RunFile.BEST_ARCHITECTURE.in(run));
     files.put("epochs", RunFile.EPOCHS.in(run));
     files.put("history", RunFile.HISTORY.in(run));
@@ -205,17 +196,21 @@ public final class FinishedRun {
     Path run = fence.run();
     try {
       Files.createDirectories(RunFile.BEST.in(run));
-      write(RunFile.BEST_ARCHITECTURE.in(run), parts.problem().json(architecture) + "\n");
-      if (parts.config().searchesCells()) {
-        RecurrentCell cell = parts.config().model().cell(architecture);
-        write(RunFile.BEST_SVG.in(run), CellSvg.draw(cell));
-        write(RunFile.BEST_DOT.in(run), CellDot.draw(cell));
-      }
+      write(RunFile.BEST_ARCHITECTURE.in(run), problem.json(architecture) + "\n");
+      draw(RunFile.BEST_SVG, "svg", architecture);
+      draw(RunFile.BEST_DOT, "dot", architecture);
     } catch (IOException e) {
       throw new SearchFailedException(
           Reason.SEARCH,
           "the best architecture (%s) can't be written: %s".formatted(architecture, e),
           e);
+    }
+  }
+
+  private void draw(RunFile file, String form, Architecture architecture) throws IOException {
+    Optional<String> drawing = presentation.write(form, architecture);
+    if (drawing.isPresent()) {
+      write(file.in(fence.run()), drawing.get());
     }
   }
 
@@ -239,7 +234,8 @@ public final class FinishedRun {
             code,
             summary.run().complete(),
             summary.run().epochs(),
-            parts.corpusFacts(),
+            Optional.of(problem.objectives()),
+            summary.result().corpus(),
             new RunFacts.MachineFacts(
                 System.getProperty("os.name") + " " + System.getProperty("os.arch"),
                 Runtime.getRuntime().availableProcessors(),

@@ -112,7 +112,7 @@ public final class SearchParts {
 
   /** Creates the estimate for a search that begins or is resumed now. */
   public RemainingTime remainingTime() {
-    return RemainingTime.of(config, sharedCorpus());
+    return RemainingTime.of(problem(), corpusFacts());
   }
 
   /** The hash of the corpus that each worker must have; empty without a corpus. */

@@ -8,17 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.actornas.analysis.evidence.CorpusEvidence;
+import java.util.Optional;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.run.Progress;
-import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.Standing;
-import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Report;
-import org.jspecify.annotations.Nullable;
 
 /** Shows progress and summary as single-line JSON objects. */
 final class JsonView {
@@ -40,7 +37,7 @@ final class JsonView {
   private record SummaryLine(
       String type,
       @JsonUnwrapped Search search,
-      @JsonUnwrapped Found found,
+      @JsonUnwrapped Record found,
       double elapsedSeconds,
       Map<String, Double> phaseSeconds,
       Map<String, String> files,
@@ -48,46 +45,8 @@ final class JsonView {
 
   private record Search(String run, String strategy, long seed, int epochs, boolean complete) {}
 
-  /** The summary fields that depend on the evaluation kind. */
-  private sealed interface Found {}
-
-  private record Rewards(
-      Map<String, Object> bestChoices,
-      double bestReward,
-      Map<String, Double> bestNumbers,
-      int evaluations,
-      int distinct,
-      int failed,
-      double meanReward,
-      List<Ranked> bestArchitectures,
-      int stopped,
-      boolean exhausted)
-      implements Found {}
-
-  private record Ranked(
-      Map<String, Object> choices,
-      double reward,
-      Map<String, Double> numbers,
-      int evaluations,
-      boolean stopped) {}
-
-  private record Perplexities(
-      @Nullable String bestCell,
-      double bestValidPerplexity,
-      String bestMeasuredOn,
-      int samples,
-      int samplesPlanned,
-      double meanValidPerplexity,
-      double minValidPerplexity,
-      double maxValidPerplexity,
-      double unigramValidPerplexity,
-      long tokens,
-      int samplesDistinct,
-      int samplesInfinite,
-      @Nullable String bestQuality,
-      UnknownWords unknownWords,
-      double medianValidPerplexity)
-      implements Found {}
+  /** The results of any problem. Some keys are named after the objective. */
+  private record Found(@JsonAnyGetter Map<String, Object> keys) {}
 
   static String epoch(Progress end) {
     Standing now = end.standing();
@@ -119,58 +78,44 @@ final class JsonView {
         new SummaryLine(
             "summary",
             new Search(run.id(), run.strategy(), run.seed(), run.epochs(), run.complete()),
-            summary
-                .corpus()
-                .map(text -> perplexities(summary, text))
-                .orElseGet(() -> rewards(summary)),
+            summary.presentation().json(summary).orElseGet(() -> found(summary)),
             seconds(summary.elapsed()),
             phases,
             files,
             summary.doubts()));
   }
 
-  private static Found rewards(Summary summary) {
+  private static Found found(Summary summary) {
+    String name = summary.objective().name();
     Summary.Samples samples = summary.samples();
-    return new Rewards(
-        summary.choices(),
-        summary.best().map(Trial::reward).orElse(Double.NaN),
-        summary.best().flatMap(Trial::report).map(Report::numbersByName).orElse(Map.of()),
-        samples.scored(),
-        samples.distinct(),
-        samples.infinite(),
-        samples.results().mean(),
-        summary.trials().ranked().stream()
-            .map(
-                one ->
-                    new Ranked(
-                        one.choices(),
-                        one.report().reward(),
-                        one.report().numbersByName(),
-                        one.evaluations(),
-                        one.report().stopped()))
-            .toList(),
-        summary.trials().stopped(),
-        summary.trials().exhausted());
+    Optional<Trial> best = summary.best();
+    Map<String, Object> keys = new LinkedHashMap<>();
+    keys.put("best_choices", best.map(Trial::architecture).map(summary::choices).orElse(Map.of()));
+    keys.put("best_" + name, summary.bestValue());
+    keys.put("best_numbers", best.map(trial -> trial.result().numbersByName()).orElse(Map.of()));
+    keys.put("evaluations", samples.scored());
+    keys.put("distinct", samples.distinct());
+    keys.put("failed", samples.failed());
+    keys.put("mean_" + name, samples.values().mean());
+    if (samples.planned() > 0) {
+      keys.put("median_" + name, samples.values().median());
+    }
+    keys.put(
+        "best_architectures",
+        summary.result().top().stream().map(entry -> ranked(summary, entry)).toList());
+    keys.put("stopped", summary.result().stopped());
+    keys.put("exhausted", summary.result().isExhausted());
+    return new Found(keys);
   }
 
-  private static Found perplexities(Summary summary, CorpusEvidence corpus) {
-    Summary.Samples samples = summary.samples();
-    return new Perplexities(
-        summary.best().map(best -> best.architecture().text()).orElse(null),
-        summary.bestPerplexity(),
-        summary.bestMeasuredOn(),
-        samples.scored(),
-        samples.planned(),
-        samples.results().mean(),
-        samples.results().min(),
-        samples.results().max(),
-        corpus.unigramPerplexity(),
-        summary.cost().tokens(),
-        samples.distinct(),
-        samples.infinite(),
-        summary.quality().map(Quality::label).orElse(null),
-        corpus.unknownWords(),
-        samples.results().median());
+  private static Map<String, Object> ranked(Summary summary, Ranking.Entry entry) {
+    Map<String, Object> keys = new LinkedHashMap<>();
+    keys.put("choices", summary.choices(entry.architecture()));
+    keys.put(summary.objective().name(), summary.objective().of(entry.report()));
+    keys.put("numbers", entry.report().numbersByName());
+    keys.put("evaluations", entry.evaluations());
+    keys.put("stopped", entry.report().stopped());
+    return keys;
   }
 
   private static double seconds(Duration duration) {

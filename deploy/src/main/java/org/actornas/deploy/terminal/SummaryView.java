@@ -2,20 +2,17 @@ package org.actornas.deploy.terminal;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
-import org.actornas.analysis.evidence.CorpusEvidence;
+import java.util.function.Function;
 import org.actornas.deploy.folder.ShownPhase;
 import org.actornas.deploy.folder.Summary;
+import org.actornas.deploy.folder.ValueTable;
 import org.actornas.deploy.text.Printable;
 import org.actornas.deploy.text.Style;
-import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Work;
 
 /** Shows the result of a search as a page of text. */
 final class SummaryView {
@@ -41,14 +38,8 @@ final class SummaryView {
   static List<String> lines(Summary summary, Style style) {
     SummaryView view = new SummaryView(summary, style);
     view.headline();
-    if (summary.corpus().isPresent()) {
-      view.cell();
-      view.perplexities(summary.corpus().get());
-    } else {
-      view.choices();
-      view.rewards();
-      view.trials();
-    }
+    summary.presentation().notation().ifPresentOrElse(view::inOneLine, view::choices);
+    view.values(summary.presentation().table(summary));
     view.doubts();
     view.time();
     view.files();
@@ -74,133 +65,54 @@ final class SummaryView {
 
   private void choices() {
     title("Best architecture");
-    if (summary.choices().isEmpty()) {
+    if (summary.best().isEmpty()) {
       lines.add(
           summary.samples().scored() == 0
               ? "  none: no architecture was evaluated yet"
               : "  none: each evaluation has failed");
+      return;
     }
     summary
-        .choices()
+        .choices(summary.best().get().architecture())
         .forEach((name, choice) -> lines.add(named(name) + Printable.of(String.valueOf(choice))));
   }
 
-  private void rewards() {
-    Summary.Samples samples = summary.samples();
-    if (summary.best().isEmpty()) {
-      return;
-    }
-    title("Reward");
-    String numbers =
-        summary.best().flatMap(Trial::report).stream()
-            .flatMap(report -> report.numbers().stream())
-            .map(
-                number -> Printable.of(number.name()) + " " + NumberText.fourDigits(number.value()))
-            .collect(Collectors.joining(", "));
-    lines.add(
-        (value("best", NumberText.fourDigits(summary.best().get().reward())) + "  " + numbers)
-            .stripTrailing());
-    if (summary.trials().complete() == 0) {
-      return;
-    }
-    lines.add(
-        value(
-                "mean of %d".formatted(summary.trials().complete()),
-                NumberText.fourDigits(samples.results().mean()))
-            + "  "
-            + NumberText.fourDigits(samples.results().min())
-            + " to "
-            + NumberText.fourDigits(samples.results().max()));
-  }
-
-  /** Says what the numbers of {@link #rewards} count, and why the search has ended. */
-  private void trials() {
-    Summary.Trials trials = summary.trials();
-    List<String> notes = new ArrayList<>();
-    trials.ranked().stream()
-        .limit(1)
-        .filter(best -> best.counted() > 1)
-        .forEach(
-            best ->
-                notes.add(
-                    "The best reward is the mean of %d evaluations.".formatted(best.counted())));
-    if (trials.stopped() > 0) {
-      notes.add(
-          "%d of %d evaluations were stopped early. They rank below the complete ones, and the mean leaves them out."
-              .formatted(trials.stopped(), summary.samples().scored()));
-    }
-    if (trials.exhausted()) {
-      notes.add("The search space is exhausted: each of its architectures was evaluated.");
-    }
-    notes.forEach(note -> lines.addAll(WordWrap.lines("  " + note, style.width(), 2)));
-  }
-
-  private void cell() {
+  private void inOneLine(Function<Architecture, String> notation) {
+    String noun = summary.presentation().noun();
+    String best =
+        summary
+            .best()
+            .map(Trial::architecture)
+            .map(notation)
+            .orElse("none: no %s was evaluated yet".formatted(noun));
     lines.add("");
-    lines.addAll(
-        WordWrap.lines(
-            named("best cell")
-                + summary
-                    .best()
-                    .map(best -> best.architecture().text())
-                    .orElse("none: no cell was evaluated yet"),
-            style.width(),
-            2 + NAME));
+    lines.addAll(WordWrap.lines(named("best " + noun) + best, style.width(), 2 + NAME));
   }
 
-  private void perplexities(CorpusEvidence corpus) {
-    Summary.Samples samples = summary.samples();
-    boolean isOnMinibatch = summary.bestMeasuredOn().equals("minibatch");
-    title(isOnMinibatch ? "Validation perplexity" : "Perplexity of the whole validation split");
-    perplexity(
-        "best cell", summary.bestPerplexity(), corpus, isOnMinibatch ? "on one minibatch" : "");
-    int averaged = samples.distinct() - samples.infinite();
-    if (samples.distinct() > 1 || samples.scored() == 1) {
-      perplexity(
-          samples.scored() < samples.planned()
-              ? "mean of %d of %d".formatted(averaged, samples.planned())
-              : averaged < samples.scored()
-                  ? "mean of %d cells".formatted(averaged)
-                  : "mean of %d sampled".formatted(samples.scored()),
-          samples.results().mean(),
-          corpus,
-          NumberText.perplexity(samples.results().min())
-              + " to "
-              + NumberText.perplexity(samples.results().max()));
-      perplexity("median", samples.results().median(), corpus, "");
-    }
-    perplexity(
-        "word frequencies only",
-        corpus.unigramPerplexity(),
-        corpus,
-        isOnMinibatch ? "on the whole split" : "");
-    if (samples.estimated() && samples.distinct() > Work.Score.FINALISTS) {
-      lines.addAll(
-          WordWrap.lines(
-              "  Cells that could not win have estimated perplexities.", style.width(), 2));
-    }
-  }
-
-  private void perplexity(String name, double value, CorpusEvidence corpus, String note) {
-    if (Double.isNaN(value)) {
-      return;
+  private void values(ValueTable table) {
+    List<ValueTable.Row> rows =
+        table.rows().stream().filter(row -> !Double.isNaN(row.value())).toList();
+    if (!rows.isEmpty()) {
+      title(table.title());
     }
     double largest =
-        DoubleStream.of(
-                summary.bestPerplexity(),
-                summary.samples().results().mean(),
-                summary.samples().results().median(),
-                corpus.unigramPerplexity())
-            .filter(Double::isFinite)
-            .max()
-            .orElse(value);
+        rows.stream().mapToDouble(ValueTable.Row::value).filter(Double::isFinite).max().orElse(1);
+    for (ValueTable.Row row : rows) {
+      String value = value(row.name(), summary.objective().text(row.value()));
+      lines.add(
+          (value + "  " + bar(row.value(), largest) + Printable.of(row.remark())).stripTrailing());
+    }
+    table.notes().forEach(note -> lines.addAll(WordWrap.lines("  " + note, style.width(), 2)));
+  }
+
+  /** Bars compare the values with a yardstick, so there are none without one. */
+  private String bar(double value, double largest) {
+    if (summary.result().yardstick().isEmpty()) {
+      return "";
+    }
     int room = Math.min(MAX_BAR, style.width() - 2 - NAME - VALUE - 2 - NOTE);
-    String bar =
-        room < MIN_BAR
-            ? ""
-            : style.bar(1, (int) Math.max(1, Math.min(room, Math.round(room * value / largest))));
-    lines.add(
-        (value(name, NumberText.perplexity(value)) + "  " + bar + "  " + note).stripTrailing());
+    int length = (int) Math.max(1, Math.min(room, Math.round(room * value / largest)));
+    return (room < MIN_BAR ? "" : style.bar(1, length)) + "  ";
   }
 
   private void doubts() {
@@ -228,14 +140,16 @@ final class SummaryView {
           value(phase.label(), Numbers.duration(spent(phase)))
               + String.format(Locale.ROOT, "  %3.0f %%", 100 * spent(phase).toMillis() / total));
     }
-    if (summary.cost().tokens() == 0) {
-      return; // a program has evaluated the architectures
+    for (Map.Entry<String, Long> work : summary.cost().amounts().entrySet()) {
+      double amount = work.getValue().doubleValue();
+      if (amount > 0) {
+        lines.add(
+            "%s  %s a second"
+                .formatted(
+                    value(work.getKey(), Numbers.rough(amount)),
+                    Numbers.rough(1000 * amount / total)));
+      }
     }
-    lines.add(
-        value("tokens", Numbers.rough((double) summary.cost().tokens()))
-            + "  "
-            + Numbers.rough(1000 * summary.cost().tokens() / total)
-            + " a second");
   }
 
   private Duration spent(ShownPhase phase) {
@@ -252,23 +166,14 @@ final class SummaryView {
   /** Returns the commands that the user may want to run next. */
   static List<String> nextSteps(Summary summary, Style style) {
     Summary.Run run = summary.run();
-    String folder = run.folder().toString();
-    Map<String, String> commands = new LinkedHashMap<>();
-    if (run.complete() && summary.corpus().isEmpty()) {
-      commands.put(
-          "compare all results",
-          SuggestedCommand.of("web", String.valueOf(run.folder().toAbsolutePath().getParent())));
-      if (summary.run().files().containsKey(Summary.CELL_PICTURE)) {
-        commands.put("train the best cell", SuggestedCommand.of("train", "--run", folder));
-      }
-    } else if (run.complete()) {
-      commands.put("train the best cell", SuggestedCommand.of("train", "--run", folder));
-      commands.put("see what it learned", SuggestedCommand.of("report", folder));
-    } else {
-      commands.put("continue the search", SuggestedCommand.of("run", "--resume", folder));
-    }
+    Map<String, List<String>> commands =
+        run.complete()
+            ? summary.presentation().nextCommands(run.folder())
+            : Map.of("continue the search", List.of("run", "--resume", run.folder().toString()));
     List<String> lines = new ArrayList<>(List.of("", "  " + style.bold("Next")));
-    commands.forEach((purpose, command) -> lines.add(named(purpose, style) + command));
+    commands.forEach(
+        (purpose, words) ->
+            lines.add(named(purpose, style) + SuggestedCommand.of(words.toArray(String[]::new))));
     return lines;
   }
 

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.deploy.config.ConfigSources;
+import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.ShownPhase;
+import org.actornas.deploy.folder.Snapshots;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.run.RunningSearch;
@@ -43,11 +43,10 @@ class NasTest {
     public Summary await() {
       return new Summary(
           new Summary.Run("a", "enas", 1, 2, true, Path.of("runs/a"), Map.of()),
-          Optional.empty(),
-          Summary.Trials.NONE,
-          new Summary.Samples(100, 100, 100, 0, new Summary.Results(44, 43, 41.27, 58), false),
-          Optional.of(new CorpusEvidence(2000, 100.1, new UnknownWords(0, 0, 0))),
-          new Summary.Cost(1000, Map.of(ShownPhase.SHARED, Duration.ofSeconds(5))),
+          Snapshots.of(RunState.FINISHED, 2, List.of()),
+          new Summary.Samples(100, 100, 100, 0, 100, new Summary.Values(44, 43, 41.27, 58)),
+          new Summary.Cost(
+              Map.of("tokens", 1000L), Map.of(ShownPhase.SHARED, Duration.ofSeconds(5))),
           List.of());
     }
 

@@ -4,29 +4,22 @@ import static java.lang.Double.NaN;
 import static org.actornas.protocol.trial.Phase.CONTROLLER;
 import static org.actornas.protocol.trial.Phase.DERIVATION;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.actornas.analysis.evidence.CorpusEvidence;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.folder.ShownPhase;
+import org.actornas.deploy.folder.Snapshots;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.text.Style;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -42,8 +35,7 @@ class SummaryViewTest {
 
   private static final Path RUN = Path.of("runs/a");
 
-  private static final CorpusEvidence TEXT =
-      new CorpusEvidence(2000, 100.1, new UnknownWords(0.05, 0.06, 0.07));
+  private static final Summary.Cost COST = new Summary.Cost(Map.of(), Map.of());
 
   static {
     PHASES.put(ShownPhase.SHARED, Duration.ofSeconds(150));
@@ -65,16 +57,15 @@ class SummaryViewTest {
   }
 
   private static Summary summary(Optional<Trial> best, int samples) {
+    RunSnapshot result = cells(best.stream().toList(), 100, false);
     return new Summary(
         new Summary.Run("a", "enas-memory", 7, 15, samples == 100, RUN, FILES),
-        best,
-        Summary.Trials.NONE,
+        result,
         samples == 0
-            ? Summary.Samples.of(List.of(), 100, false)
+            ? Summary.Samples.of(result)
             : new Summary.Samples(
-                samples, 100, samples, 0, new Summary.Results(44.1, 43, 41.27, 58.91), false),
-        Optional.of(TEXT),
-        new Summary.Cost(12_345_678, PHASES),
+                samples, 100, samples, 0, samples, new Summary.Values(44.1, 43, 41.27, 58.91)),
+        new Summary.Cost(Map.of("tokens", 12_345_678L), PHASES),
         List.of());
   }
 
@@ -118,23 +109,16 @@ class SummaryViewTest {
   @Test
   void the_result_of_programs_is_the_best_architecture_with_its_numbers() {
     Summary summary =
-        new Summary(
+        summary(
             new Summary.Run("a", "enas", 7, 10, true, RUN, Map.of()),
-            Optional.of(reported(-0.25)),
-            new Summary.Trials(
-                List.of(
-                    new Summary.Ranked(
-                        new TreeMap<>(Map.of("layers", 2, "units", 16)),
-                        reported(-0.25).report().orElseThrow(),
-                        1,
-                        1)),
-                0,
-                1,
-                false),
-            Summary.Samples.of(List.of(reported(-0.25), reported(Double.NaN)), 0, false),
-            Optional.empty(),
-            new Summary.Cost(0, Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9))),
-            doubts("evaluation.kind=scratch", List.of(reported(-0.25), reported(Double.NaN))));
+            Snapshots.of(
+                RunState.FINISHED,
+                10,
+                List.of(reported(-0.25), reported(Double.NaN)),
+                "evaluation.kind=command",
+                "evaluation.command=[train]",
+                "search-space.decisions=[{name=layers,choices=[1,2]},{name=units,choices=[8,16]}]"),
+            new Summary.Cost(Map.of(), Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9))));
 
     assertThat(SummaryView.lines(summary, new Style(80, false, false)))
         .containsExactly(
@@ -179,14 +163,10 @@ class SummaryViewTest {
   @Test
   void a_stopped_search_says_how_to_continue() {
     Summary stopped =
-        new Summary(
+        summary(
             new Summary.Run("b", "enas", 1, 3, false, Path.of("my runs/b"), FILES),
-            Optional.empty(),
-            Summary.Trials.NONE,
-            Summary.Samples.of(List.of(), 100, false),
-            Optional.of(TEXT),
-            new Summary.Cost(0, PHASES),
-            List.of());
+            cells(List.of(), 100, false),
+            COST);
 
     assertThat(SummaryView.nextSteps(stopped, Style.PLAIN))
         .containsExactly("", "  Next", "  continue the search   nas run --resume 'my runs/b'");
@@ -230,8 +210,8 @@ class SummaryViewTest {
     List<Trial> cells =
         List.of(cell("0 0 1", 40), cell("0 0 1", 40), cell("1 0 1", 70), cell("2 0 1", NaN));
 
-    assertThat(Summary.Samples.of(cells, 4, false))
-        .isEqualTo(new Summary.Samples(4, 4, 3, 1, new Summary.Results(55, 55, 40, 70), false));
+    assertThat(Summary.Samples.of(cells(cells, 4, false)))
+        .isEqualTo(new Summary.Samples(4, 4, 3, 1, 2, new Summary.Values(55, 55, 40, 70)));
     assertThat(lines(cells, false))
         .contains(
             "  mean of 2 cells           55.00  ##############  40.00 to 70.00",
@@ -269,14 +249,10 @@ class SummaryViewTest {
   @ValueSource(ints = {60, 120})
   void no_word_is_cut(int width) {
     Summary summary =
-        new Summary(
+        summary(
             new Summary.Run("a", "enas-memory", 123_456_789, 150, true, RUN, FILES),
-            best(1e39, DERIVATION),
-            Summary.Trials.NONE,
-            Summary.Samples.of(Collections.nCopies(7, cell("0 0 1", 40)), 7, false),
-            Optional.of(TEXT),
-            new Summary.Cost(12_345_678, PHASES),
-            doubts(CELLS, Collections.nCopies(7, cell("0 0 1", 1e39))));
+            cells(Collections.nCopies(7, cell("0 0 1", 1e39)), 7, false),
+            new Summary.Cost(Map.of("tokens", 12_345_678L), PHASES));
 
     assertThat(SummaryView.lines(summary, new Style(width, false, false)))
         .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(width));
@@ -284,37 +260,26 @@ class SummaryViewTest {
 
   private static List<String> lines(List<Trial> cells, boolean estimated) {
     return SummaryView.lines(
-        new Summary(
+        summary(
             new Summary.Run("a", "enas", 7, 15, true, RUN, FILES),
-            cells.stream().min(Trial.BEST_FIRST),
-            Summary.Trials.NONE,
-            Summary.Samples.of(cells, cells.size(), estimated),
-            Optional.of(TEXT),
-            new Summary.Cost(12, PHASES),
-            doubts(CELLS, cells)),
+            cells(cells, cells.size(), estimated),
+            COST),
         new Style(80, false, false));
   }
 
-  /** The doubts about a search of 15 epochs on {@link #TEXT}. */
-  private static List<String> doubts(String setting, List<Trial> history) {
-    return Note.doubts(
-        new RunSnapshot(
-            RunState.STOPPED,
-            assertDoesNotThrow(() -> new ConfigSources().assignment(setting).resolve().settings()),
-            Optional.of(
-                new CorpusFacts(
-                    "text",
-                    "hash",
-                    9,
-                    9,
-                    9,
-                    TEXT.vocabulary(),
-                    TEXT.unigramPerplexity(),
-                    TEXT.unknownWords())),
-            Collections.nCopies(15, new EpochsFile.Epoch(1, Map.of(), 1)),
-            history,
-            Instant.EPOCH,
-            Instant.EPOCH));
+  private static Summary summary(Summary.Run run, RunSnapshot result, Summary.Cost cost) {
+    return new Summary(run, result, Summary.Samples.of(result), cost, Note.doubts(result));
+  }
+
+  /** A search for cells after 15 epochs. */
+  private static RunSnapshot cells(List<Trial> history, int planned, boolean estimated) {
+    return Snapshots.of(
+        RunState.STOPPED,
+        15,
+        history,
+        CELLS,
+        "search.final-samples=" + planned,
+        "search.race-size=" + (estimated ? planned : 1));
   }
 
   private static Trial cell(String text, double perplexity) {
@@ -346,9 +311,9 @@ class SummaryViewTest {
   void one_unstable_cell_changes_the_mean_but_not_the_median() {
     Summary.Samples samples =
         Summary.Samples.of(
-            List.of(cell("0 0 1", 40), cell("1 0 1", 8910), cell("2 0 1", 50)), 3, false);
+            cells(List.of(cell("0 0 1", 40), cell("1 0 1", 8910), cell("2 0 1", 50)), 3, false));
 
-    assertThat(samples.results()).isEqualTo(new Summary.Results(3000, 50, 40, 8910));
+    assertThat(samples.values()).isEqualTo(new Summary.Values(3000, 50, 40, 8910));
   }
 
   @Test

@@ -1,0 +1,40 @@
+package org.actornas.deploy.folder;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.deploy.config.ConfigSources;
+import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Trial;
+
+/** Makes runs without files. */
+public final class Snapshots {
+  private static final CorpusFacts TEXT =
+      new CorpusFacts("text", "hash", 9, 9, 9, 2000, 100.1, new UnknownWords(0.05, 0.06, 0.07));
+
+  private Snapshots() {}
+
+  /**
+   * A run on a text of 2,000 words, whose frequencies alone reach a perplexity of 100.1.
+   *
+   * @param settings assignments such as {@code search.epochs=3}
+   */
+  public static RunSnapshot of(
+      RunState state, int epochs, List<Trial> history, String... settings) {
+    ConfigSources sources = new ConfigSources();
+    List.of(settings).forEach(sources::assignment);
+    return new RunSnapshot(
+        state,
+        assertDoesNotThrow(() -> sources.resolve().settings()),
+        Optional.of(TEXT),
+        Collections.nCopies(epochs, new EpochsFile.Epoch(1, Map.of(), 1)),
+        history,
+        Instant.EPOCH,
+        Instant.EPOCH);
+  }
+}
