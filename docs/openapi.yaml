@@ -146,11 +146,15 @@ paths:
               schema:
                 type: object
                 unevaluatedProperties: false
-                required: [runs]
+                required: [runs, terms]
                 properties:
                   runs:
                     type: array
                     items: {$ref: "#/components/schemas/RunSummary", unevaluatedProperties: false}
+                  terms:
+                    type: array
+                    description: for each objective, those of the first run that has it
+                    items: {$ref: "#/components/schemas/Terms", unevaluatedProperties: false}
   /api/run:
     get:
       summary: One run
@@ -167,6 +171,8 @@ paths:
         - {name: stage, in: query, schema: {enum: [controller, derivation, retraining]}}
         - {name: epoch_from, in: query, schema: {type: integer}}
         - {name: epoch_to, in: query, schema: {type: integer}}
+        - {name: value_from, in: query, schema: {type: number}, description: of the run's objective}
+        - {name: value_to, in: query, schema: {type: number}}
         - {name: perplexity_from, in: query, schema: {type: number}}
         - {name: perplexity_to, in: query, schema: {type: number}}
         - {name: reward_from, in: query, schema: {type: number}}
@@ -177,8 +183,8 @@ paths:
           schema: {type: array, items: {type: string}}
         - name: sort
           in: query
-          description: rank begins with the run's best architecture; perplexity and reward sort single rows by value
-          schema: {enum: [line, epoch, perplexity, reward, entropy, rank], default: line}
+          description: rank begins with the run's best architecture; value, perplexity and reward sort single rows by value
+          schema: {enum: [line, epoch, perplexity, reward, value, entropy, rank], default: line}
         - {name: order, in: query, schema: {enum: [asc, desc], default: asc}}
         - {name: offset, in: query, schema: {type: integer, default: 0}}
         - {name: limit, in: query, schema: {type: integer, default: 100, maximum: 1000}}
@@ -221,12 +227,14 @@ paths:
         "400": {$ref: "#/components/responses/Message"}
   /api/drawing:
     get:
-      summary: A picture of a cell
+      summary: A picture of an architecture, if the run has drawings
       parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/decisions"}]
-      responses: {"200": {description: OK, content: {image/svg+xml: {}}}}
+      responses:
+        "200": {description: OK, content: {image/svg+xml: {}}}
+        "422": {$ref: "#/components/responses/Message"}
   /api/export:
     get:
-      summary: A cell as a file; not for runs whose architectures a program evaluates
+      summary: An architecture as a file, in one of the run's forms; those of cells are listed here
       parameters:
         - {$ref: "#/components/parameters/run"}
         - {$ref: "#/components/parameters/decisions"}
@@ -290,8 +298,8 @@ paths:
     get:
       summary: How the results of architectures with each choice differ from the mean
       description: >-
-        Cells are compared with the mean perplexity of their epoch. If a program evaluates the architectures, they are
-        compared with the mean reward of all architectures in which the decision is active, and an architecture that
+        With shared weights, architectures are compared with the mean value of their epoch. Otherwise they are
+        compared with the mean value of all architectures in which the decision is active, and an architecture that
         was stopped early counts as the worst complete one. The effect with the strongest evidence comes first.
       parameters: [{$ref: "#/components/parameters/run"}]
       responses:
@@ -304,6 +312,7 @@ paths:
                 unevaluatedProperties: false
                 required: [cells, effects]
                 properties:
+                  relative: {type: boolean, description: whether the effects are shares of the mean}
                   cells: {type: integer, description: number of distinct cells}
                   effects:
                     type: array
@@ -320,8 +329,8 @@ paths:
                         effect:
                           type: number
                           description: >-
-                            relative difference of the perplexity, such as -0.03 if it is 3 % lower; or the difference
-                            of the reward
+                            relative difference of the objective's value, such as -0.03 if it is 3 % lower; or the
+                            difference itself
                         low: {type: number, description: lower end of the 95 % confidence interval}
                         high: {type: number}
   /api/log:
@@ -391,9 +400,35 @@ components:
       description: >-
         the number of the choice for each decision, from 0; an inactive decision has 0. The decisions of a cell
         are act_0, prev_1, act_1, ...
+    Objective:
+      type: object
+      description: the number that ranks architectures
+      additionalProperties: false
+      required: [name, label, goal, decimals, span]
+      properties:
+        name: {type: string}
+        label: {type: string, description: the name where space is short}
+        goal: {enum: [min, max]}
+        decimals: {type: integer, description: decimal places to show; negative for four significant digits}
+        span:
+          enum: [search, stage]
+          description: the evaluations whose values can be compared, all or those of one stage of one epoch
+    Terms:
+      type: object
+      required: [objective, noun, words]
+      properties:
+        objective: {$ref: "#/components/schemas/Objective"}
+        noun: {type: string, description: "the word for an architecture, such as cell"}
+        words:
+          type: array
+          description: pairs of a key and a text that replaces a general one of the page; the keys may change
+          items: {type: array, items: {type: string}, minItems: 2, maxItems: 2}
     Report:
-      type: [object, "null"]
-      description: of the program that evaluated the architecture; null with shared weights
+      description: the result if a program has reported it; null with shared weights
+      anyOf: [{$ref: "#/components/schemas/Result"}, {type: "null"}]
+    Result:
+      type: object
+      description: the reward and the named numbers of an evaluation, and how it ended
       additionalProperties: false
       required: [reward, numbers, failure, stopped, promotions]
       properties:
@@ -426,13 +461,16 @@ components:
         - report
         - mean_reward
         - repeats
+        - result
+        - value
+        - mean_value
       properties:
         line: {type: integer, description: "line of history.jsonl, from 1. docs/files.md describes the other keys"}
         stage: {enum: [controller, derivation, retraining]}
         epoch: {type: integer}
         step: {type: integer}
         decisions: {$ref: "#/components/schemas/Decisions"}
-        perplexity: {$ref: "#/components/schemas/Number"}
+        perplexity: {$ref: "#/components/schemas/Number", description: the result's number of this name}
         reward: {$ref: "#/components/schemas/Number"}
         entropy: {$ref: "#/components/schemas/Number"}
         worker: {type: string}
@@ -443,6 +481,9 @@ components:
           $ref: "#/components/schemas/Number"
           description: by which the architecture of a program is ranked; null unless this row counts in it
         repeats: {type: integer, description: number of rows that count in mean_reward; 0 unless this row does}
+        result: {$ref: "#/components/schemas/Result"}
+        value: {$ref: "#/components/schemas/Number", description: of the run's objective}
+        mean_value: {$ref: "#/components/schemas/Number", description: of the rows that count in mean_reward}
     RunSummary:
       type: object
       required:
@@ -463,6 +504,9 @@ components:
         - mean_reward
         - best_reward
         - by_program
+        - objective
+        - mean_value
+        - best_value
       properties:
         run: {type: string}
         state:
@@ -471,29 +515,36 @@ components:
         problem: {type: string, description: why the run can't be read; empty if it can}
         strategy: {type: string}
         seed: {type: integer}
-        corpus: {type: string, description: the text; empty if a program evaluates the architectures}
+        corpus: {type: string, description: the text that shared weights learn from; may be empty}
         epochs: {type: integer, description: number of finished epochs}
         epochs_planned: {type: integer}
         mean_perplexity:
           $ref: "#/components/schemas/Number"
-          description: of the cells of the last finished epoch, each on one minibatch
+          description: mean_value if the objective is the perplexity; each cell had one minibatch
         best_perplexity:
           $ref: "#/components/schemas/Number"
-          description: lowest of the final candidates on the whole validation split
+          description: best_value if the objective is the perplexity, on the whole validation split
         seconds: {$ref: "#/components/schemas/Number", description: time of the finished epochs}
         remaining_seconds: {$ref: "#/components/schemas/Number", description: estimate}
         changed: {type: string, format: date-time}
         curve:
           type: array
           items: {$ref: "#/components/schemas/Number"}
-          description: mean perplexity of each epoch; the mean reward if a program evaluates the architectures
+          description: mean value of the objective in each epoch
         mean_reward:
           $ref: "#/components/schemas/Number"
-          description: of the last finished epoch; null if no program evaluates the architectures
-        best_reward: {$ref: "#/components/schemas/Number", description: "of the best architecture, the mean of its repeats"}
+          description: mean_value if the objective is the reward
+        best_reward: {$ref: "#/components/schemas/Number", description: best_value if the objective is the reward}
         by_program: {type: boolean, description: whether a program evaluates the architectures}
+        objective:
+          description: null if the run can't be read
+          anyOf: [{$ref: "#/components/schemas/Objective"}, {type: "null"}]
+        mean_value: {$ref: "#/components/schemas/Number", description: of the objective in the last finished epoch}
+        best_value:
+          $ref: "#/components/schemas/Number"
+          description: of the best final candidate; in a search without any, the best architecture's mean
     Run:
-      allOf: [{$ref: "#/components/schemas/RunSummary"}]
+      allOf: [{$ref: "#/components/schemas/RunSummary"}, {$ref: "#/components/schemas/Terms"}]
       type: object
       unevaluatedProperties: false
       required:
@@ -512,6 +563,10 @@ components:
         - texts
         - numbers
         - has_repeats
+        - yardstick
+        - has_candidates
+        - has_drawings
+        - forms
       properties:
         phase: {type: string, description: phase that the last result belongs to; empty between epochs}
         done: {type: integer, description: controller steps or candidates of the phase}
@@ -522,18 +577,27 @@ components:
           description: the columns of epochs.csv; best_reward is that of the best architecture at the end of each epoch
           additionalProperties: {type: array, items: {$ref: "#/components/schemas/Number"}}
         unigram_perplexity: {$ref: "#/components/schemas/Number", description: that word frequencies alone reach}
+        yardstick:
+          type: [object, "null"]
+          description: a value of the objective that any useful result beats, and who reaches it
+          additionalProperties: false
+          required: [name, value]
+          properties: {name: {type: string}, value: {$ref: "#/components/schemas/Number"}}
         max_entropy: {type: number, description: of random choices}
         best:
           type: [object, "null"]
           additionalProperties: false
-          required: [decisions, text, perplexity, measured_on, report, repeats]
+          required: [decisions, text, perplexity, measured_on, report, repeats, stage, result, value]
           properties:
             decisions: {$ref: "#/components/schemas/Decisions"}
             text: {type: string}
             perplexity: {$ref: "#/components/schemas/Number"}
-            measured_on: {enum: [whole-split, minibatch, program]}
+            measured_on: {enum: [whole-split, minibatch, program], description: whole-split for a final candidate}
             report: {$ref: "#/components/schemas/Report"}
             repeats: {type: integer, description: number of evaluations whose means the report has}
+            stage: {enum: [controller, derivation, retraining]}
+            result: {$ref: "#/components/schemas/Result"}
+            value: {$ref: "#/components/schemas/Number", description: of the objective}
         trained:
           type: [object, "null"]
           description: the best cell after training from scratch
@@ -568,21 +632,32 @@ components:
                   required: [step, values]
                   properties:
                     step: {type: integer, description: "an earlier decision, from 0, which must be made"}
-                    values: {type: array, items: {type: integer}, description: allowed numbers of its choices}
+                    values: {type: array, items: {type: integer}, description: "allowed numbers of its choices, ascending"}
         texts:
           type: array
           description: each of the decisions as text
           items:
             type: object
             additionalProperties: false
-            required: [label, choices, json]
+            required: [label, choices, json, group]
             properties:
               label: {type: string, description: a name that no other decision has}
               choices: {type: array, items: {type: string}, description: in words}
               json: {type: array, items: {type: string}, description: as the program receives them}
+              group: {type: string, description: "of similar decisions, such as activations; may be empty"}
         has_repeats: {type: boolean, description: whether the program has evaluated an architecture more than once}
         numbers:
-          {type: array, items: {type: string}, description: names of the numbers that the program reports}
+          {type: array, items: {type: string}, description: names of the results' numbers besides the objective}
+        has_candidates: {type: boolean, description: whether the search ends with final candidates}
+        has_drawings: {type: boolean, description: whether /api/drawing draws the architectures}
+        forms:
+          type: array
+          description: for /api/export
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, label]
+            properties: {name: {type: string}, label: {type: string, description: the name for people}}
     SearchName: {type: string, description: name of the search; needed if several are open}
     ControllerState:
       type: [object, "null"]
@@ -636,15 +711,8 @@ components:
             elapsed_seconds: {$ref: "#/components/schemas/Number", description: since the search was submitted}
             remaining_seconds: {$ref: "#/components/schemas/Number", description: estimate}
             objective:
-              type: object
-              description: the number that ranks architectures. Its name is in the keys of its mean and its best value
-              additionalProperties: false
-              required: [name, goal, decimals, span]
-              properties:
-                name: {type: string}
-                goal: {enum: [min, max]}
-                decimals: {type: integer, description: decimal places to show; negative for four significant digits}
-                span: {enum: [search, stage], description: the trials whose values can be compared}
+              $ref: "#/components/schemas/Objective"
+              description: its name is in the keys of its mean and its best value
         workers:
           type: array
           items:

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.controller.search.Metric;
+import org.actornas.deploy.json.ObjectiveRow;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -23,10 +24,7 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
-import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.trial.Objective.Goal;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Objectives.Span;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
 
@@ -101,21 +99,6 @@ public record ClusterStatus(
       }
       return new Standing(
           epoch, epochs, phase, done, total, trainLoss, bufferCapacity, objectives, values);
-    }
-  }
-
-  /** The main objective, and which of its values can be compared. */
-  record ObjectiveRow(String name, String goal, int decimals, String span) {
-    static ObjectiveRow of(Objectives all) {
-      Objective main = all.main();
-      return new ObjectiveRow(
-          main.name(), main.goal().label(), main.decimals(), all.span().label());
-    }
-
-    Objectives objectives() {
-      return new Objectives(
-          new Objective(name, goal.equals(Goal.MIN.label()) ? Goal.MIN : Goal.MAX, decimals),
-          span.equals(Span.STAGE.label()) ? Span.STAGE : Span.SEARCH);
     }
   }
 

@@ -53,7 +53,6 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public Map<String, String> words() {
     Map<String, String> words = new HashMap<>(super.words());
-    words.put("label", "ppl");
     words.put("best", "best ppl on the whole split");
     words.put("in_controller", " on one minibatch");
     words.put("in_derivation", " on the whole validation split");

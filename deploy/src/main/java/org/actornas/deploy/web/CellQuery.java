@@ -1,46 +1,27 @@
 package org.actornas.deploy.web;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
-/**
- * Selects and sorts rows of a run's history, and returns one page of them.
- *
- * @param selected whether a row is wanted
- * @param sort the name of the order. The sort is stable. Rows with a missing key come last.
- * @param descending whether the order is reversed
- * @param offset the number of rows to skip
- * @param limit the maximum number of rows to return
- */
-record CellQuery(
-    Predicate<Trial> selected, String sort, boolean descending, int offset, int limit) {
+/** Selects and sorts rows of a run's history, and returns one page of them. */
+final class CellQuery {
   private static final int MOST_ROWS = 1000;
   private static final int USUAL_ROWS = 100;
 
-  private static final String LINE = "line";
-  private static final String RANK = "rank";
-
-  private static final Map<String, ToDoubleFunction<Trial>> ORDERS =
-      Map.of(
-          "epoch",
-          Trial::epoch,
-          "perplexity",
-          Trial::perplexity,
-          "reward",
-          Trial::reward,
-          "entropy",
-          each -> each.origin().entropy());
+  private final Parameters parameters;
+  private final RunSnapshot record;
+  private final List<Trial> history;
 
   /**
    * One page of the selected rows.
@@ -50,30 +31,75 @@ record CellQuery(
    */
   record Result(int total, int recorded, List<CellRow> cells) {}
 
-  /**
-   * Reads the parameters of a request.
-   *
-   * @param space the search space of the run
-   * @throws IllegalArgumentException if a parameter is wrong; the message names it
-   */
-  static CellQuery of(Parameters parameters, SearchSpace space) {
-    String sort = parameters.text("sort").orElse(LINE);
-    if (!sort.equals(LINE) && !sort.equals(RANK) && !ORDERS.containsKey(sort)) {
-      throw new IllegalArgumentException(
-          "sort is '%s'; expected %s or one of %s"
-              .formatted(
-                  sort, LINE, String.join(", ", new TreeSet<>(ORDERS.keySet())) + ", " + RANK));
-    }
-    return new CellQuery(
-        selected(parameters, space),
-        sort,
-        parameters.text("order").filter("desc"::equals).isPresent(),
-        Math.max(0, parameters.integer("offset").orElse(0)),
-        Math.min(MOST_ROWS, Math.max(0, parameters.integer("limit").orElse(USUAL_ROWS))));
+  CellQuery(Parameters parameters, RunSnapshot record) {
+    this.parameters = parameters;
+    this.record = record;
+    this.history = record.history();
   }
 
-  private static Predicate<Trial> selected(Parameters parameters, SearchSpace space) {
-    Predicate<Trial> all = cell -> true;
+  /**
+   * Answers the request. The sort is stable, and rows without a key come last in both orders.
+   *
+   * @throws IllegalArgumentException if a parameter is wrong; the message names it
+   */
+  Result result() {
+    int sign = parameters.text("order").filter("desc"::equals).isPresent() ? -1 : 1;
+    // each key is computed only once, because the sort reads it many times
+    double[] keys = keys(parameters.text("sort").orElse("line")).map(key -> sign * key).toArray();
+    Predicate<Trial> selected = selected(record.problem().space());
+    List<Integer> rows = rows(selected).sorted(Comparator.comparingDouble(i -> keys[i])).toList();
+    return new Result(
+        rows.size(),
+        history.size(),
+        rows.stream()
+            .skip(Math.max(0, parameters.integer("offset").orElse(0)))
+            .limit(Math.min(MOST_ROWS, Math.max(0, parameters.integer("limit").orElse(USUAL_ROWS))))
+            .map(i -> CellRow.of(i + 1, history.get(i), record))
+            .toList());
+  }
+
+  private Stream<Integer> rows(Predicate<Trial> selected) {
+    return IntStream.range(0, history.size()).filter(i -> selected.test(history.get(i))).boxed();
+  }
+
+  private DoubleStream keys(String sort) {
+    return switch (sort) {
+      case "line" -> IntStream.range(0, history.size()).asDoubleStream();
+      case "rank" -> DoubleStream.of(ranks());
+      default -> history.stream().mapToDouble(number(sort));
+    };
+  }
+
+  private ToDoubleFunction<Trial> number(String name) {
+    return switch (name) {
+      case "entropy" -> trial -> trial.origin().entropy();
+      case "epoch" -> Trial::epoch;
+      case CellRow.PERPLEXITY -> trial -> trial.result().number(name);
+      case "reward" -> Trial::reward;
+      case "value" -> record.objectives()::of;
+      default ->
+          throw new IllegalArgumentException(
+              "sort is '%s'; expected line or one of entropy, epoch, %s, reward, value, rank"
+                  .formatted(name, CellRow.PERPLEXITY));
+    };
+  }
+
+  /** The rank of each row, from 0; NaN for a row without a value. */
+  private double[] ranks() {
+    List<Integer> bestFirst =
+        rows(record.objectives()::succeeded)
+            .sorted(Comparator.comparing(history::get, record.ranking().trialsBestFirst()))
+            .toList();
+    double[] ranks = new double[history.size()];
+    Arrays.fill(ranks, Double.NaN);
+    for (int rank = 0; rank < bestFirst.size(); rank++) {
+      ranks[bestFirst.get(rank)] = rank;
+    }
+    return ranks;
+  }
+
+  private Predicate<Trial> selected(SearchSpace space) {
+    Predicate<Trial> all = within("value").and(within("reward")).and(within(CellRow.PERPLEXITY));
     if (parameters.text("stage").isPresent()) {
       Phase stage =
           Parameters.parsed(
@@ -85,10 +111,7 @@ record CellQuery(
     }
     int first = parameters.integer("epoch_from").orElse(0);
     int last = parameters.integer("epoch_to").orElse(Integer.MAX_VALUE);
-    all =
-        all.and(cell -> cell.epoch() >= first && cell.epoch() <= last)
-            .and(within(parameters, "perplexity", Trial::perplexity))
-            .and(within(parameters, "reward", Trial::reward));
+    all = all.and(cell -> cell.epoch() >= first && cell.epoch() <= last);
     for (String choice : parameters.all("choice")) {
       int[] pair =
           Parameters.parsed(
@@ -116,42 +139,12 @@ record CellQuery(
    * Selects the rows whose value is within the given bounds. If a bound is given, rows without a
    * value are excluded.
    */
-  private static Predicate<Trial> within(
-      Parameters parameters, String name, ToDoubleFunction<Trial> value) {
+  private Predicate<Trial> within(String name) {
+    ToDoubleFunction<Trial> value = number(name);
     Optional<Double> lowest = parameters.number(name + "_from");
     Optional<Double> highest = parameters.number(name + "_to");
     return row ->
         (lowest.isEmpty() || value.applyAsDouble(row) >= lowest.get())
             && (highest.isEmpty() || value.applyAsDouble(row) <= highest.get());
-  }
-
-  Result on(RunSnapshot record) {
-    List<Trial> history = record.history();
-    Standings standings = new Standings(record);
-    int[] rows =
-        IntStream.range(0, history.size()).filter(i -> selected.test(history.get(i))).toArray();
-    // each key is computed only once, because the sort reads it many times. NaN comes last in both
-    // orders.
-    double[] keys =
-        DoubleStream.of(keys(history, standings)).map(key -> descending ? -key : key).toArray();
-    return new Result(
-        rows.length,
-        history.size(),
-        IntStream.of(rows)
-            .boxed()
-            .sorted(Comparator.comparingDouble(row -> keys[row]))
-            .skip(offset)
-            .limit(limit)
-            .map(i -> CellRow.of(i + 1, history.get(i), standings))
-            .toList());
-  }
-
-  private double[] keys(List<Trial> history, Standings standings) {
-    if (sort.equals(RANK)) {
-      return standings.ranks();
-    }
-    return ORDERS.containsKey(sort)
-        ? history.stream().mapToDouble(ORDERS.get(sort)).toArray()
-        : IntStream.range(0, history.size()).asDoubleStream().toArray();
   }
 }

@@ -3,6 +3,7 @@ package org.actornas.deploy.web;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -12,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * A row of a run's history, as the page shows it.
  *
  * @param line the line number in history.jsonl, from 1
- * @param report the evaluation program's report; null if the architecture was evaluated with shared
- *     weights
- * @param meanReward the mean reward of the architecture's repeats; NaN unless this row counts in it
- * @param repeats the number of rows that count in {@code meanReward}; 0 unless this row does
+ * @param result the reward and the named numbers of the trial, and how it ended
+ * @param report the result if a program has reported it, or else null
+ * @param value the value of the main objective
+ * @param meanValue the mean value of the architecture's repeats; NaN unless this row counts in it
+ * @param repeats the number of rows that count in {@code meanValue}; 0 unless this row does
  */
 record CellRow(
     int line,
@@ -31,23 +33,32 @@ record CellRow(
     long weightsVersion,
     @Nullable Report report,
     double meanReward,
-    int repeats) {
-  static CellRow of(int line, Trial cell, Standings standings) {
-    Optional<Ranking.Entry> result = standings.result(cell);
+    int repeats,
+    Report result,
+    double value,
+    double meanValue) {
+  /** The name of the number that has keys and parameters of its own in the released answers. */
+  static final String PERPLEXITY = "perplexity";
+
+  static CellRow of(int line, Trial trial, RunSnapshot record) {
+    Optional<Ranking.Entry> mean = record.ranking().meanOf(trial);
     return new CellRow(
         line,
-        cell.stage().label(),
-        cell.epoch(),
-        cell.step(),
-        IntStream.of(cell.architecture().decisions()).boxed().toList(),
-        cell.perplexity(),
-        cell.reward(),
-        cell.origin().entropy(),
-        cell.origin().worker(),
-        cell.origin().policyVersion(),
-        cell.origin().weightsVersion(),
-        cell.report().orElse(null),
-        result.map(entry -> entry.report().reward()).orElse(Double.NaN),
-        result.map(Ranking.Entry::counted).orElse(0));
+        trial.stage().label(),
+        trial.epoch(),
+        trial.step(),
+        IntStream.of(trial.architecture().decisions()).boxed().toList(),
+        trial.result().number(PERPLEXITY),
+        trial.reward(),
+        trial.origin().entropy(),
+        trial.origin().worker(),
+        trial.origin().policyVersion(),
+        trial.origin().weightsVersion(),
+        record.presentation().program().isPresent() ? trial.result() : null,
+        mean.map(entry -> entry.report().reward()).orElse(Double.NaN),
+        mean.map(Ranking.Entry::counted).orElse(0),
+        trial.result(),
+        record.objectives().of(trial),
+        mean.map(entry -> record.objectives().of(entry.trial())).orElse(Double.NaN));
   }
 }

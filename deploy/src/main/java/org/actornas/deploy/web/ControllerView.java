@@ -19,7 +19,7 @@ record ControllerView(List<String> names, List<Integer> choices, List<Epoch> epo
   record Epoch(int epoch, @JsonUnwrapped SampledDecisions decisions) {}
 
   static ControllerView of(RunSnapshot record) {
-    SearchSpace space = record.config().space();
+    SearchSpace space = record.problem().space();
     return new ControllerView(
         IntStream.range(0, space.size()).mapToObj(space::label).toList(),
         IntStream.range(0, space.size()).mapToObj(space::choices).toList(),

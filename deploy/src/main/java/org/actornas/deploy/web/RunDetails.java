@@ -1,26 +1,26 @@
 package org.actornas.deploy.web;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SearchSettings;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Note;
+import org.actornas.deploy.folder.Presentation;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunOutline;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunState;
 import org.actornas.deploy.folder.UnreadableRunException;
+import org.actornas.deploy.json.ObjectiveRow;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
@@ -33,31 +33,39 @@ import org.jspecify.annotations.Nullable;
  * The overview of a run.
  *
  * @param columns the columns of epochs.csv
- * @param unigramPerplexity the perplexity of a model that knows only the word frequencies; NaN
- *     until the corpus has been read
- * @param maxEntropy the entropy of a policy that chooses uniformly at random, in nats per cell
- * @param numbers the names of the metrics that the evaluation program reports besides the reward
+ * @param yardstick a value that any useful result beats; null if none is known
+ * @param unigramPerplexity the value of the yardstick if it is a perplexity, or else NaN
+ * @param maxEntropy the entropy of a policy that chooses uniformly at random, in nats per
+ *     architecture
+ * @param numbers the names of the numbers that trials have besides the reward and the objective
  * @param best the best architecture; null before the first evaluation
- * @param trained the best cell after training from scratch; null if it has not been trained
+ * @param trained its result after training from scratch; null if it has not been trained
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
  * @param texts the words for each of the {@code decisions}
- * @param hasRepeats whether the program has evaluated an architecture more than once
+ * @param hasRepeats whether the mean of an architecture has several evaluations behind it
+ * @param hasCandidates whether the search ends with final candidates
+ * @param forms the forms in which architectures can be exported
  */
 record RunDetails(
     @JsonUnwrapped RunSummary summary,
     @JsonUnwrapped Progress progress,
+    @JsonUnwrapped Terms terms,
     Map<String, List<Double>> columns,
+    Presentation.@Nullable Yardstick yardstick,
     double unigramPerplexity,
     double maxEntropy,
     @Nullable Best best,
-    @Nullable TrainedBest trained,
+    @Nullable Object trained,
     List<Note> notes,
     List<List<String>> facts,
     List<SearchSpace.Decision> decisions,
     List<Texts> texts,
     List<String> numbers,
-    boolean hasRepeats) {
+    boolean hasRepeats,
+    boolean hasCandidates,
+    boolean hasDrawings,
+    List<Presentation.Form> forms) {
 
   /**
    * The progress of a search.
@@ -69,7 +77,7 @@ record RunDetails(
    */
   record Progress(String phase, int done, int total, double fraction) {
     static Progress of(RunSnapshot record, RunSummary summary) {
-      SearchSettings search = record.config().search();
+      SearchSettings search = record.problem().schedule();
       double fraction =
           record.state() == RunState.FINISHED
               ? 1
@@ -101,27 +109,24 @@ record RunDetails(
    *
    * @param label a name that no other decision has
    * @param choices each choice as a person reads it
-   * @param json each choice as the program receives it
+   * @param json each choice as JSON
+   * @param group the name of its group of similar decisions; empty if it has none
    */
-  record Texts(String label, List<String> choices, List<String> json) {
-    static List<Texts> of(SearchSpace space) {
-      return IntStream.range(0, space.size()).mapToObj(step -> of(space, step)).toList();
-    }
-
-    private static Texts of(SearchSpace space, int step) {
+  record Texts(String label, List<String> choices, List<String> json, String group) {
+    static Texts of(SearchSpace space, int step, Presentation presentation) {
       return new Texts(
           space.label(step),
           IntStream.range(0, space.choices(step)).mapToObj(i -> space.choice(step, i)).toList(),
-          IntStream.range(0, space.choices(step)).mapToObj(i -> space.json(step, i)).toList());
+          IntStream.range(0, space.choices(step)).mapToObj(i -> space.json(step, i)).toList(),
+          presentation.group(step));
     }
   }
 
   /**
-   * The best architecture.
+   * The best architecture. For repeats, its numbers are their means. {@link CellRow} describes the
+   * other components.
    *
    * @param measuredOn {@code whole-split}, {@code minibatch} or {@code program}
-   * @param report the evaluation program's report; null if the architecture was evaluated with
-   *     shared weights. For repeats, it has their means
    * @param repeats the number of evaluations that count in the result
    */
   record Best(
@@ -130,50 +135,78 @@ record RunDetails(
       double perplexity,
       String measuredOn,
       @Nullable Report report,
-      int repeats) {
-    static Best of(Trial cell, RunSnapshot record) {
+      int repeats,
+      String stage,
+      Report result,
+      double value) {
+    static Best of(Ranking.Entry best, RunSnapshot record) {
+      CellRow row = CellRow.of(0, best.trial(), record);
+      String data = best.trial().stage() == Phase.DERIVATION ? "whole-split" : "minibatch";
       return new Best(
-          IntStream.of(cell.architecture().decisions()).boxed().toList(),
-          cell.architecture().text(),
-          cell.perplexity(),
-          cell.report().isPresent()
-              ? "program"
-              : cell.stage() == Phase.DERIVATION ? "whole-split" : "minibatch",
-          cell.report().orElse(null),
-          new Standings(record).result(cell).map(Ranking.Entry::counted).orElse(1));
+          row.decisions(),
+          best.architecture().text(),
+          row.perplexity(),
+          row.report() == null ? data : "program",
+          row.report(),
+          best.counted(),
+          row.stage(),
+          row.result(),
+          row.value());
     }
   }
 
   static RunDetails of(Run run, Instant now) throws UnreadableRunException {
     RunSnapshot record = run.read();
     RunSummary summary = RunSummary.of(run.name(), RunOutline.of(record, now));
+    SearchSpace space = record.problem().space();
+    Presentation presentation = record.presentation();
+    String objective = record.objectives().main().name();
     return new RunDetails(
         summary,
         Progress.of(record, summary),
-        columns(record.rankedEpochs()),
-        record.sharedCorpus().map(CorpusFacts::unigramPerplexity).orElse(Double.NaN),
-        record.config().space().maxEntropy(),
-        record.best().map(best -> Best.of(best, record)).orElse(null),
-        run.trained().orElse(null),
+        Terms.of(ObjectiveRow.of(record.objectives()), presentation),
+        columns(record),
+        record.yardstick().orElse(null),
+        record
+            .yardstick()
+            .filter(any -> objective.equals(CellRow.PERPLEXITY))
+            .map(Presentation.Yardstick::value)
+            .orElse(Double.NaN),
+        space.maxEntropy(),
+        record.ranking().best().map(best -> Best.of(best, record)).orElse(null),
+        trained(run, presentation),
         Note.about(record),
-        record.isByProgram() ? factsOfProgram(record) : facts(record),
-        record.config().space().decisions(),
-        Texts.of(record.config().space()),
+        Terms.pairs(facts(record)),
+        space.decisions(),
+        IntStream.range(0, space.size()).mapToObj(i -> Texts.of(space, i, presentation)).toList(),
         record.history().stream()
-            .flatMap(line -> line.report().stream())
-            .flatMap(report -> report.numbers().stream().map(NamedNumber::name))
+            .flatMap(trial -> trial.result().numbers().stream().map(NamedNumber::name))
+            .filter(name -> !name.equals(objective))
             .distinct()
             .toList(),
-        record.isByProgram()
-            && record.history().stream().map(Trial::architecture).distinct().count()
-                < record.history().size());
+        record.history().stream()
+            .flatMap(trial -> record.ranking().meanOf(trial).stream())
+            .anyMatch(mean -> mean.evaluations() > 1),
+        record.problem().schedule().candidates().count() > 0,
+        presentation.forms().stream().anyMatch(form -> form.name().equals(RunPages.DRAWING)),
+        presentation.forms());
   }
 
-  private static Map<String, List<Double>> columns(List<EpochsFile.Epoch> epochs) {
+  private static @Nullable Object trained(Run run, Presentation presentation)
+      throws UnreadableRunException {
+    try {
+      return presentation.trained(run.folder()).orElse(null);
+    } catch (IOException e) {
+      throw new UnreadableRunException(run.folder(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static Map<String, List<Double>> columns(RunSnapshot record) {
+    List<EpochsFile.Epoch> epochs = record.rankedEpochs();
     Map<String, List<Double>> columns = new LinkedHashMap<>();
     columns.put("epoch", column(epochs, epoch -> (double) epoch.epoch()));
     for (Metric metric : Metric.values()) {
-      columns.put(metric.column(), column(epochs, epoch -> epoch.value(metric)));
+      columns.put(metric.column(record.objectives()), column(epochs, epoch -> epoch.value(metric)));
     }
     columns.put("seconds", column(epochs, EpochsFile.Epoch::seconds));
     return columns;
@@ -184,35 +217,33 @@ record RunDetails(
     return epochs.stream().map(value).toList();
   }
 
-  private static List<List<String>> factsOfProgram(RunSnapshot record) {
-    SearchConfig config = record.config();
-    long failed = record.history().stream().filter(line -> !line.succeeded()).count();
-    return List.of(
-        List.of("program", config.problem().presentation().program().orElse("")),
-        List.of("evaluations", String.format(Locale.ROOT, "%,d", record.history().size())),
-        List.of("failed evaluations", String.format(Locale.ROOT, "%,d", failed)),
-        List.of("stopped early", String.format(Locale.ROOT, "%,d", record.stopped())),
-        List.of("seed", Long.toString(config.run().seed())),
-        List.of(
-            "controller steps per epoch", Integer.toString(config.search().controller().steps())));
+  private static Map<String, String> facts(RunSnapshot record) {
+    Map<String, String> facts = new LinkedHashMap<>(record.presentation().facts(record));
+    record
+        .presentation()
+        .program()
+        .ifPresent(
+            program -> {
+              long failed =
+                  record.history().stream()
+                      .filter(Predicate.not(record.objectives()::succeeded))
+                      .count();
+              facts.put("program", program);
+              facts.put("evaluations", String.format(Locale.ROOT, "%,d", record.history().size()));
+              facts.put("failed evaluations", String.format(Locale.ROOT, "%,d", failed));
+              facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
+            });
+    facts.put("seed", Long.toString(record.plan().seed()));
+    SearchSettings search = record.problem().schedule();
+    putUnlessZero(facts, "minibatches per epoch", search.shared().minibatches());
+    putUnlessZero(facts, "controller steps per epoch", search.controller().steps());
+    putUnlessZero(facts, "candidates at the end", search.candidates().count());
+    return facts;
   }
 
-  private static List<List<String>> facts(RunSnapshot record) {
-    List<List<String>> facts = new ArrayList<>();
-    record
-        .corpus()
-        .ifPresent(
-            text -> {
-              facts.add(List.of("text", text.name()));
-              text.shown().forEach((name, value) -> facts.add(List.of(name, value)));
-            });
-    SearchSettings search = record.config().search();
-    facts.add(List.of("seed", Long.toString(record.config().run().seed())));
-    facts.add(List.of("hidden size", Integer.toString(record.config().model().hidden())));
-    facts.add(List.of("cell nodes", Integer.toString(record.config().model().cells().nodes())));
-    facts.add(List.of("minibatches per epoch", Integer.toString(search.shared().minibatches())));
-    facts.add(List.of("controller steps per epoch", Integer.toString(search.controller().steps())));
-    facts.add(List.of("candidates at the end", Integer.toString(search.candidates().count())));
-    return facts;
+  private static void putUnlessZero(Map<String, String> facts, String name, int count) {
+    if (count > 0) {
+      facts.put(name, Integer.toString(count));
+    }
   }
 }

@@ -14,22 +14,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import org.actornas.analysis.drawing.CellDot;
-import org.actornas.analysis.drawing.CellSvg;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.deploy.config.Runs;
+import org.actornas.deploy.folder.Presentation;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunsFolder;
+import org.actornas.deploy.json.ObjectiveRow;
 import org.actornas.deploy.web.Requests.MissingException;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.ArchitectureForm;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 import org.actornas.protocol.transfer.DaemonThreads;
 
@@ -46,6 +47,9 @@ public final class RunPages extends AllDirectives {
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self'"
           + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors"
           + " 'none'";
+
+  /** The form of an architecture that is its drawing. */
+  static final String DRAWING = "svg";
 
   private final Place place;
   private final Path nodeLogs;
@@ -80,7 +84,7 @@ public final class RunPages extends AllDirectives {
     this.folder = folder;
     this.nodeLogs = nodeLogs;
     this.place = place;
-    this.runs = new RunsFolder(folder);
+    this.runs = Runs.below(folder);
     this.clock = clock;
     this.requests = new Requests(system);
   }
@@ -97,12 +101,10 @@ public final class RunPages extends AllDirectives {
   private Route data() {
     return concat(
         requests.json("place", parameters -> place),
-        requests.json("runs", parameters -> Map.of("runs", summaries(parameters.all("run")))),
+        requests.json("runs", parameters -> list(parameters.all("run"))),
         requests.json(
             "run", parameters -> RunDetails.of(run(parameters.required("run")), clock.instant())),
-        ofRun(
-            "cells",
-            (record, parameters) -> CellQuery.of(parameters, record.config().space()).on(record)),
+        ofRun("cells", (record, parameters) -> new CellQuery(parameters, record).result()),
         ofRun(
             "cell", (record, parameters) -> CellView.of(architecture(parameters, record), record)),
         ofRun("controller", (record, parameters) -> ControllerView.of(record)),
@@ -128,8 +130,13 @@ public final class RunPages extends AllDirectives {
         path, parameters -> answer.of(run(parameters.required("run")).read(), parameters));
   }
 
+  /**
+   * @param terms for each objective, the terms of the first run that has it
+   */
+  private record RunList(List<RunSummary> runs, Collection<Terms> terms) {}
+
   /** Summarizes the named runs that exist, or else all runs, the latest first. */
-  private List<RunSummary> summaries(List<String> names) throws IOException {
+  private RunList list(List<String> names) throws IOException {
     List<Run> listed = new ArrayList<>();
     if (names.isEmpty()) {
       listed.addAll(runs.runs());
@@ -137,7 +144,27 @@ public final class RunPages extends AllDirectives {
     } else {
       names.stream().distinct().forEach(name -> runs.run(name).ifPresent(listed::add));
     }
-    return listed.stream().map(run -> RunSummary.of(run, clock.instant())).toList();
+    List<RunSummary> summaries = new ArrayList<>();
+    // A plan takes longer to read than a summary, so only one is read for each objective.
+    Map<ObjectiveRow, Terms> terms = new LinkedHashMap<>();
+    for (Run run : listed) {
+      RunSummary summary = RunSummary.of(run, clock.instant());
+      summaries.add(summary);
+      if (summary.objective() != null) {
+        terms.computeIfAbsent(
+            summary.objective(), objective -> Terms.of(objective, presentation(run)));
+      }
+    }
+    return new RunList(summaries, terms.values());
+  }
+
+  private static Presentation presentation(Run run) {
+    try {
+      return run.plan().problem().presentation();
+    } catch (IOException e) {
+      return new Presentation() {}; // the list still shows the run, and its overview shows the
+      // error
+    }
   }
 
   private Run run(String name) throws MissingException {
@@ -167,47 +194,39 @@ public final class RunPages extends AllDirectives {
         parameters.required("decisions"),
         text -> {
           Architecture architecture = Architecture.parse(text);
-          record.config().space().require(architecture);
+          record.problem().space().require(architecture);
           return architecture;
         },
         "the numbers of the choices of all %d decisions, separated by commas"
-            .formatted(record.config().space().size()));
+            .formatted(record.problem().space().size()));
   }
 
-  private static RecurrentCell cell(Parameters parameters, RunSnapshot record) {
-    return Parameters.parsed(
-        "decisions",
-        parameters.required("decisions"),
-        text -> record.config().model().cell(Architecture.parse(text.replace(',', ' '))),
-        "the decisions of a cell, such as 0,0,1");
+  private static String written(RunSnapshot record, Parameters parameters, String form) {
+    return record
+        .presentation()
+        .write(form, architecture(parameters, record))
+        .orElseThrow(
+            () ->
+                new UnrepresentableArchitectureException(
+                    "The architectures of this run have no drawings and no other forms."));
   }
 
   private HttpResponse drawing(Parameters parameters) throws Exception {
     RunSnapshot record = run(parameters.required("run")).read();
-    return Requests.file("image/svg+xml", CellSvg.draw(cell(parameters, record)));
+    return Requests.file("image/svg+xml", written(record, parameters, DRAWING));
   }
 
   private HttpResponse export(Parameters parameters) throws Exception {
     RunSnapshot record = run(parameters.required("run")).read();
-    if (record.isByProgram()) {
-      throw new UnrepresentableArchitectureException(
-          "The architectures of this run are not recurrent cells, so they have no other forms.");
-    }
-    RecurrentCell cell = cell(parameters, record);
     String form = parameters.required("form");
-    String text =
-        switch (form) {
-          case "svg" -> CellSvg.draw(cell);
-          case "dot" -> CellDot.draw(cell);
-          default ->
-              ArchitectureForm.named(form).write(cell, record.config().model().cells().nodeForm());
-        };
+    String text = written(record, parameters, form);
     String type = form.endsWith("json") ? "json" : form.equals("svg") ? "svg" : "txt";
     return Requests.file("application/octet-stream", text)
         .addHeader(
             RawHeader.create(
                 "Content-Disposition",
-                "attachment; filename=\"cell-%s.%s\"".formatted(form, type)));
+                "attachment; filename=\"%s-%s.%s\""
+                    .formatted(record.presentation().noun(), form, type)));
   }
 
   private HttpResponse report(Parameters parameters) throws Exception {

@@ -1,26 +1,31 @@
 package org.actornas.deploy.web;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunOutline;
 import org.actornas.deploy.folder.UnreadableRunException;
+import org.actornas.deploy.json.ObjectiveRow;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run in the page's list.
  *
  * @param problem why the run can't be read; empty if it can
  * @param epochs the number of finished epochs
- * @param meanPerplexity the mean perplexity of the cells in the last finished epoch
- * @param bestPerplexity the lowest perplexity of a candidate on the whole validation split
  * @param seconds the total duration of the finished epochs
  * @param remainingSeconds the estimated time to the end; NaN if unknown
- * @param curve the mean perplexity of each epoch, or mean reward if a program evaluates the
- *     architectures
- * @param meanReward the mean reward of the last finished epoch; NaN unless {@code byProgram} is
- *     true
- * @param bestReward the reward of the best architecture; NaN unless {@code byProgram} is true
+ * @param curve the mean value of each epoch
+ * @param objective null if the run can't be read
+ * @param meanValue the mean value of the last finished epoch
+ * @param bestValue the value of the best final candidate, or of the best architecture if the search
+ *     has no such candidates
  * @param byProgram whether a program evaluates the architectures
  */
 record RunSummary(
@@ -32,14 +37,13 @@ record RunSummary(
     String corpus,
     int epochs,
     int epochsPlanned,
-    double meanPerplexity,
-    double bestPerplexity,
     double seconds,
     double remainingSeconds,
     String changed,
     List<Double> curve,
-    double meanReward,
-    double bestReward,
+    @Nullable ObjectiveRow objective,
+    double meanValue,
+    double bestValue,
     boolean byProgram) {
 
   static RunSummary of(Run run, Instant now) {
@@ -58,10 +62,9 @@ record RunSummary(
           0,
           unknown,
           unknown,
-          unknown,
-          unknown,
           run.changed().toString(),
           List.of(),
+          null,
           unknown,
           unknown,
           false);
@@ -69,7 +72,6 @@ record RunSummary(
   }
 
   static RunSummary of(String name, RunOutline run) {
-    boolean byProgram = run.isByProgram();
     return new RunSummary(
         name,
         run.state().label(),
@@ -79,14 +81,25 @@ record RunSummary(
         run.plan().corpus(),
         run.epochs().size(),
         run.plan().epochs(),
-        byProgram ? Double.NaN : run.mean(),
-        byProgram ? Double.NaN : run.best(),
         run.elapsed().toMillis() / 1000.0,
         run.remaining().map(Duration::toMillis).map(ms -> ms / 1000.0).orElse(Double.NaN),
         run.changed().toString(),
         run.curve(),
-        byProgram ? run.mean() : Double.NaN,
-        byProgram ? run.best() : Double.NaN,
-        byProgram);
+        ObjectiveRow.of(run.objectives()),
+        run.mean(),
+        run.best(),
+        run.objectives().span() == Objectives.Span.SEARCH);
+  }
+
+  /** The mean and the best value under the names of the two objectives that have such keys. */
+  @JsonAnyGetter
+  Map<String, Double> byName() {
+    Map<String, Double> values = new TreeMap<>();
+    for (String name : List.of(CellRow.PERPLEXITY, Objective.REWARD.name())) {
+      boolean isOwn = objective != null && objective.name().equals(name);
+      values.put("mean_" + name, isOwn ? meanValue : Double.NaN);
+      values.put("best_" + name, isOwn ? bestValue : Double.NaN);
+    }
+    return values;
   }
 }

@@ -3,6 +3,7 @@ import { html, useEffect, useRef } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { choose } from './route.js';
 import { count, counted } from './format.js';
+import { words } from './objective.js';
 import { Choices, Picture, resultColumns, Text } from './architecture.js';
 import { Lines } from './chart.js';
 import { Headings, Waiting } from './parts.js';
@@ -26,7 +27,7 @@ export function ArchitectureDialog({ detail, decisions }) {
           <${Picture} ...${shown} />
           <${Text} ...${shown} />
           <${Evaluations} detail=${detail} all=${answer.measurements} />
-          ${!detail.by_program && html`<h3>Decisions</h3><${Choices} ...${shown} />`}`
+          ${detail.has_drawings && html`<h3>Decisions</h3><${Choices} ...${shown} />`}`
           : html`<${Waiting} error=${error} />`}
       </div>
     </dialog>`;
@@ -35,10 +36,10 @@ export function ArchitectureDialog({ detail, decisions }) {
 function Evaluations({ detail, all }) {
   const newest = all.slice(-LISTED).reverse();
   const columns = resultColumns(detail);
-  const failed = newest.find(one => one.report?.failure);
+  const failed = newest.find(one => one.result.failure);
   return html`
     <h3>Evaluated ${counted(all.length, 'time')}</h3>
-    ${!detail.by_program && html`<${Perplexities} all=${all} />`}
+    <${Drift} ...${{ detail, all }} />
     ${newest.length < all.length && html`<p class="soft">The newest ${LISTED} of ${count(all.length)}:</p>`}
     <div class="scroll"><table>
       <${Headings} labels=${['line', ...columns.map(column => column.label)]}
@@ -48,19 +49,21 @@ function Evaluations({ detail, all }) {
           ${columns.map(column => html`<td class=${column.text ? 'text' : ''}>${column.value(one)}</td>`)}</tr>`)}
       </tbody>
     </table></div>
-    ${failed && html`<p class="problem">Line ${failed.line}: ${failed.report.failure}</p>`}`;
+    ${failed && html`<p class="problem">Line ${failed.line}: ${failed.result.failure}</p>`}`;
 }
 
-function Perplexities({ all }) {
-  const known = all.filter(one => one.perplexity !== null);
+/* Shows how the value of an architecture changes with the weights that it shares. */
+function Drift({ detail, all }) {
+  const { title, drift_note: note } = words(detail);
+  const known = all.filter(one => one.value !== null);
   const epochs = [...new Set(known.map(one => one.epoch))];
-  if (epochs.length < 2) return null;
+  if (!note || epochs.length < 2) return null;
   const mean = epoch => {
-    const values = known.filter(one => one.epoch === epoch).map(one => one.perplexity);
+    const values = known.filter(one => one.epoch === epoch).map(one => one.value);
     return values.reduce((sum, value) => sum + value, 0) / values.length;
   };
-  const series = [{ name: 'perplexity', colour: 'blue', points: epochs.map(epoch => [epoch, mean(epoch)]) }];
+  const series = [{ name: detail.objective.name, colour: 'blue', points: epochs.map(epoch => [epoch, mean(epoch)]) }];
   return html`
-    <${Lines} title="Perplexity of this cell" height=${180} epochs=${Math.max(...epochs)} series=${series}
-      note="Mean of its evaluations in each epoch. It falls as the shared weights improve." />`;
+    <${Lines} title=${`${title} of this ${detail.noun}`} height=${180} epochs=${Math.max(...epochs)}
+      ...${{ series, note }} />`;
 }

@@ -1,26 +1,13 @@
-/* An architecture: its choices, its drawing if it is a cell, and files to save. Each function takes the
+/* An architecture: its choices, its drawing if it has one, and files to save. Each function takes the
    answer of api/run as detail, and the numbers of the choices as decisions. */
 import { html, useState } from './preact.js';
 import { url } from './server.js';
-import { decimal, fourDigits, short } from './format.js';
+import { decimal, short } from './format.js';
+import { valueText, words } from './objective.js';
 import { Headings } from './parts.js';
-
-const FORMS = [
-  ['json', 'architecture.json'], ['ints', 'integers (ENAS)'], ['fixed-arc', 'fixed_arc (enas_lm)'],
-  ['dag-json', 'DAG (ENAS-pytorch)'], ['genotype', 'genotype (DARTS)'], ['dot', 'Graphviz'], ['svg', 'SVG']
-];
-
-const PERPLEXITY = { name: 'perplexity', label: 'ppl', first: 'asc', format: decimal };
-const REWARD = { name: 'reward', label: 'reward', first: 'desc', format: fourDigits };
 
 /* The order of the run's ranking, best first. A mere sort by value would begin with lucky and early results. */
 export const RANK = { name: 'rank', first: 'asc' };
-
-/* The number by which architectures are compared: {name, label, first, format}. first: the sort
-   order that begins with the best architecture */
-export function quality(detail) {
-  return detail.by_program ? REWARD : PERPLEXITY;
-}
 
 /* Whether the decision is active in this architecture. Some decisions are active only after certain choices. */
 export function isActive(detail, decision, decisions) {
@@ -40,41 +27,36 @@ function choices(detail, decisions, form = 'choices') {
    order "asc"; text: whether the column is aligned as text;
    value: a function that returns what the column shows for an evaluation */
 export function resultColumns(detail) {
-  const epoch = { name: 'epoch', label: 'epoch', first: 'desc', value: one => one.epoch };
-  const sampled = [
-    { name: 'entropy', label: 'entropy', first: 'asc', value: one => decimal(one.entropy) },
-    { label: 'worker', text: true, value: one => one.worker }
-  ];
-  if (!detail.by_program) {
-    return [
-      { ...RANK, label: PERPLEXITY.label, value: one => html`<strong>${decimal(one.perplexity)}</strong>` }, epoch,
-      { label: 'stage', text: true, value: one => one.stage },
-      {
-        name: 'reward', label: 'reward', first: 'desc',
-        value: one => one.stage === 'controller' ? decimal(one.reward, 3) : ''
-      },
-      ...sampled
-    ];
-  }
+  const { objective, has_repeats: repeated } = detail;
+  const { label } = objective;
+  const { output } = words(detail);
   return [
-    { ...RANK, falling: true, label: detail.has_repeats ? 'mean reward' : REWARD.label, value: result },
-    ...(detail.has_repeats ? [
-      { label: 'repeats', value: one => one.repeats || '' },
-      { label: REWARD.label, value: one => REWARD.format(one.reward) }
-    ] : []),
+    {
+      ...RANK, falling: objective.goal === 'max', label: repeated ? `mean ${label}` : label,
+      value: one => result(objective, one)
+    },
+    repeated && { label: 'repeats', value: one => one.repeats || '' },
+    repeated && { label, value: one => valueText(objective, one.value) },
     ...detail.numbers.map(name => ({
-      label: name, value: one => short(one.report.numbers.find(number => number.name === name)?.value)
+      label: name, value: one => short(one.result.numbers.find(number => number.name === name)?.value)
     })),
-    epoch, ...sampled,
-    { label: 'output', text: true, value: one => `evaluations/${one.step}` }
-  ];
+    { name: 'epoch', label: 'epoch', first: 'desc', value: one => one.epoch },
+    detail.has_candidates && { label: 'stage', text: true, value: one => one.stage },
+    objective.name !== 'reward' && {
+      name: 'reward', label: 'reward', first: 'desc',
+      value: one => one.stage === 'controller' ? decimal(one.reward, 3) : ''
+    },
+    { name: 'entropy', label: 'entropy', first: 'asc', value: one => decimal(one.entropy) },
+    { label: 'worker', text: true, value: one => one.worker },
+    output && { label: 'output', text: true, value: one => output + one.step }
+  ].filter(Boolean);
 }
 
-/* What an evaluation by a program contributes to the ranking. */
-function result(one) {
-  if (one.reward === null) return html`<span class="bad" title=${one.report.failure}>failed</span>`;
-  const reward = REWARD.format(one.mean_reward ?? one.reward);
-  return one.report.stopped ? html`<span class="soft">stopped at ${reward}</span>` : html`<strong>${reward}</strong>`;
+/* What an evaluation contributes to the ranking. */
+function result(objective, { value, mean_value: mean, result: { failure, stopped } }) {
+  if (failure) return html`<span class="bad" title=${failure}>failed</span>`;
+  const text = valueText(objective, mean ?? value);
+  return stopped ? html`<span class="soft">stopped at ${text}</span>` : html`<strong>${text}</strong>`;
 }
 
 export function Choices({ detail, decisions }) {
@@ -87,22 +69,21 @@ export function Choices({ detail, decisions }) {
     </table>`;
 }
 
-/* Shows a cell as a drawing, and any other architecture as a table of its choices. */
+/* Shows an architecture as a drawing, or else as a table of its choices. */
 export function Picture({ detail, decisions }) {
-  if (detail.by_program) return html`<${Choices} ...${{ detail, decisions }} />`;
-  const words = choices(detail, decisions).map(pair => pair.join(' ')).join(', ');
+  if (!detail.has_drawings) return html`<${Choices} ...${{ detail, decisions }} />`;
+  const chosen = choices(detail, decisions).map(pair => pair.join(' ')).join(', ');
   const drawing = url('api/drawing', { run: detail.run, decisions: decisions.join(',') });
-  return html`<img class="drawing" src=${drawing}
-    alt=${'The cell with ' + words} />`;
+  return html`<img class="drawing" src=${drawing} alt=${`The ${detail.noun} with ${chosen}`} />`;
 }
 
 /* The architecture as text, with a button to copy it. Browsers offer the clipboard only to pages of this
    machine and to pages over HTTPS; for other pages, the button is missing. */
 export function Text({ detail, decisions }) {
   const [copied, setCopied] = useState(false);
-  const text = detail.by_program
-    ? `{ ${choices(detail, decisions, 'json').map(([name, json]) => `${JSON.stringify(name)}: ${json}`).join(', ')} }`
-    : decisions.join(' ');
+  const text = detail.has_drawings
+    ? decisions.join(' ')
+    : `{ ${choices(detail, decisions, 'json').map(([name, json]) => `${JSON.stringify(name)}: ${json}`).join(', ')} }`;
   const file = form => url('api/export', { run: detail.run, decisions: decisions.join(','), form });
   async function copy() {
     await navigator.clipboard.writeText(text);
@@ -111,10 +92,10 @@ export function Text({ detail, decisions }) {
   return html`
     <p class="architecture-text"><code>${text}</code>
       ${navigator.clipboard && html`<button onClick=${copy}>${copied ? 'Copied' : 'Copy'}</button>`}</p>
-    ${!detail.by_program && html`
+    ${detail.forms.length > 0 && html`
       <details class="save"><summary>Save as …</summary>
-        <ul>${FORMS.map(([form, label]) => html`
-          <li><a download href=${file(form)}>${label}</a></li>`)}
+        <ul>${detail.forms.map(({ name, label }) => html`
+          <li><a download href=${file(name)}>${label}</a></li>`)}
         </ul>
       </details>`}`;
 }

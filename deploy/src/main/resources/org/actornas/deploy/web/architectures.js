@@ -3,7 +3,8 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { changed, choose } from './route.js';
 import { count } from './format.js';
-import { isActive, quality, RANK, resultColumns } from './architecture.js';
+import { words } from './objective.js';
+import { isActive, RANK, resultColumns } from './architecture.js';
 import { ArchitectureDialog } from './architecture-dialog.js';
 import { Choice, Empty, Filter, Heading, Waiting } from './parts.js';
 
@@ -12,30 +13,26 @@ const BLOCK = 100; // rows are requested in blocks: those in view, one before an
 const NUMBER = { type: 'number', step: 'any' };
 
 export function Architectures({ run, query, detail }) {
-  const { name } = quality(detail);
+  const { name } = detail.objective;
+  const { title, order_note: note } = words(detail);
   const filters = Object.fromEntries(['stage', 'epoch_from', 'epoch_to', name + '_from', name + '_to']
     .map(filter => [filter, query.get(filter)]));
   const chosen = query.getAll('choice');
   const [sort, order] = [query.get('sort') ?? RANK.name, query.get('order') ?? RANK.first];
-  const selection = url('api/cells', { run, ...filters, choice: chosen, sort, order });
+  const { [name + '_from']: from, [name + '_to']: to, ...others } = filters;
+  const selection = url('api/cells', { run, ...others, value_from: from, value_to: to, choice: chosen, sort, order });
   const architecture = query.get('architecture');
   return html`
     <div class="controls">
-      ${!detail.by_program && html`<${Choice} name="stage" label="Stage" value=${filters.stage}
+      ${detail.has_candidates && html`<${Choice} name="stage" label="Stage" value=${filters.stage}
         options=${[['', 'all'], ['controller', 'controller'], ['derivation', 'derivation'],
           ['retraining', 'retraining']]} />`}
       <${Range} name="epoch" label="Epoch" filters=${filters} />
-      <${Range} name=${name} label=${name[0].toUpperCase() + name.slice(1)} filters=${filters} />
+      <${Range} name=${name} label=${title} filters=${filters} />
       <${Decisions} chosen=${chosen} space=${detail.texts} />
     </div>
     <${Table} ...${{ detail, selection, sort, order }} />
-    ${detail.by_program ? html`
-      <p class="soft hint">Repeats of an architecture count by their mean. An evaluation that was stopped early ranks
-        below all complete ones.</p>` : html`
-      <p class="soft hint">Cells of the stage controller were evaluated on one minibatch each, candidates of the stage
-        derivation on the whole validation split, and those of the stage retraining after training from
-        scratch. Perplexities are comparable only within a stage and an epoch, so the final candidates rank first,
-        and then the cells of each epoch, the latest first.</p>`}
+    <p class="soft hint">${note}</p>
     ${architecture && html`<${ArchitectureDialog} detail=${detail} decisions=${architecture} />`}`;
 }
 
@@ -72,14 +69,14 @@ function Decisions({ chosen, space }) {
     })}`;
 }
 
-/* The columns of the table. A cell has many choices, so they share one column. */
+/* The columns of the table. If a drawing explains the choices, their numbers share one column. */
 function columns(detail) {
-  const decisions = detail.by_program
-    ? detail.texts.map(({ label, choices }, i) => ({
+  const decisions = detail.has_drawings
+    ? [{ label: 'decisions', text: true, value: one => html`<code>${one.decisions.join(' ')}</code>` }]
+    : detail.texts.map(({ label, choices }, i) => ({
       label, text: detail.decisions[i].choices.some(choice => typeof choice !== 'number'),
       value: one => isActive(detail, i, one.decisions) ? choices[one.decisions[i]] : ''
-    }))
-    : [{ label: 'decisions', text: true, value: one => html`<code>${one.decisions.join(' ')}</code>` }];
+    }));
   const [best, ...others] = resultColumns(detail);
   return [best, ...decisions, ...others];
 }
@@ -96,7 +93,8 @@ function Table({ detail, selection, sort, order }) {
   useEffect(() => {
     if (scroller.current) scroller.current.scrollTop = 0;
   }, [selection]);
-  const look = () => setView({ top: scroller.current.scrollTop, height: scroller.current.clientHeight });
+  const look = () => scroller.current // a table without rows is gone before its observer
+    && setView({ top: scroller.current.scrollTop, height: scroller.current.clientHeight });
   useEffect(() => {
     if (!scroller.current) return undefined;
     const size = new ResizeObserver(look);

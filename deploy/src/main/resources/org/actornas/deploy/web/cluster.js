@@ -3,6 +3,7 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { post, useAnswer } from './server.js';
 import { address } from './route.js';
 import { count, decimal, duration, percent } from './format.js';
+import { valueText } from './objective.js';
 import { Headings, State, Waiting } from './parts.js';
 
 const INTERVAL_MS = 2000;
@@ -107,12 +108,20 @@ function Checkpoint({ search: { checkpoint_seconds: age, checkpoint_fails: fails
   return typeof age === 'number' && html`<span class=${fails ? 'bad' : ''}>${duration(age)} ago${fails && ', failing'}</span>`;
 }
 
+/* The mean and the best value of a search, as [[name, text]]. The key of the mean reward is "reward". */
+function objectiveValues({ objective, ...search }) {
+  return ['mean', 'best'].map(kind => {
+    const key = `${kind}_${objective.name}`.replace(/^mean_reward$/, 'reward');
+    return [`${kind} ${objective.label}`, valueText(objective, search[key])];
+  });
+}
+
 function Search({ overview, children }) {
   const { search } = overview;
   const values = search ? [
     ['epoch', `${search.epoch}/${search.epochs}`],
     ['phase', `${search.phase} ${search.total > 0 ? `${count(search.done)}/${count(search.total)}` : ''}`],
-    ['mean ppl', decimal(search.mean_perplexity)], ['best ppl', decimal(search.best_perplexity)],
+    ...objectiveValues(search),
     ['time', duration(search.elapsed_seconds)], ['time left', duration(search.remaining_seconds)],
     ['checkpoint', html`<${Checkpoint} search=${search} />`]
   ] : [];

@@ -4,24 +4,33 @@ import { url, useAnswers } from './server.js';
 import { address } from './route.js';
 import { decimal } from './format.js';
 import { Lines } from './chart.js';
+import { onePerObjective, plural, trainingNumber, words } from './objective.js';
 import { Picture } from './architecture.js';
 import { Empty, Headings, State, Waiting } from './parts.js';
 import { columns } from './runs.js';
 
 const SYMBOLS = ['circle', 'rect', 'triangle', 'diamond', 'emptyCircle', 'emptyRect'];
 
-/* The charts, as [column, title, note]. */
-const CHARTS = [
-  ['mean_reward', 'Mean reward', 'Of the architectures of each epoch. Higher is better.'],
-  ['best_reward', 'Best reward', 'Of the best architecture so far.'],
-  ['mean_perplexity', 'Mean perplexity of sampled cells', 'Each cell was evaluated on one minibatch. Lower is better.'],
-  ['best_perplexity', 'Best sampled cell of each epoch',
-    'The best cell may have had an easy minibatch, so compare the trend, not single points.'],
-  ['train_perplexity', 'Shared training', 'Training perplexity of the weights that all cells of a run share.'],
-  ['mean_entropy', 'Entropy', 'How undecided the controllers are, in nats.'],
-  ['reconstruction_loss', 'Reconstruction loss',
-    'How badly the controllers recall stored architectures, in nats per decision.']
-];
+/* The charts, as [column, title, note, objective]. A chart with an objective shows only the runs that have it. */
+function charts(runs) {
+  const ofObjectives = onePerObjective(runs).reverse().flatMap(run => {
+    const { objective: { name }, noun } = run;
+    const said = words(run);
+    const training = trainingNumber(run);
+    return [
+      ['mean_' + name, said.mean_title, said.mean_note, name],
+      ['best_' + name, said.best_title, said.best_note, name],
+      ['train_' + training, 'Shared training',
+        `Training ${training} of the weights that all ${noun}s of a run share.`, name]
+    ];
+  });
+  return [
+    ...ofObjectives,
+    ['mean_entropy', 'Entropy', 'How undecided the controllers are, in nats.'],
+    ['reconstruction_loss', 'Reconstruction loss',
+      'How badly the controllers recall stored architectures, in nats per decision.']
+  ];
+}
 
 export function Compare({ query }) {
   const names = query.getAll('run');
@@ -31,10 +40,9 @@ export function Compare({ query }) {
       <${Empty}>Select runs in the <a href="#/runs">list of runs</a>, then choose “Compare”.<//>`;
   }
   if (!runs) return html`<h1 tabindex="-1">Compare</h1><${Waiting} error=${error} />`;
-  const series = column => runs.map((run, i) => {
+  const series = (column, objective) => runs.map((run, i) => {
     const seen = runs.slice(0, i).filter(other => other.strategy === run.strategy).length;
-    // no rewards of cells, because they are computed from the perplexities
-    const values = column === 'mean_reward' && !run.by_program ? [] : run.columns[column];
+    const values = objective && objective !== run.objective.name ? [] : run.columns[column];
     return {
       name: run.run, colour: run.strategy, symbol: SYMBOLS[seen % SYMBOLS.length], dashed: seen > 0,
       points: (run.columns.epoch ?? []).map((epoch, j) => [epoch, values?.[j] ?? null])
@@ -48,9 +56,9 @@ export function Compare({ query }) {
     </div>
     <${Table} runs=${runs} />
     <section class="charts" aria-label="Learning curves">
-      ${CHARTS.map(([column, title, note]) => ({ title, note, series: series(column) }))
+      ${charts(runs).map(([column, title, note, objective]) => ({ title, note, series: series(column, objective) }))
         .filter(chart => chart.series.some(line => line.points.some(([, value]) => value !== null)))
-        .map(chart => html`<${Lines} key=${chart.title} ...${chart} epochs=${epochs} />`)}
+        .map(chart => html`<${Lines} key=${chart.title + chart.note} ...${chart} epochs=${epochs} />`)}
     </section>
     <section><h2>Best architectures</h2>
       <div class="charts">${runs.filter(run => run.best).map(run => html`
@@ -60,8 +68,9 @@ export function Compare({ query }) {
 }
 
 function report(runs) {
-  if (runs.some(run => run.by_program !== runs[0].by_program)) {
-    return html`<span class="soft">Runs with perplexities and runs with rewards have no common report.</span>`;
+  const objectives = onePerObjective(runs).map(run => plural(run.objective.name));
+  if (objectives.length > 1) {
+    return html`<span class="soft">Runs with ${objectives.join(' and runs with ')} have no common report.</span>`;
   }
   if (runs.some(run => run.state !== 'finished')) {
     return html`<span class="soft">When all these runs have finished, a report can compare them.</span>`;

@@ -5,6 +5,8 @@ import { percent, short } from './format.js';
 import { axis, Chart, colour, Lines, tip, tooltip } from './chart.js';
 import { Empty, Waiting } from './parts.js';
 
+const GROUP_LOOKS = [{ colour: 'blue' }, { colour: 'orange', symbol: 'rect' }, { colour: 'green', symbol: 'triangle' }];
+
 export function Controller({ run, detail }) {
   const { answer, error } = useAnswer('api/controller?run=' + encodeURIComponent(run), { run });
   if (!answer) return html`<${Waiting} error=${error} />`;
@@ -16,12 +18,13 @@ export function Controller({ run, detail }) {
   const points = value => answer.epochs.map(epoch => [epoch.epoch, value(epoch)]);
   const mean = indices => points(epoch => indices.reduce((sum, i) => sum + epoch.shares[i], 0) / indices.length);
   const own = detail.strategy;
+  const groups = [...new Set(free.map(i => detail.texts[i].group))];
   const shares = [
     ...free.map(i => ({ name: answer.names[i], colour: 'soft', faint: true, points: mean([i]) })),
-    ...(detail.by_program ? [{ name: 'mean', colour: 'blue', points: mean(free) }] : [
-      { name: 'activations', colour: 'orange', symbol: 'rect', points: mean(free.filter(i => i % 2 === 0)) },
-      { name: 'connections', colour: 'blue', points: mean(free.filter(i => i % 2 === 1)) }
-    ])
+    ...groups.map((group, n) => ({
+      name: group || 'mean', ...GROUP_LOOKS[(groups.length - 1 - n) % GROUP_LOOKS.length],
+      points: mean(free.filter(i => detail.texts[i].group === group))
+    }))
   ];
   const distinct = [
     { name: 'sampled', colour: 'soft', dashed: true, symbol: 'none', points: points(epoch => epoch.cells) },

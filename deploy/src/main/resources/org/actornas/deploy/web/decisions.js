@@ -4,7 +4,8 @@ import { url, useAnswer } from './server.js';
 import { address } from './route.js';
 import { count, counted, percent, short } from './format.js';
 import { axis, Chart, colour, Figure } from './chart.js';
-import { isActive, quality } from './architecture.js';
+import { valueText, words } from './objective.js';
+import { isActive } from './architecture.js';
 import { Empty, Headings, Waiting } from './parts.js';
 
 const FIRST = 20; // effects shown at first
@@ -15,7 +16,8 @@ export function Decisions({ detail }) {
 }
 
 function Effects({ detail }) {
-  const { run, by_program: byProgram } = detail;
+  const { run, objective: { name, goal } } = detail;
+  const { effects_note: compared, stopped_note: stopped = '' } = words(detail);
   const [all, setAll] = useState(false);
   const { answer, error } = useAnswer('api/effects?run=' + encodeURIComponent(run), { run });
   if (!answer) return html`<${Waiting} error=${error} />`;
@@ -29,23 +31,20 @@ function Effects({ detail }) {
   const rows = () => [['decision', 'choice', 'architectures', 'effect', 'low', 'high'],
     ...effects.map(one => [one.name, one.label, one.cells, one.effect, one.low, one.high])];
   return html`
-    <${Figure} title=${`Effect of each choice on the ${quality(detail).name}`} rows=${rows} wide
-      note=${`${byProgram
-        ? 'Mean reward with this choice minus the mean reward with any choice, with a 95 % interval. Right'
-        : 'Cells with this choice, compared with the mean of their epoch, with a 95 % interval. Left'} of the line is
+    <${Figure} title=${`Effect of each choice on the ${name}`} rows=${rows} wide
+      note=${`${compared}, with a 95 % interval. ${goal === 'max' ? 'Right' : 'Left'} of the line is
         better. An interval that crosses the line shows no effect, and about one interval in twenty misses the line by chance.
-        Counted over ${counted(answer.cells, 'distinct architecture')}.${byProgram
-        ? ' An architecture that was stopped early counts as the worst complete one.' : ''}`}>
+        Counted over ${counted(answer.cells, 'distinct architecture')}. ${stopped}`}>
       <div class="scroll"><table class="effects">
         <${Headings}
-          labels=${['decision', 'choice', `lower ← ${quality(detail).name} → higher`, 'effect', 'architectures']}
+          labels=${['decision', 'choice', `lower ← ${name} → higher`, 'effect', 'architectures']}
           numbers=${['effect', 'architectures']} />
         <tbody>${shown.map(one => html`
           <tr key=${one.decision + ':' + one.choice}>
             <th scope="row" class="text">${one.name}</th>
             <td class="text"><a href=${withChoice(one)}>${one.label}</a></td>
-            <td class="interval"><${Interval} ...${one} ...${{ least, most, byProgram }} /></td>
-            <td>${byProgram ? signed(one.effect) : percent(one.effect, 1)}</td><td>${count(one.cells)}</td>
+            <td class="interval"><${Interval} ...${one} ...${{ least, most, goal }} /></td>
+            <td>${answer.relative ? percent(one.effect, 1) : signed(one.effect)}</td><td>${count(one.cells)}</td>
           </tr>`)}
         </tbody>
       </table></div>
@@ -55,14 +54,14 @@ function Effects({ detail }) {
     <//>`;
 }
 
-/* Formats a difference of rewards with its sign. */
+/* Formats a difference with its sign. */
 function signed(value) {
   return (value > 0 ? '+' : '') + short(value).replace('-', '−');
 }
 
-function Interval({ effect, low, high, least, most, byProgram }) {
+function Interval({ effect, low, high, least, most, goal }) {
   const place = value => `${2 + 96 * (value - least) / (most - least || 1)}%`;
-  const kind = low <= 0 && high >= 0 ? '' : (effect > 0) === byProgram ? 'better' : 'worse';
+  const kind = low <= 0 && high >= 0 ? '' : (effect > 0) === (goal === 'max') ? 'better' : 'worse';
   return html`
     <svg class=${kind} height="20" width="100%" aria-hidden="true">
       <line class="zero" x1=${place(0)} x2=${place(0)} y1="0" y2="20" />
@@ -71,17 +70,18 @@ function Interval({ effect, low, high, least, most, byProgram }) {
     </svg>`;
 }
 
-/* One row for each architecture that has a complete evaluation, with the mean reward of its repeats. */
-function completeMeans(rows) {
-  const complete = rows.filter(one => one.repeats > 0 && !one.report.stopped);
-  return [...new Map(complete.map(one => [one.decisions.join(), { ...one, reward: one.mean_reward }])).values()];
+/* The complete evaluations. Repeats that count by their mean become one row with that value. */
+function complete(rows) {
+  return [...new Map(rows.filter(one => one.value !== null && !one.result.stopped).map(one =>
+    [one.repeats > 0 ? one.decisions.join() : one.line, { ...one, value: one.mean_value ?? one.value }])).values()];
 }
 
 /* A chart in which each line is an architecture and each axis a decision. A line crosses an axis at the
    architecture's choice. */
 function Parallel({ detail }) {
-  const { run, decisions: space } = detail;
-  const { name, label, first, format } = quality(detail);
+  const { run, decisions: space, objective } = detail;
+  const { label } = objective;
+  const { newest: subject, choice_prefix: prefix = '' } = words(detail);
   const newest = { run, sort: 'line', order: 'desc', limit: LINES };
   const scored = useAnswer(url('api/cells', { ...newest, stage: 'derivation' }), { run });
   const latest = useAnswer(url('api/cells', { ...newest, stage: 'controller' }), { run });
@@ -89,13 +89,11 @@ function Parallel({ detail }) {
   // leaves out the candidates from before the search was extended
   const candidates = scored.answer.cells.filter(one => one.epoch === detail.columns.epoch.length);
   const final = candidates.length > 1;
-  const lines = detail.by_program
-    ? completeMeans(latest.answer.cells)
-    : (final ? candidates : latest.answer.cells).filter(one => one[name] !== null);
+  const lines = complete(final ? candidates : latest.answer.cells);
   if (lines.length < 2) return null;
-  const sign = first === 'asc' ? 1 : -1;
-  lines.sort((a, b) => sign * (b[name] - a[name])); // so that the best lines are on top
-  const fromBest = share => lines[Math.round((1 - share) * (lines.length - 1))][name];
+  const sign = objective.goal === 'min' ? 1 : -1;
+  lines.sort((a, b) => sign * (b.value - a.value)); // so that the best lines are on top
+  const fromBest = share => lines[Math.round((1 - share) * (lines.length - 1))].value;
   const limits = [fromBest(0.02), fromBest(0.9)];
   const colours = [colour('blue'), colour('fog')];
   const spread = i => 0.5 * ((i * 0.618) % 1 - 0.5); // so that lines with the same choice do not hide each other
@@ -104,7 +102,6 @@ function Parallel({ detail }) {
   const labels = formatter => ({
     color: colour('ink'), textBorderColor: colour('paper'), textBorderWidth: 3, fontSize: 11, margin: 4, formatter
   });
-  const prefix = detail.by_program ? '' : 'node ';
   const draw = () => ({
     parallel: { left: 24, right: 44, top: 34, bottom: 54 },
     parallelAxis: [
@@ -124,18 +121,16 @@ function Parallel({ detail }) {
     },
     series: [{
       type: 'parallel', lineStyle: { width: 1.3, opacity: 0.6 }, smooth: 0.15,
-      data: lines.map((one, line) => [...space.map((_, i) => place(one, i, line)), one[name]])
+      data: lines.map((one, line) => [...space.map((_, i) => place(one, i, line)), one.value])
     }]
   });
-  const rows = () => [[...detail.texts.map(decision => decision.label), name],
-    ...lines.map(one => [...space.map((_, i) => isActive(detail, i, one.decisions) ? one.decisions[i] : ''), one[name]])];
-  const subject = detail.by_program
-    ? 'The newest architectures whose evaluation was complete'
-    : final ? 'The final candidates' : 'The newest evaluations';
+  const rows = () => [[...detail.texts.map(decision => decision.label), objective.name],
+    ...lines.map(one => [...space.map((_, i) => isActive(detail, i, one.decisions) ? one.decisions[i] : ''), one.value])];
+  const [best, worst] = [0, 1].map(share => valueText(objective, fromBest(share)));
   return html`
     <${Chart} title="Architectures as lines" wide canvas height=${380} draw=${draw} rows=${rows}
       minWidth=${Math.min(1100, 90 * (space.length + 1))}
-      description=${`${lines.length} lines. The ${name} goes from ${format(fromBest(0))} to ${format(fromBest(1))}.`}
-      note=${`${subject}, ${count(lines.length)} in all. Each line
+      description=${`${lines.length} lines. The ${objective.name} goes from ${best} to ${worst}.`}
+      note=${`${final ? 'The final candidates' : subject}, ${count(lines.length)} in all. Each line
         crosses an axis at its choice. Drag along an axis to see only the architectures that pass there.`} />`;
 }

@@ -6,7 +6,7 @@ export function decimal(value, digits = 2) {
   return Math.abs(value) < 10000 ? value.toFixed(digits) : value.toExponential(2);
 }
 
-/* Formats a reward. Rewards can have any size, so this shows four significant digits. */
+/* Formats a number that can have any size, with four significant digits. */
 export function fourDigits(value) {
   return typeof value === 'number' && isFinite(value) ? value.toPrecision(4) : NONE;
 }

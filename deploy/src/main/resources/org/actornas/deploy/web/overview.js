@@ -1,11 +1,10 @@
 /* A run at a glance: how far it is, its learning curves, its best architecture, and what it shows so far. */
 import { html } from './preact.js';
-import { count, decimal, duration, fourDigits, short } from './format.js';
+import { count, decimal, duration, short } from './format.js';
 import { Lines } from './chart.js';
-import { Picture, quality, Text } from './architecture.js';
+import { trainingNumber, valueText, words } from './objective.js';
+import { Picture, Text } from './architecture.js';
 import { Empty } from './parts.js';
-
-const MEASURED = { 'whole-split': ' on the whole validation split', minibatch: ' on one minibatch', program: '' };
 
 /* detail: the answer of api/run */
 export function Overview({ detail }) {
@@ -33,12 +32,8 @@ function Progress({ run }) {
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
   const values = [
     ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time', duration(run.seconds)],
-    ...(run.by_program ? [
-      ['mean reward of the last epoch', fourDigits(run.mean_reward)], ['best reward', fourDigits(run.best_reward)]
-    ] : [
-      ['mean ppl of the last epoch', decimal(run.mean_perplexity)],
-      ['best ppl on the whole split', decimal(run.best_perplexity)]
-    ]),
+    [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)],
+    [words(run).best, valueText(run.objective, run.best_value)],
     ...(run.trained ? [['test ppl, trained from scratch', decimal(run.trained.test_perplexity)]] : [])
   ];
   return html`
@@ -61,17 +56,17 @@ function Curves({ run }) {
     points: [...columns.epoch, Math.max(2, epochs)].map(epoch => [epoch, value])
   });
   const own = run.strategy;
+  const { objective: { name }, yardstick } = run;
+  const said = words(run);
+  const training = trainingNumber(run);
   const charts = [
-    ['Sampled cells', 'Perplexity of the cells of each epoch, each on one minibatch. Lower is better.',
-      line('mean_perplexity', 'mean', own), line('best_perplexity', 'best', 'green', { symbol: 'rect' }),
-      level(run.unigram_perplexity, 'word frequencies only')],
-    ['Shared training', 'Training perplexity of the weights that all cells share. It should fall.',
-      line('train_perplexity', 'training', own)],
-    ['Reward', run.by_program
-      ? 'What the program reported. Higher is better.'
-      : 'About 80 divided by the perplexity. The baseline is its moving average.',
-      line('mean_reward', 'mean', own), line('best_reward', 'best so far', 'green', { symbol: 'triangle' }),
-      ...(run.by_program ? [] : [line('baseline', 'baseline', 'soft', { symbol: 'rect' })])],
+    [said.curves_title, said.curves_note, line('mean_' + name, 'mean', own),
+      line('best_' + name, said.best_curve, 'green', { symbol: said.best_symbol }),
+      ...(yardstick ? [level(yardstick.value, yardstick.name + ' only')] : [])],
+    ['Shared training', `Training ${training} of the weights that all ${run.noun}s share. It should fall.`,
+      line('train_' + training, 'training', own)],
+    ...(name === 'reward' ? [] : [['Reward', said.reward_note + ' The baseline is its moving average.',
+      line('mean_reward', 'mean', own), line('baseline', 'baseline', 'soft', { symbol: 'rect' })]]),
     ['Entropy', 'How undecided the controller is, in nats. It falls as the controller forms preferences.',
       line('mean_entropy', 'entropy', own), level(run.max_entropy, 'random choices')],
     ['Reconstruction loss',
@@ -91,12 +86,14 @@ function Best({ run }) {
     return html`<section><h2>Best architecture</h2><p class="soft">No evaluation has given a result.</p></section>`;
   }
   const shown = { detail: run, decisions: best.decisions };
+  const said = words(run);
+  const { numbers, stopped } = best.result;
   return html`
     <section><h2>Best architecture</h2>
-      <p>${run.by_program ? 'Reward' : 'Perplexity'}${' '}
-        <strong>${quality(run).format(best.report?.reward ?? best.perplexity)}</strong>
-        ${best.report?.numbers.map(({ name, value }) => `, ${name} ${short(value)}`)}${MEASURED[best.measured_on]}${
-        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.report?.stopped && ', stopped early'}</p>
+      <p>${said.title} <strong>${valueText(run.objective, best.value)}</strong>
+        ${numbers.filter(({ name }) => name !== run.objective.name).map(({ name, value }) => `, ${name} ${short(value)}`)}${
+        said['in_' + best.stage]}${
+        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${stopped && ', stopped early'}</p>
       <${Picture} ...${shown} />
       <${Text} ...${shown} />
     </section>`;

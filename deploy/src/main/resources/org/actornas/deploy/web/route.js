@@ -1,4 +1,4 @@
-/* Addresses within the page, such as #/run/NAME/cells?sort=perplexity. They contain all that a reader
+/* Addresses within the page, such as #/run/NAME/architectures?sort=epoch. They contain all that a reader
    has chosen, so a reload or a copied address shows the same. */
 import { url } from './server.js';
 

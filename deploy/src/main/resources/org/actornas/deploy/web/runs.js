@@ -2,34 +2,32 @@
 import { html, useEffect, useMemo, useState } from './preact.js';
 import { useRuns } from './server.js';
 import { address, choose } from './route.js';
-import { age, count, decimal, duration, fourDigits } from './format.js';
+import { age, count, duration } from './format.js';
+import { onePerObjective, valueText, words } from './objective.js';
 import { Empty, Filter, Heading, Spark, State, Waiting } from './parts.js';
 
 const AGE_MS = 20000;
 
-const REWARDS = [
-  {
-    name: 'best_reward', label: 'best reward', first: 'desc',
-    value: run => html`<strong>${fourDigits(run.best_reward)}</strong>`
-  },
-  { name: 'mean_reward', label: 'mean reward', first: 'desc', value: run => fourDigits(run.mean_reward) }
-];
-const PERPLEXITIES = [
-  {
-    name: 'best_perplexity', label: 'best ppl', first: 'asc',
-    value: run => html`<strong>${decimal(run.best_perplexity)}</strong>`
-  },
-  { name: 'mean_perplexity', label: 'mean ppl', first: 'asc', value: run => decimal(run.mean_perplexity) }
-];
 const TEXT = { name: 'corpus', label: 'text', first: 'asc', text: true, value: run => run.corpus };
 
-/* The columns of the table after the run's state: [{name, label, first, text, value}]. Runs with cells and runs
-   with programs have different columns. */
+/* The columns for the objective of a run. They are empty for runs with another objective. */
+function objectiveColumns({ objective }) {
+  return ['best', 'mean'].map(kind => {
+    const key = run => run.objective?.name === objective.name ? run[kind + '_value'] : null;
+    const text = run => valueText(objective, key(run));
+    return {
+      name: `${kind}_${objective.name}`, label: `${kind} ${objective.label}`, sortKey: key,
+      first: objective.goal === 'min' ? 'asc' : 'desc',
+      value: kind === 'best' ? run => html`<strong>${text(run)}</strong>` : text
+    };
+  });
+}
+
+/* The columns of the table after the run's state: [{name, label, first, text, value, sortKey}]. sortKey: a
+   function that returns what a run is sorted by; without it, this is the run's field of that name */
 export function columns(runs) {
-  const haveCells = runs.some(run => run.corpus);
   return [
-    ...(runs.some(run => run.by_program) ? REWARDS : []),
-    ...(haveCells ? PERPLEXITIES : []),
+    ...onePerObjective(runs).reverse().flatMap(objectiveColumns),
     { label: 'curve', text: true, value: run => html`<${Spark} values=${run.curve} />` },
     { name: 'epochs', label: 'epochs', first: 'desc', value: run => `${run.epochs}/${run.epochs_planned}` },
     { name: 'seconds', label: 'time', first: 'desc', value: run => duration(run.seconds) },
@@ -42,14 +40,14 @@ export function columns(runs) {
       value: run => html`<span class=${'strategy ' + run.strategy}>${run.strategy}</span>`
     },
     { name: 'seed', label: 'seed', first: 'asc', value: run => run.seed },
-    ...(haveCells ? [TEXT] : [])
+    ...(runs.some(TEXT.value) ? [TEXT] : [])
   ];
 }
 
-function sorted(runs, sort, order) {
+function sorted(runs, key, order) {
   const sign = order === 'desc' ? -1 : 1;
   return [...runs].sort((one, other) => {
-    const [a, b] = [one[sort], other[sort]];
+    const [a, b] = [key(one), key(other)];
     if (a === null || b === null) return (a === null) - (b === null); // unknown values are last
     return sign * (typeof a === 'number' ? a - b : String(a).localeCompare(b, 'en', { numeric: true }));
   });
@@ -65,14 +63,15 @@ export function Runs({ query, place }) {
   if (!runs) return html`<h1 tabindex="-1">Runs</h1><${Waiting} error=${error} />`;
   const [sort, order] = [query.get('sort') ?? 'changed', query.get('order') ?? 'desc'];
   const filter = query.get('filter') ?? '';
-  const words = filter.toLowerCase().split(/\s+/);
+  const terms = filter.toLowerCase().split(/\s+/);
   const selected = query.getAll('run').filter(name => runs.some(run => run.run === name));
   const matches = run => {
     const text = [run.run, run.state, run.strategy, run.corpus].join(' ').toLowerCase();
-    return words.every(word => text.includes(word));
+    return terms.every(term => text.includes(term));
   };
-  const rows = sorted(runs.filter(matches), sort, order);
   const shown = columns(runs);
+  const key = shown.find(column => column.name === sort)?.sortKey ?? (run => run[sort]);
+  const rows = sorted(runs.filter(matches), key, order);
   const heading = column => html`<${Heading} ...${column} sort=${sort} order=${order} />`;
   const select = (name, on) => choose({ run: on ? [...selected, name] : selected.filter(one => one !== name) });
   if (runs.length === 0) {
@@ -102,12 +101,7 @@ export function Runs({ query, place }) {
         </tbody>
       </table>
     </div>
-    ${shown.includes(TEXT) && html`
-      <p class="soft hint">mean ppl: mean perplexity of the last epoch's cells, each on one minibatch.
-        best ppl: the best candidate on the whole validation split.</p>`}
-    ${shown.includes(REWARDS[0]) && html`
-      <p class="soft hint">mean reward: of the last epoch's architectures. best reward: of the run's best architecture.
-        Compare rewards only between runs of the same program.</p>`}`;
+    ${onePerObjective(runs).map(run => html`<p class="soft hint">${words(run).list_note}</p>`)}`;
 }
 
 function Row({ run, columns, selected, select, tick }) {

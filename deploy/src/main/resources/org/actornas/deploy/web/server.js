@@ -161,7 +161,9 @@ export function useRuns() {
         stale.clear();
         all = false;
         try {
-          const { runs } = JSON.parse(await text(whole ? 'api/runs' : some));
+          const answer = JSON.parse(await text(whole ? 'api/runs' : some));
+          const runs = answer.runs.map(run =>
+            ({ ...answer.terms.find(terms => terms.objective.name === run.objective?.name), ...run }));
           if (shown) setState(old => ({ runs: whole ? runs : [...runs, ...old.runs.filter(one => !names.includes(one.run))] }));
         } catch (error) {
           if (shown) setState(old => ({ ...old, error }));

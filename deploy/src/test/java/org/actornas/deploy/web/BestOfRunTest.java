@@ -12,10 +12,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.actornas.deploy.command.SmallSearch;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.folder.Note;
-import org.actornas.deploy.folder.Run;
-import org.actornas.deploy.folder.RunSnapshot;
-import org.actornas.deploy.folder.RunsFolder;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,14 +25,13 @@ class BestOfRunTest {
   @TempDir private Path folder;
 
   private static List<CellRow> ranked(Path run) throws UnreadableRunException {
-    RunSnapshot record = Run.in(run).read();
-    return CellQuery.of(new Parameters(Map.of("sort", List.of("rank"))), record.config().space())
-        .on(record)
+    return new CellQuery(new Parameters(Map.of("sort", List.of("rank"))), Runs.at(run).read())
+        .result()
         .cells();
   }
 
   private static RunSummary listed(Path run) {
-    return RunSummary.of(Run.in(run), Instant.EPOCH);
+    return RunSummary.of(Runs.at(run), Instant.EPOCH);
   }
 
   @Test
@@ -45,14 +42,14 @@ class BestOfRunTest {
             SPACE,
             List.of("3 failed", "2 99 stopped", "0 9", "1 5", "0 1", "1 7", "1 50 stopped"));
 
-    RunDetails details = RunDetails.of(Run.in(run), Instant.EPOCH);
+    RunDetails details = RunDetails.of(Runs.at(run), Instant.EPOCH);
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(4, 6, 3, 5, 2, 7, 1);
     assertThat(ranked(run)).extracting(CellRow::repeats).containsExactly(2, 2, 2, 2, 1, 0, 0);
     assertThat(details.best()).extracting("text", "report.reward").containsExactly("1", 6.0);
     assertThat(details.columns()).containsEntry("best_reward", List.of(6.0));
     assertThat(details.notes()).extracting(Note::text).anyMatch(t -> t.startsWith("2 of 7"));
-    assertThat(listed(run).bestReward()).isEqualTo(6);
+    assertThat(listed(run).bestValue()).isEqualTo(6);
     assertThat(SmallSearch.plain("ls", folder.toString()).out()).contains("reward 6 ");
     assertThat(SmallSearch.plain("show", run.toString()).out())
         .containsPattern("6 \\(mean of 2\\) +steady.*\\R.*lucky.*\\R *99 \\(stopped\\) +early")
@@ -64,9 +61,9 @@ class BestOfRunTest {
   void a_program_that_always_failed_has_no_best() throws Exception {
     Path run = WrittenRuns.byProgram(folder.resolve("a"), SPACE, List.of("3 failed", "0 failed"));
 
-    assertThat(RunDetails.of(Run.in(run), Instant.EPOCH).best()).isNull();
-    assertThat(listed(run).bestReward()).isNaN();
-    assertThat(EffectsView.of(Run.in(run).read()).effects()).isEmpty();
+    assertThat(RunDetails.of(Runs.at(run), Instant.EPOCH).best()).isNull();
+    assertThat(listed(run).bestValue()).isNaN();
+    assertThat(EffectsView.of(Runs.at(run).read()).effects()).isEmpty();
     assertThat(SmallSearch.plain("show", run.toString()).out()).doesNotContain("evaluations/");
   }
 
@@ -78,7 +75,7 @@ class BestOfRunTest {
             List.of("controller 1 20", "derivation 1 41", "derivation 1 40", "retraining 1 30"));
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(3, 2, 4, 1);
-    assertThat(listed(run).bestPerplexity()).isEqualTo(40);
+    assertThat(listed(run).bestValue()).isEqualTo(40);
   }
 
   @Test
@@ -88,7 +85,7 @@ class BestOfRunTest {
             folder.resolve("a"), List.of("controller 1 20", "controller 2 45", "controller 2 44"));
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(3, 2, 1);
-    assertThat(RunDetails.of(Run.in(run), Instant.EPOCH).best())
+    assertThat(RunDetails.of(Runs.at(run), Instant.EPOCH).best())
         .extracting("perplexity")
         .isEqualTo(44.0);
   }
@@ -101,7 +98,7 @@ class BestOfRunTest {
     Path run = WrittenRuns.ofCells(folder.resolve("a"), cells);
     Files.writeString(run.resolve("history.jsonl"), "{\"stage\":\"deri", APPEND);
 
-    assertThat(listed(run).bestPerplexity()).isEqualTo(40);
+    assertThat(listed(run).bestValue()).isEqualTo(40);
 
     WrittenRuns.ofCells(run, List.of("controller 1 20", "derivation 1 damaged"));
     assertThat(listed(run).problem()).contains("history.jsonl", "line 2");
@@ -111,7 +108,7 @@ class BestOfRunTest {
   void a_damaged_run_does_not_hide_the_changes_of_others() throws IOException {
     Path damaged = WrittenRuns.ofCells(folder.resolve("damaged"), List.of());
     Files.writeString(damaged.resolve("run.json"), "{");
-    Changes changes = new Changes(new RunsFolder(folder));
+    Changes changes = new Changes(Runs.below(folder));
     assertThat(changes.next()).containsExactly("damaged");
 
     Path added = WrittenRuns.ofCells(folder.resolve("study/new"), List.of());

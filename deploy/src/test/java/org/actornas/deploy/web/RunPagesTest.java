@@ -195,7 +195,7 @@ class RunPagesTest {
     assertThat(message("/api/cell?run=run-program&decisions=9,0,0", 400))
         .contains("expected the numbers of the choices of all 3 decisions");
     assertThat(message("/api/export?run=run-program&form=json&decisions=" + decisions, 422))
-        .contains("not recurrent cells");
+        .contains("no drawings and no other forms");
   }
 
   @Test
