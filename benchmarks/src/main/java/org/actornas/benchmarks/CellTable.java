@@ -108,7 +108,7 @@ final class CellTable {
     double logs = 0;
     for (int minibatch = 0; minibatch < minibatches; minibatch++) {
       Work.Evaluate work = new Work.Evaluate(List.of(cell), minibatch);
-      logs += Math.log(engine.evaluate(work, 0, () -> {}).perplexity(0));
+      logs += Math.log(engine.evaluate(work, 0, () -> {}).numbers("perplexity").get(0));
     }
     return Math.exp(logs / minibatches);
   }

@@ -148,7 +148,7 @@ final class SequentialSearch {
       nextArchitecture += samples.size();
       List<Architecture> cells = samples.stream().map(SampledArchitecture::architecture).toList();
       List<Double> perplexities =
-          engine.evaluate(new Work.Evaluate(cells, steps), 0, () -> {}).perplexities();
+          engine.evaluate(new Work.Evaluate(cells, steps), 0, () -> {}).numbers("perplexity");
       double[] rewards = new double[cells.size()];
       double sum = 0;
       for (int k = 0; k < rewards.length; k++) {
@@ -189,7 +189,8 @@ final class SequentialSearch {
     int size = settings.candidates().raceSize();
     for (int from = 0; from < candidates.size(); from += size) {
       List<Architecture> race = candidates.subList(from, Math.min(from + size, candidates.size()));
-      List<Double> perplexities = engine.score(new Work.Score(race), 0, () -> {}).perplexities();
+      List<Double> perplexities =
+          engine.score(new Work.Score(race), 0, () -> {}).numbers("perplexity");
       for (int i = 0; i < race.size(); i++) {
         history.add(new Evaluated(race.get(i), perplexities.get(i)));
       }

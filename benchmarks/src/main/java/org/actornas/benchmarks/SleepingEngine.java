@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Outcome;
@@ -58,7 +59,9 @@ final class SleepingEngine implements Engine {
   private Outcome.Evaluated evaluated(Work work, long weightsVersion) {
     progress.incrementAndGet();
     return new Outcome.Evaluated(
-        Collections.nCopies(work.architectures().size(), 100.0), 1, weightsVersion);
+        Collections.nCopies(work.architectures().size(), Objective.PERPLEXITY.report(100, 0.8)),
+        1,
+        weightsVersion);
   }
 
   private void sleep(long millis) {

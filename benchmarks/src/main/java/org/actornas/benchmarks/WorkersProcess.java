@@ -149,7 +149,7 @@ final class WorkersProcess {
     double[] logs = new double[CELLS];
     for (int minibatch = 0; minibatch < MINIBATCHES; minibatch++) {
       List<Double> perplexities =
-          engine.evaluate(new Work.Evaluate(cells, minibatch), 0, () -> {}).perplexities();
+          engine.evaluate(new Work.Evaluate(cells, minibatch), 0, () -> {}).numbers("perplexity");
       for (int cell = 0; cell < CELLS; cell++) {
         logs[cell] += Math.log(perplexities.get(cell)) / MINIBATCHES;
       }

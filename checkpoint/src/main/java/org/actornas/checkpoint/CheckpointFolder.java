@@ -49,6 +49,7 @@ public final class CheckpointFolder {
           .build();
 
   private final Path folder;
+  private final int oldest;
   private final int format;
 
   /** Checkpoints that this object has written or read, newest first. */
@@ -87,6 +88,12 @@ public final class CheckpointFolder {
    * @param format the format version of the parts
    */
   public CheckpointFolder(Path folder, int format) {
+    this(folder, format, format);
+  }
+
+  /** Creates a folder that also reads the earlier formats from {@code oldest} on. */
+  public CheckpointFolder(Path folder, int oldest, int format) {
+    this.oldest = oldest;
     this.folder = folder;
     this.format = format;
   }
@@ -115,7 +122,7 @@ public final class CheckpointFolder {
           folder.resolve(
               String.format(Locale.ROOT, "checkpoint-%06d-%s.json", number, Sha256.of(text)));
       changes.write(manifest, text);
-      SavedParts saved = new SavedParts(manifest, hashes);
+      SavedParts saved = new SavedParts(manifest, format, hashes);
       whole = Stream.concat(Stream.of(saved), whole.stream()).limit(KEPT).toList();
       return saved;
     } finally {
@@ -200,7 +207,8 @@ public final class CheckpointFolder {
     List<Path> all = manifests();
     for (Path file : all) {
       try {
-        SavedParts parts = new SavedParts(file, read(file).parts());
+        Manifest manifest = read(file);
+        SavedParts parts = new SavedParts(file, manifest.format(), manifest.parts());
         T value = reader.read(parts);
         whole = List.of(parts);
         return Optional.of(new Restored<>(value, all.get(0), List.copyOf(damaged)));
@@ -235,7 +243,7 @@ public final class CheckpointFolder {
     if (manifest == null) {
       throw new DamagedFileException(file, "it is null, not a JSON object");
     }
-    if (manifest.format() != format) {
+    if (manifest.format() < oldest || manifest.format() > format) {
       throw new UnfitFilesException(
           "%s has format %d, but this version of the program reads format %d"
               .formatted(file, manifest.format(), format));

@@ -24,20 +24,32 @@ public final class SavedParts {
   private static final int CHUNK = 1 << 18;
 
   private final Path manifest;
+  private final int format;
   private final Map<String, String> hashes;
 
   /**
    * @param manifest the file that names the parts. The parts are in the same folder
+   * @param format the format version that this file states
    * @param hashes the SHA-256 of each part, by the name of the part
    */
-  public SavedParts(Path manifest, Map<String, String> hashes) {
+  public SavedParts(Path manifest, int format, Map<String, String> hashes) {
+    this.format = format;
     this.manifest = manifest;
     this.hashes = Map.copyOf(hashes);
+  }
+
+  /** Parts that a file without a format version names. */
+  public SavedParts(Path manifest, Map<String, String> hashes) {
+    this(manifest, 0, hashes);
   }
 
   /** The file that names the parts. */
   public Path manifest() {
     return manifest;
+  }
+
+  public int format() {
+    return format;
   }
 
   /** The SHA-256 of a part. */

@@ -23,6 +23,7 @@ import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.ScriptedSearch;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -36,8 +37,7 @@ class RunRecorderTest {
       new Trial(
           new Trial.Position(Phase.CONTROLLER, 1, 0),
           Cells.cell(0),
-          50,
-          1.6,
+          Objective.PERPLEXITY.report(50, 1.6),
           new Trial.Origin(3, "w", 0, 0));
 
   @TempDir Path folder;

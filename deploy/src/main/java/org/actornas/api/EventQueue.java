@@ -1,6 +1,5 @@
 package org.actornas.api;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.actornas.controller.search.Metric;
 import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.run.ProgressListener;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
@@ -34,19 +34,17 @@ final class EventQueue implements ProgressListener {
   public void evaluated(List<Trial> lines) {
     for (Trial line : lines) {
       Map<String, Object> choices = space.choicesOf(line.architecture());
-      Report report = line.report().orElseThrow();
+      Report report = line.result();
       add(
-          line.succeeded()
+          Objectives.REWARD.succeeded(line)
               ? evaluated(choices, report)
               : new Event.Failed(JavaValues.choices(choices), report.failure()));
     }
   }
 
   static Event.Evaluated evaluated(Map<String, Object> choices, Report report) {
-    Map<String, Double> numbers = new LinkedHashMap<>();
-    report.numbers().forEach(number -> numbers.put(number.name(), number.value()));
     return new Event.Evaluated(
-        JavaValues.choices(choices), new Evaluation(report.reward(), numbers));
+        JavaValues.choices(choices), new Evaluation(report.reward(), report.numbersByName()));
   }
 
   @Override

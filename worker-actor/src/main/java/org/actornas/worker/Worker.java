@@ -85,7 +85,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private record Trained(LeasedTask task, Engine.Training training, Effort effort)
       implements Command {}
 
-  private record Evaluated(LeasedTask task, Outcome.Evaluated outcome, Effort effort)
+  private record Evaluated(LeasedTask task, Outcome.Evaluated outcome, double loss, Effort effort)
       implements Command {}
 
   /**
@@ -196,9 +196,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void onEvaluated(Evaluated done) {
-    double loss =
-        done.outcome().perplexities().stream().mapToDouble(Math::log).average().orElse(Double.NaN);
-    logDone(done.task().lease(), done.effort(), loss);
+    logDone(done.task().lease(), done.effort(), done.loss());
     core.onEvaluated(done.task(), done.outcome());
   }
 
@@ -336,8 +334,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       Engine.Training training = engine.train(train, compute.base(), listener);
       return new Trained(compute.task(), training, effort(began, tokens));
     }
-    return new Evaluated(
-        compute.task(), evaluate(engine, work, version, listener), effort(began, tokens));
+    Outcome.Evaluated outcome = evaluate(engine, work, version, listener);
+    return new Evaluated(compute.task(), outcome, engine.loss(outcome), effort(began, tokens));
   }
 
   private static Outcome.Evaluated evaluate(

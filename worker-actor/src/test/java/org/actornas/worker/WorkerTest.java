@@ -38,6 +38,7 @@ import org.actornas.protocol.WorkerProtocol.SearchEnded;
 import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
@@ -134,7 +135,9 @@ class WorkerTest {
       double perplexity = work instanceof Work.Score ? 60 : 50;
       controller.expectMessage(
           new WorkDone(
-              lease(work).id(), "worker-1", new Outcome.Evaluated(List.of(perplexity), 100, 9)));
+              lease(work).id(),
+              "worker-1",
+              new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(perplexity, 1)), 100, 9)));
     }
   }
 
@@ -323,13 +326,13 @@ class WorkerTest {
     @Override
     public Outcome.Evaluated evaluate(Work.Evaluate work, long version, Listener listener) {
       listener.nearlyDone();
-      return new Outcome.Evaluated(List.of(50.0), 100, version);
+      return new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(50, 1)), 100, version);
     }
 
     @Override
     public Outcome.Evaluated score(Work.Score work, long version, Listener listener) {
       listener.nearlyDone();
-      return new Outcome.Evaluated(List.of(60.0), 100, version);
+      return new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(60, 1)), 100, version);
     }
 
     @Override

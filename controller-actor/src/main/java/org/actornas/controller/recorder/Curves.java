@@ -14,22 +14,21 @@ import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SampledDecisions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
 /** Writes the curves and the distributions that TensorBoard shows for a run. */
 final class Curves {
   private final SearchSpace space;
+  private final Objectives objectives;
   private final EventFile events;
   private final Function<Architecture, Optional<BufferedImage>> drawing;
   private final List<Trial> cellsOfEpoch = new ArrayList<>();
 
-  /**
-   * The perplexities of the final candidates. A candidate that was sampled several times counts
-   * once.
-   */
-  private final Map<Architecture, Double> perplexitiesOfCandidates = new LinkedHashMap<>();
+  /** The values of the final candidates. One that was sampled several times counts once. */
+  private final Map<Architecture, Double> candidates = new LinkedHashMap<>();
 
   /**
    * @param drawing a function that draws a cell, or returns empty if drawing is unavailable
@@ -37,10 +36,12 @@ final class Curves {
    */
   Curves(
       SearchSpace space,
+      Objectives objectives,
       EventFile events,
       Function<Architecture, Optional<BufferedImage>> drawing,
       List<Trial> recorded) {
     this.space = space;
+    this.objectives = objectives;
     this.events = events;
     this.drawing = drawing;
     recorded.forEach(this::add);
@@ -48,7 +49,7 @@ final class Curves {
 
   private void add(Trial line) {
     if (line.stage() == Phase.DERIVATION) {
-      perplexitiesOfCandidates.put(line.architecture(), line.perplexity());
+      candidates.put(line.architecture(), objectives.of(line));
     } else {
       cellsOfEpoch.add(line);
     }
@@ -65,14 +66,14 @@ final class Curves {
       return;
     }
     Map<String, Double> values = new LinkedHashMap<>();
-    List<Trial> finite = lines.stream().filter(line -> Double.isFinite(line.perplexity())).toList();
-    values.put("controller/perplexity", mean(finite, Trial::perplexity));
+    List<Trial> finite = lines.stream().filter(objectives::succeeded).toList();
+    values.put("controller/" + objectives.main().name(), mean(finite, objectives::of));
     values.put("controller/reward", mean(lines, Trial::reward));
     values.put("controller/entropy", mean(lines, each -> each.origin().entropy()));
     events.scalars(first.step(), values);
   }
 
-  /** Records the metrics of an epoch and the distribution of its perplexities. */
+  /** Records the metrics of an epoch and the distribution of its values. */
   void epoch(EpochSummary epoch) {
     Map<String, Double> values = new LinkedHashMap<>();
     for (Metric metric : Metric.values()) {
@@ -86,49 +87,48 @@ final class Curves {
       cells(epoch.epoch());
       cellsOfEpoch.clear();
     }
-    perplexitiesOfCandidates.clear(); // extending a finished search outdates its candidates
+    candidates.clear(); // extending a finished search outdates its candidates
   }
 
   /**
    * Records a histogram of the epoch's results, the entropy of each decision, and the best cell.
    */
   private void cells(int epoch) {
-    boolean byProgram = cellsOfEpoch.get(0).report().isPresent();
     events.histogram(
-        epoch,
-        byProgram ? "epoch/rewards" : "epoch/perplexities",
-        cellsOfEpoch.stream()
-            .mapToDouble(line -> byProgram ? line.reward() : line.perplexity())
-            .toArray());
+        epoch, "epoch/" + plural(), cellsOfEpoch.stream().mapToDouble(objectives::of).toArray());
     List<Double> entropies = SampledDecisions.of(space, cellsOfEpoch).entropies();
     Map<String, Double> decisions = new LinkedHashMap<>();
     for (int step = 0; step < entropies.size(); step++) {
       decisions.put("entropy/" + space.label(step), entropies.get(step));
     }
     events.scalars(epoch, decisions);
-    Trial best = Collections.min(cellsOfEpoch, Trial.BEST_FIRST);
-    events.text(
-        epoch,
-        byProgram ? "epoch/best_architecture" : "epoch/best_cell",
-        byProgram
-            ? "`%s`, reward %s"
-                .formatted(
-                    // TensorBoard shows Markdown, in which a backtick would end the code
-                    space.json(best.architecture()).replace("`", "\\u0060"),
-                    NumberText.fourDigits(best.reward()))
-            : "`%s`, perplexity %s on one minibatch"
-                .formatted(best.architecture().text(), NumberText.perplexity(best.perplexity())));
+    Trial best = Collections.min(cellsOfEpoch, objectives.bestFirst());
+    Objective objective = objectives.main();
+    String result = objective.name() + " " + objective.text(objectives.of(best));
+    if (objective.equals(Objective.PERPLEXITY)) {
+      String cell = best.architecture().text();
+      events.text(epoch, "epoch/best_cell", "`%s`, %s on one minibatch".formatted(cell, result));
+    } else {
+      // TensorBoard shows Markdown, in which a backtick would end the code
+      String choices = space.json(best.architecture()).replace("`", "\\u0060");
+      events.text(epoch, "epoch/best_architecture", "`%s`, %s".formatted(choices, result));
+    }
     drawing
         .apply(best.architecture())
         .ifPresent(picture -> events.image(epoch, "epoch/best_cell_picture", picture));
   }
 
-  /** Records how the perplexities of the candidates are distributed. */
+  /** Records how the values of the candidates are distributed. */
   void end() {
     events.histogram(
         0,
-        "derivation/perplexities",
-        perplexitiesOfCandidates.values().stream().mapToDouble(Double::doubleValue).toArray());
+        "derivation/" + plural(),
+        candidates.values().stream().mapToDouble(Double::doubleValue).toArray());
+  }
+
+  /** The name of the objective in the plural. */
+  private String plural() {
+    return objectives.main().name().replaceFirst("y$", "ie").replaceFirst("s$", "se") + "s";
   }
 
   private static double mean(List<Trial> lines, ToDoubleFunction<Trial> value) {

@@ -93,7 +93,7 @@ public final class EventFile implements Closeable {
    * Writes one point for each of several curves.
    *
    * @param step the position on the x-axis
-   * @param values the value of each curve, by its tag, such as {@code epoch/mean_perplexity}.
+   * @param values the value of each curve, by its tag, such as {@code epoch/mean_reward}.
    *     TensorBoard groups curves by the part before the slash. NaN values are skipped.
    */
   public void scalars(long step, Map<String, Double> values) {
@@ -113,7 +113,7 @@ public final class EventFile implements Closeable {
    * left out. If no value is finite, nothing is written.
    *
    * @param step the position on the x-axis
-   * @param tag a name such as {@code epoch/perplexities}
+   * @param tag a name such as {@code epoch/rewards}
    */
   public void histogram(long step, String tag, double[] values) {
     double[] finite = Arrays.stream(values).filter(Double::isFinite).toArray();

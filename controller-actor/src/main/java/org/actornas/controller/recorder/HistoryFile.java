@@ -1,21 +1,21 @@
 package org.actornas.controller.recorder;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +23,8 @@ import java.util.function.Predicate;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -31,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code history.jsonl}: a JSON object for each evaluated architecture. A non-finite number is
- * written as a string: {@code "Infinity"} or {@code "NaN"}. If a program has evaluated the
- * architecture, the line has {@code numbers} instead of {@code perplexity}. Inactive decisions are
- * written as null.
+ * written as a string: {@code "Infinity"} or {@code "NaN"}. Inactive decisions are written as null.
+ * A line has {@code choices} and {@code numbers}, but a line of the paper's search has only the one
+ * number, as a key of its own.
  */
 public final class HistoryFile {
   private static final JsonMapper JSON =
@@ -48,104 +50,68 @@ public final class HistoryFile {
           .build();
 
   private static final String CHOICES = "choices";
+  private static final String NUMBERS = "numbers";
+  private static final String WEIGHTS_VERSION = "weights_version";
 
   private HistoryFile() {}
 
-  /** The JSON keys, in order, for an evaluated cell. */
-  @SuppressWarnings("ArrayRecordComponent") // lines are never compared
-  private record CellLine(
-      String stage,
-      int epoch,
-      long step,
-      int[] decisions,
-      double perplexity,
-      double reward,
-      double entropy,
-      String worker,
-      long policyVersion,
-      long weightsVersion,
-      String time) {}
-
-  /**
-   * The JSON keys, in order, for an architecture that a program evaluated.
-   *
-   * @param choices the names and values of the choices, as a JSON object
-   * @param failure the reason why the program failed; omitted if it succeeded
-   * @param stopped whether the program was stopped early; omitted if false
-   * @param promotions the number of rungs that the program has passed; omitted if 0
-   */
-  private record ProgramLine(
+  /** The keys that make a trial. */
+  private record Line(
       String stage,
       int epoch,
       long step,
       List<@Nullable Integer> decisions,
-      @JsonRawValue String choices,
       double reward,
-      Map<String, Double> numbers,
+      @JsonSetter(contentNulls = Nulls.FAIL) Map<String, Double> numbers,
       double entropy,
       String worker,
       long policyVersion,
+      long weightsVersion,
       String time,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) String failure,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stopped,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int promotions) {}
+      String failure,
+      boolean stopped,
+      int promotions) {
+    Report report() {
+      return new Report(reward, NamedNumber.all(numbers), failure, stopped, promotions);
+    }
+  }
 
-  /** The line of an architecture, with its line feed. */
-  static byte[] line(Trial evaluated, SearchSpace space, Instant now) {
-    String time = now.truncatedTo(ChronoUnit.MILLIS).toString();
-    Object line =
-        evaluated.report().isPresent()
-            ? new ProgramLine(
-                evaluated.stage().label(),
-                evaluated.epoch(),
-                evaluated.step(),
-                active(evaluated.architecture(), space),
-                space.json(evaluated.architecture()),
-                evaluated.reward(),
-                evaluated.report().get().numbersByName(),
-                evaluated.origin().entropy(),
-                evaluated.origin().worker(),
-                evaluated.origin().policyVersion(),
-                time,
-                evaluated.report().get().failure(),
-                evaluated.report().get().stopped(),
-                evaluated.report().get().promotions())
-            : new CellLine(
-                evaluated.stage().label(),
-                evaluated.epoch(),
-                evaluated.step(),
-                evaluated.architecture().decisions(),
-                evaluated.perplexity(),
-                evaluated.reward(),
-                evaluated.origin().entropy(),
-                evaluated.origin().worker(),
-                evaluated.origin().policyVersion(),
-                evaluated.origin().weightsVersion(),
-                time);
+  /** The keys that a line leaves out if they have these values. */
+  private static final ObjectNode USUAL =
+      JSON.createObjectNode().put("failure", "").put("stopped", false).put("promotions", 0);
+
+  /** The line of a trial, with its line feed. */
+  static byte[] line(Trial trial, SearchSpace space, Objectives objectives, Instant now) {
+    Report report = trial.result();
+    ObjectNode line = JSON.createObjectNode();
+    line.put("stage", trial.stage().label()).put("epoch", trial.epoch()).put("step", trial.step());
+    ArrayNode decisions = line.putArray("decisions");
+    for (boolean active : space.active(trial.architecture().decisions())) {
+      decisions.add(
+          active ? Integer.valueOf(trial.architecture().decision(decisions.size())) : null);
+    }
+    if (objectives.main().equals(Objective.PERPLEXITY) && report.numbers().size() == 1) {
+      line.put(objectives.main().name(), objectives.of(trial)).put("reward", report.reward());
+    } else {
+      line.putRawValue(CHOICES, new RawValue(space.json(trial.architecture())));
+      line.put("reward", report.reward()).putPOJO(NUMBERS, report.numbersByName());
+    }
+    Trial.Origin origin = trial.origin();
+    line.put("entropy", origin.entropy()).put("worker", origin.worker());
+    line.put("policy_version", origin.policyVersion());
+    if (objectives.span() == Objectives.Span.STAGE) {
+      line.put(WEIGHTS_VERSION, origin.weightsVersion());
+    }
+    line.put("time", now.truncatedTo(ChronoUnit.MILLIS).toString());
+    line.put("failure", report.failure())
+        .put("stopped", report.stopped())
+        .put("promotions", report.promotions());
+    line.properties().removeIf(USUAL.properties()::contains);
     try {
       return (JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("numbers and strings can always be written", e);
     }
-  }
-
-  private static List<@Nullable Integer> active(Architecture architecture, SearchSpace space) {
-    List<@Nullable Integer> decisions = new ArrayList<>();
-    for (boolean active : space.active(architecture.decisions())) {
-      decisions.add(active ? architecture.decision(decisions.size()) : null);
-    }
-    return decisions;
-  }
-
-  private static Report report(ProgramLine line) {
-    return new Report(
-        line.reward,
-        line.numbers.entrySet().stream()
-            .map(number -> new NamedNumber(number.getKey(), number.getValue()))
-            .toList(),
-        line.failure,
-        line.stopped,
-        line.promotions);
   }
 
   /**
@@ -170,17 +136,16 @@ public final class HistoryFile {
   }
 
   private static Optional<NamedResult> named(String text, SearchSpace space) {
-    if (NamedResult.parse(text).path(CHOICES) instanceof ObjectNode choices) {
-      return Optional.of(new NamedResult(choices, true, report(read(text, ProgramLine.class))));
-    }
-    return Optional.of(parse(text, space))
-        .filter(line -> line.stage() == Phase.CONTROLLER)
+    JsonNode choices = NamedResult.parse(text).path(CHOICES);
+    boolean isRecorded = choices.isObject(); // then the decisions may be those of another space
+    return Optional.of(parse(text, isRecorded ? null : space))
+        .filter(trial -> trial.stage() == Phase.CONTROLLER)
         .map(
-            line ->
+            trial ->
                 new NamedResult(
-                    NamedResult.parse(space.json(line.architecture())),
-                    false,
-                    line.report().orElseGet(() -> Report.of(line.reward(), List.of()))));
+                    isRecorded ? choices : NamedResult.parse(space.json(trial.architecture())),
+                    isRecorded,
+                    trial.result()));
   }
 
   /** Returns a reader that follows the file while a search appends to it. */
@@ -197,45 +162,32 @@ public final class HistoryFile {
   }
 
   private static Trial parse(String text, @Nullable SearchSpace space) {
-    return text.contains("\"numbers\":")
-        ? evaluated(read(text, ProgramLine.class), space)
-        : evaluated(read(text, CellLine.class), space);
-  }
-
-  private static <T> T read(String text, Class<T> type) {
-    try {
-      if (!(JSON.readTree(text) instanceof ObjectNode line)) {
-        throw new IllegalArgumentException("is no JSON object");
-      }
-      line.put(CHOICES, ""); // only readNamed needs them, and older files lack them
-      line.putIfAbsent("failure", TextNode.valueOf("")); // most lines omit these keys
-      line.putIfAbsent("stopped", BooleanNode.FALSE);
-      line.putIfAbsent("promotions", IntNode.valueOf(0));
-      return JSON.treeToValue(line, type);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e.getOriginalMessage(), e);
-    }
-  }
-
-  private static Trial evaluated(CellLine line, @Nullable SearchSpace space) {
+    Line line = read(text);
     // the name of the worker is interned, because a few names occur in up to millions of lines
     return new Trial(
         new Trial.Position(Phase.labelled(line.stage), line.epoch, line.step),
-        architecture(line.decisions, space),
-        line.perplexity,
-        line.reward,
+        chosen(line.decisions, space),
+        line.report(),
         new Trial.Origin(
             line.entropy, line.worker.intern(), line.policyVersion, line.weightsVersion));
   }
 
-  private static Trial evaluated(ProgramLine line, @Nullable SearchSpace space) {
-    return new Trial(
-        new Trial.Position(Phase.labelled(line.stage), line.epoch, line.step),
-        chosen(line.decisions, space),
-        Double.NaN,
-        line.reward,
-        new Trial.Origin(line.entropy, line.worker.intern(), line.policyVersion, 0),
-        Optional.of(report(line)));
+  private static Line read(String text) {
+    try {
+      if (!(JSON.readTree(text) instanceof ObjectNode line)) {
+        throw new IllegalArgumentException("is no JSON object");
+      }
+      String single = Objective.PERPLEXITY.name();
+      if (line.has(single)) {
+        line.putObject(NUMBERS).set(single, line.get(single));
+      } else {
+        line.putIfAbsent(WEIGHTS_VERSION, IntNode.valueOf(0));
+      }
+      USUAL.properties().forEach(key -> line.putIfAbsent(key.getKey(), key.getValue()));
+      return JSON.treeToValue(line, Line.class);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e.getOriginalMessage(), e);
+    }
   }
 
   /**
@@ -245,24 +197,17 @@ public final class HistoryFile {
   private static Architecture chosen(
       List<@Nullable Integer> decisions, @Nullable SearchSpace space) {
     Architecture architecture =
-        architecture(
-            decisions.stream().mapToInt(choice -> choice == null ? 0 : choice).toArray(), space);
+        Architecture.of(
+            decisions.stream().mapToInt(choice -> choice == null ? 0 : choice).toArray());
     if (space == null) {
       return architecture;
     }
+    space.require(architecture);
     boolean[] active = space.active(architecture.decisions());
     for (int step = 0; step < active.length; step++) {
       if (active[step] && decisions.get(step) == null) {
         throw new IllegalArgumentException("lacks the decision " + space.name(step));
       }
-    }
-    return architecture;
-  }
-
-  private static Architecture architecture(int[] decisions, @Nullable SearchSpace space) {
-    Architecture architecture = Architecture.of(decisions);
-    if (space != null) {
-      space.require(architecture);
     }
     return architecture;
   }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Extent;
@@ -44,7 +43,7 @@ public final class JournalRun {
   /** Whether the folder belongs to such a search, and has not been imported yet. */
   public boolean awaitsImport() throws IOException {
     return (Files.isDirectory(run.resolve("journal")) || Files.isDirectory(weights()))
-        && new CheckpointFolder(checkpoints, SavedSearchFormat.VERSION).newest().isEmpty();
+        && SavedSearchFormat.in(checkpoints).newest().isEmpty();
   }
 
   /** The folder of the shared weights. */
@@ -139,7 +138,7 @@ public final class JournalRun {
       Disk.deleteAll(staging);
     }
     Path manifest =
-        new CheckpointFolder(staging, SavedSearchFormat.VERSION)
+        SavedSearchFormat.in(staging)
             .save(SavedSearchFormat.parts(identity, saved), changes)
             .manifest();
     for (Path part : Disk.list(staging)) {

@@ -41,6 +41,7 @@ public final class RunFiles implements AutoCloseable {
   static final String CURVES = RunFile.CURVES.toString();
 
   private final SearchSpace space;
+  private final Objectives objectives;
   private final InstantSource clock;
   private final Curves curves;
 
@@ -55,11 +56,13 @@ public final class RunFiles implements AutoCloseable {
 
   private RunFiles(
       SearchSpace space,
+      Objectives objectives,
       InstantSource clock,
       Map<String, GrowingFile> growing,
       Curves curves,
       Map<String, Extent> earlier) {
     this.space = space;
+    this.objectives = objectives;
     this.clock = clock;
     this.curves = curves;
     this.growing = growing;
@@ -140,9 +143,10 @@ public final class RunFiles implements AutoCloseable {
       changes.forceNames(run);
       return new RunFiles(
           space,
+          objectives,
           clock,
           growing,
-          new Curves(space, events, drawing, sinceLastEpoch(run, space)),
+          new Curves(space, objectives, events, drawing, sinceLastEpoch(run, space)),
           earlier);
     } catch (IOException | RuntimeException e) {
       for (GrowingFile file : growing.values()) {
@@ -181,7 +185,7 @@ public final class RunFiles implements AutoCloseable {
   /** Records the architectures of one task. */
   public void history(List<Trial> lines) {
     Instant now = clock.instant();
-    lines.forEach(line -> append(HISTORY, HistoryFile.line(line, space, now)));
+    lines.forEach(line -> append(HISTORY, HistoryFile.line(line, space, objectives, now)));
     curves.evaluated(lines);
     flush();
   }

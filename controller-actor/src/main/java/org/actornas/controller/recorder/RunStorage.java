@@ -81,8 +81,7 @@ public final class RunStorage implements AutoCloseable {
       throws IOException {
     requireOnlyFiles(run);
     requireFormat(run, disk);
-    CheckpointFolder checkpoints =
-        new CheckpointFolder(RunFile.CHECKPOINTS.in(run), SavedSearchFormat.VERSION);
+    CheckpointFolder checkpoints = SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run));
     Optional<Restored<SavedSearch>> restored = restore(run, identity, checkpoints);
     Fence fence = Fence.take(run, disk);
     if (!checkpoints.newest().equals(restored.map(Restored::newest))) {
@@ -137,7 +136,7 @@ public final class RunStorage implements AutoCloseable {
 
   /** Reads the memory buffer from a run's last checkpoint, so that another search can reuse it. */
   public static BufferSnapshot buffer(Path run) throws IOException {
-    return new CheckpointFolder(RunFile.CHECKPOINTS.in(run), SavedSearchFormat.VERSION)
+    return SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run))
         .restore(SavedSearchFormat::buffer)
         .map(Restored::value)
         .orElse(BufferSnapshot.EMPTY);

@@ -13,12 +13,14 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
+import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges.Content;
 import org.actornas.checkpoint.Identity;
@@ -40,8 +42,8 @@ import org.actornas.protocol.work.Outcome;
  * several threads can read them.
  */
 final class SavedSearchFormat {
-  /** The version of the format. Checkpoints of other versions are rejected. */
-  static final int VERSION = 10;
+  /** The version of the format. {@link Format10} is read too, and all others are rejected. */
+  private static final int VERSION = 11;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";
@@ -50,7 +52,7 @@ final class SavedSearchFormat {
   /** The approximate number of weights in one part. That many weights take up 64 MiB. */
   private static final int PART_SIZE = 1 << 24;
 
-  private static final JsonMapper JSON =
+  static final JsonMapper JSON =
       JsonMapper.builder()
           .addModule(new Jdk8Module())
           .addModule(
@@ -63,6 +65,11 @@ final class SavedSearchFormat {
           .build();
 
   private SavedSearchFormat() {}
+
+  /** The checkpoints in a folder. */
+  static CheckpointFolder in(Path folder) {
+    return new CheckpointFolder(folder, Format10.VERSION, VERSION);
+  }
 
   /** A {@link WeightsSnapshot} without the values of its blocks. */
   private record Weights(long version, List<Block> blocks, Map<Long, Outcome.Trained> lastPushes) {}
@@ -120,7 +127,7 @@ final class SavedSearchFormat {
    * @throws UnfitFilesException if the checkpoint belongs to another search
    */
   static SavedSearch read(Identity identity, SavedParts parts) throws IOException {
-    State state = parts.json(STATE, JSON, State.class);
+    State state = state(parts, identity.settings());
     state.identity().requireSame(identity);
     List<float[]> values =
         parts.floats(
@@ -139,7 +146,12 @@ final class SavedSearchFormat {
 
   /** Reads only the memory buffer. The checkpoint may belong to any search. */
   static BufferSnapshot buffer(SavedParts parts) throws IOException {
-    return parts.json(STATE, JSON, State.class).buffer();
+    return state(parts, Map.of()).buffer();
+  }
+
+  private static State state(SavedParts parts, Map<String, String> settings) throws IOException {
+    return parts.json(
+        STATE, parts.format() == VERSION ? JSON : Format10.reader(JSON, settings), State.class);
   }
 
   /** Writes every float exactly, including NaN. */

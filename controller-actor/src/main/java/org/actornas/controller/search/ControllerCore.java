@@ -9,6 +9,7 @@ import org.actornas.controller.strategy.Learned;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
@@ -75,7 +76,7 @@ public final class ControllerCore<W> {
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
     this.endings = new Endings(settings.search(), state);
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
-    this.health = new SearchHealth(log, (int) settings.subject().guessing().orElse(0));
+    this.health = new SearchHealth(log, settings.subject().guessing());
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
     this.clock = new PhaseClock(state.phase(), effort.nanos(), now);
     this.checkpoints = new CheckpointSchedule(settings.checkpoints(), log, now);
@@ -113,7 +114,9 @@ public final class ControllerCore<W> {
     public void exhausted(Leases.Lost lost, String reason) {
       if (lost.task() instanceof Task.ScratchTraining) {
         // Fail only this task, because failing the search would discard its result.
-        onDone(lost.id(), lost.worker(), Outcome.Evaluated.FAILED, now);
+        Objective objective = state.objectives().main();
+        Report diverged = objective.report(objective.worst(), 0);
+        onDone(lost.id(), lost.worker(), Outcome.Evaluated.of(List.of(diverged)), now);
       } else {
         fail(reason);
       }
@@ -380,12 +383,13 @@ public final class ControllerCore<W> {
     if (!effects.history().isEmpty()) {
       actions.add(new ControllerAction.RecordHistory<>(effects.history()));
     }
+    Objective objective = state.objectives().main();
     if (event instanceof SearchEvent.RewardAccepted accepted) {
-      effects.history().forEach(line -> log.rewardAccepted(accepted.taskId(), line));
+      effects.history().forEach(line -> log.rewardAccepted(accepted.taskId(), line, objective));
     } else if (event instanceof SearchEvent.CandidatesScored scored) {
-      effects.history().forEach(line -> log.candidateScored(scored.taskId(), line));
+      effects.history().forEach(line -> log.candidate(scored.taskId(), line, objective));
     } else if (event instanceof SearchEvent.CandidateRetrained retrained) {
-      effects.history().forEach(line -> log.candidateRetrained(retrained.taskId(), line));
+      effects.history().forEach(line -> log.candidate(retrained.taskId(), line, objective));
       checkpoints.request(); // save now, because training from scratch is expensive to repeat
     }
     effects.stale().forEach(log::rewardStale);

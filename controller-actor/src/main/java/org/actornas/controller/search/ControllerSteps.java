@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.strategy.Results;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
@@ -37,17 +38,19 @@ final class ControllerSteps {
   private final Deque<Step> rewarded = new ArrayDeque<>();
 
   /**
-   * Computes the rewards of cells.
+   * Turns reports into what the policy learns from.
    *
    * @param repeats how many consecutive evaluations of a step have the same architecture
    */
-  record Rewards(float scale, float entropyWeight, int repeats) {
-    /**
-     * Returns {@code scale / perplexity + entropyWeight * entropy}. A perplexity of NaN counts as
-     * infinite.
-     */
-    double of(double perplexity, double entropy) {
-      return (Double.isNaN(perplexity) ? 0 : scale / perplexity) + entropyWeight * entropy;
+  record Rewards(Objectives objectives, float entropyWeight, int repeats) {
+    /** Whether a reward is replaced with its rank, which needs results that stay comparable. */
+    boolean areRanked() {
+      return objectives.span() == Objectives.Span.SEARCH;
+    }
+
+    /** Returns {@code reward + entropyWeight * entropy}. A reward of NaN counts as 0. */
+    double of(double reward, double entropy) {
+      return (Double.isNaN(reward) ? 0 : reward) + entropyWeight * entropy;
     }
   }
 
@@ -111,31 +114,26 @@ final class ControllerSteps {
             .orElseThrow(
                 () -> new IllegalStateException("no step waits for task " + event.taskId()));
     step.outcome = Optional.of(event.outcome());
-    event.outcome().reports().forEach(ranks::add);
     rewarded.addLast(step);
     List<Trial> history = new ArrayList<>();
     Outcome.Evaluated outcome = event.outcome();
     for (int k = 0; k < outcome.size(); k++) {
       double entropy = step.drawn.entropies().get(k);
-      Optional<Report> report =
-          outcome.reports().isEmpty() ? Optional.empty() : Optional.of(outcome.reports().get(k));
+      Report report = outcome.reports().get(k);
+      if (rewards.areRanked()) {
+        ranks.add(report);
+      } else if (!report.hasFailed()) {
+        report = report.rewarded(rewards.of(report.reward(), entropy));
+      }
       history.add(
           new Trial(
               new Trial.Position(Phase.CONTROLLER, epoch, step.task.step()),
               step.task.architectures().get(k),
-              outcome.perplexity(k),
-              reward(outcome, k, entropy),
+              report,
               new Trial.Origin(
-                  entropy, event.worker(), step.drawn.policyVersion(), outcome.weightsVersion()),
-              report));
+                  entropy, event.worker(), step.drawn.policyVersion(), outcome.weightsVersion())));
     }
     return history;
-  }
-
-  private double reward(Outcome.Evaluated outcome, int index, double entropy) {
-    return outcome.reports().isEmpty()
-        ? rewards.of(outcome.perplexity(index), entropy)
-        : outcome.reports().get(index).reward();
   }
 
   /** The step that the policy learns from next, if its rewards have arrived. */
@@ -158,19 +156,14 @@ final class ControllerSteps {
     Outcome.Evaluated outcome = step.outcome.orElseThrow();
     List<Integer> firsts = // the first evaluation of each architecture
         IntStream.iterate(0, k -> k < outcome.size(), k -> k + rewards.repeats()).boxed().toList();
-    List<Report> reports =
-        outcome.reports().isEmpty()
-            ? List.of()
-            : firsts.stream().map(k -> mean(outcome.reports(), k)).toList();
+    List<Report> reports = firsts.stream().map(k -> mean(outcome.reports(), k)).toList();
     double[] earned = new double[firsts.size()];
     Arrays.setAll(
         earned,
-        i -> {
-          double entropy = step.drawn.entropies().get(firsts.get(i));
-          return reports.isEmpty() // the reward of a program is replaced with its rank
-              ? rewards.of(outcome.perplexity(i), entropy)
-              : ranks.of(reports.get(i)) + rewards.entropyWeight() * entropy;
-        });
+        i ->
+            rewards.of(
+                rewards.areRanked() ? ranks.of(reports.get(i)) : reports.get(i).reward(),
+                step.drawn.entropies().get(firsts.get(i))));
     Baseline updated = baseline.next(Arrays.stream(earned).average().orElseThrow());
     List<Double> advantages = Arrays.stream(earned).map(updated::advantage).boxed().toList();
     Optional<Results.OffPolicy> offPolicy =
@@ -183,9 +176,7 @@ final class ControllerSteps {
     return new Ready(
         new Results(
             firsts.stream().map(step.task.architectures()::get).toList(),
-            reports.isEmpty()
-                ? firsts.stream().map(k -> reward(outcome, k, 0)).toList()
-                : reports.stream().map(Report::reward).toList(),
+            reports.stream().map(Report::reward).toList(),
             advantages,
             offPolicy,
             firsts.stream().map(outcome::gradients).toList(),
@@ -261,7 +252,7 @@ final class ControllerSteps {
   }
 
   void restore(Snapshot snapshot, List<Trial> history) {
-    history.forEach(line -> line.report().ifPresent(ranks::add));
+    history.forEach(line -> ranks.add(line.result()));
     Map<Long, Step> byTask = new HashMap<>();
     for (SavedStep saved : snapshot.steps()) {
       Step step = new Step(saved.task(), saved.drawn());

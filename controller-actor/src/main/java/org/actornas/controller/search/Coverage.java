@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 
 /**
@@ -32,9 +33,9 @@ final class Coverage {
    *
    * @param running the architectures of the steps that have no result yet
    */
-  void restore(List<Trial> history, List<Architecture> running) {
+  void restore(Objectives objectives, List<Trial> history, List<Architecture> running) {
     List<Architecture> succeeded =
-        history.stream().filter(Trial::succeeded).map(Trial::architecture).toList();
+        history.stream().filter(objectives::succeeded).map(Trial::architecture).toList();
     tried(history.stream().filter(line -> !isOutdated(line)).map(Trial::architecture).toList());
     if (succeeded.isEmpty() || (isComplete() && running.isEmpty())) {
       untried = settings.map(distinct -> new Untried(distinct.space()));
@@ -44,7 +45,7 @@ final class Coverage {
   }
 
   private boolean isOutdated(Trial line) {
-    return settings.flatMap(distinct -> line.report().filter(distinct.isOutdated())).isPresent();
+    return settings.filter(distinct -> distinct.isOutdated().test(line.result())).isPresent();
   }
 
   /** Whether the whole search space has been tried. */

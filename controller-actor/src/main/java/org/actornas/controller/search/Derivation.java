@@ -70,8 +70,7 @@ final class Derivation {
           new Trial(
               new Trial.Position(Phase.DERIVATION, epoch, candidate),
               drawn.architectures().get(candidate),
-              event.outcome().perplexity(i),
-              0,
+              event.outcome().reports().get(i),
               new Trial.Origin(
                   drawn.entropies().get(candidate),
                   event.worker(),

@@ -42,8 +42,11 @@ final class Endings {
     }
     return new SearchEnd.Failed(
         settings.usesSharedWeights()
-            ? "the search diverged: none of its %d candidates has a finite perplexity. %s"
-                .formatted(state.scored().size(), Remedy.DIVERGED_SEARCH.sentence())
+            ? "the search diverged: none of its %d candidates has a finite %s. %s"
+                .formatted(
+                    state.scored().size(),
+                    state.objectives().main().name(),
+                    Remedy.DIVERGED_SEARCH.sentence())
             : "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs");
   }
 
@@ -53,6 +56,6 @@ final class Endings {
   }
 
   private Optional<Trial> best() {
-    return state.best().filter(Trial::succeeded);
+    return state.best().filter(state.objectives()::succeeded);
   }
 }

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Report;
 
 /**
  * Running totals for the controller steps of an epoch. Immutable.
  *
- * @param best the lowest perplexity of the evaluated cells
- * @param worst the highest perplexity of the evaluated cells
+ * @param best the lowest {@linkplain Objectives#cost cost} of a complete trial
+ * @param worst the highest cost of a complete trial
  * @param sums all other sums and counts. A missing key counts as 0
  */
 public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) {
@@ -23,12 +23,12 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
   /** A sum or a count. */
   public enum Sum {
     EVALUATIONS,
-    /** Cells without a finite perplexity. */
+    /** Complete trials without a finite value. */
     INFINITE,
     /** Architectures whose program failed. */
     FAILED,
-    /** The sum of all finite perplexities. */
-    PERPLEXITY,
+    /** The sum of all finite costs. */
+    COST,
     REWARD,
     ENTROPY,
     STEPS,
@@ -55,28 +55,16 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
     return new EpochStatistics(best, worst, all);
   }
 
-  /** Adds an architecture. */
-  EpochStatistics evaluated(Trial line) {
-    if (line.report().isEmpty()) {
-      return evaluated(line.perplexity(), line.reward(), line.origin().entropy());
+  /** Adds a trial. */
+  EpochStatistics evaluated(Trial trial, Objectives objectives) {
+    EpochStatistics more = plus(Sum.EVALUATIONS, 1).plus(Sum.ENTROPY, trial.origin().entropy());
+    if (!trial.result().isComplete()) {
+      return more.plus(trial.result().hasFailed() ? Sum.FAILED : Sum.STOPPED, 1);
     }
-    Report report = line.report().get();
-    EpochStatistics more = plus(Sum.EVALUATIONS, 1).plus(Sum.ENTROPY, line.origin().entropy());
-    return report.isComplete()
-        ? more.plus(Sum.REWARD, report.reward())
-        : more.plus(report.hasFailed() ? Sum.FAILED : Sum.STOPPED, 1);
-  }
-
-  /** Adds a cell. A perplexity of NaN counts as infinite, as it does in the reward. */
-  EpochStatistics evaluated(double measured, double reward, double entropy) {
-    double perplexity = Double.isNaN(measured) ? Double.POSITIVE_INFINITY : measured;
-    return new EpochStatistics(Math.min(best, perplexity), Math.max(worst, perplexity), sums)
-        .plus(Sum.EVALUATIONS, 1)
-        .plus(
-            Double.isInfinite(perplexity) ? Sum.INFINITE : Sum.PERPLEXITY,
-            Double.isInfinite(perplexity) ? 1 : perplexity)
-        .plus(Sum.REWARD, reward)
-        .plus(Sum.ENTROPY, entropy);
+    double cost = objectives.cost(trial);
+    more = Double.isInfinite(cost) ? more.plus(Sum.INFINITE, 1) : more.plus(Sum.COST, cost);
+    return new EpochStatistics(Math.min(best, cost), Math.max(worst, cost), more.sums)
+        .plus(Sum.REWARD, trial.reward());
   }
 
   /**
@@ -120,15 +108,12 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
         / (count(counted) - Stream.of(except).mapToInt(this::count).sum());
   }
 
-  /**
-   * The mean of all finite perplexities; infinite if there is none. NaN if no cell was evaluated,
-   * or if a program evaluates the architectures.
-   */
-  double meanPerplexity() {
-    if (!sums.containsKey(Sum.PERPLEXITY)) {
+  /** The mean of all finite costs; infinite if there is none, and NaN without a complete trial. */
+  double meanCost() {
+    if (!sums.containsKey(Sum.COST)) {
       return count(Sum.INFINITE) > 0 ? Double.POSITIVE_INFINITY : Double.NaN;
     }
-    return mean(Sum.PERPLEXITY, Sum.EVALUATIONS, Sum.INFINITE);
+    return mean(Sum.COST, Sum.EVALUATIONS, Sum.INFINITE, Sum.FAILED, Sum.STOPPED);
   }
 
   double meanEntropy() {
@@ -145,11 +130,11 @@ public record EpochStatistics(double best, double worst, Map<Sum, Double> sums) 
         : OptionalDouble.of(mean(Sum.RECONSTRUCTION_LOSS, Sum.RECONSTRUCTIONS));
   }
 
-  double bestPerplexity() {
+  double bestCost() {
     return worst == Double.NEGATIVE_INFINITY ? Double.NaN : best;
   }
 
-  double worstPerplexity() {
+  double worstCost() {
     return worst == Double.NEGATIVE_INFINITY ? Double.NaN : worst;
   }
 }

@@ -3,7 +3,6 @@ package org.actornas.controller.search;
 import java.util.Optional;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Report;
 
 /**
  * A summary of an epoch, which may still be running. Each {@link Metric} computes one number from
@@ -33,14 +32,13 @@ public record EpochSummary(
    */
   public record Policy(long version, double baseline, int bufferSize) {}
 
-  double bestPerplexity() {
-    return best.map(Trial::perplexity).orElse(Double.NaN);
+  /** The value of the best architecture; NaN until an evaluation is complete. */
+  double bestValue() {
+    return best.filter(trial -> trial.result().isComplete()).map(objectives::of).orElse(Double.NaN);
   }
 
-  /** The reward of a program's best architecture; NaN until an evaluation is complete. */
-  double bestReward() {
-    return best.filter(line -> line.report().filter(Report::isComplete).isPresent())
-        .map(Trial::reward)
-        .orElse(Double.NaN);
+  /** Turns a cost of the statistics into a value; NaN if the objective is the reward. */
+  double value(double cost) {
+    return objectives.main().measuresReward() ? Double.NaN : objectives.main().cost(cost);
   }
 }

@@ -3,6 +3,7 @@ package org.actornas.controller.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
@@ -15,10 +16,10 @@ final class FinalStages {
   private final Derivation derivation;
   private final Retraining retraining;
 
-  FinalStages(SearchSettings.Candidates settings) {
+  FinalStages(SearchSettings.Candidates settings, Objectives objectives) {
     this.settings = settings;
     this.derivation = new Derivation(settings.raceSize());
-    this.retraining = new Retraining(settings.retrained());
+    this.retraining = new Retraining(objectives, settings.retrained());
   }
 
   /** The phase of a search whose epochs are done. */

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
@@ -86,7 +87,9 @@ public record FinishedEpochs(
                 new ControllerSteps.Snapshot(List.of(), List.of())),
             new Derivation.Snapshot(Optional.empty(), 0, candidates),
             new Retraining.Snapshot(List.of(), 0)),
-        evaluated.stream().filter(line -> line.epoch() == epochs).min(Trial.BEST_FIRST),
+        evaluated.stream()
+            .filter(line -> line.epoch() == epochs)
+            .min(Objectives.PERPLEXITY.bestFirst()),
         List.of(),
         Effort.NONE);
   }

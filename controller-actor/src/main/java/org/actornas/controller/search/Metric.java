@@ -34,7 +34,8 @@ public enum Metric {
   /** Cells evaluated for rewards. */
   EVALUATIONS("evaluations", "", epoch -> epoch.statistics().count(Sum.EVALUATIONS)),
   /** Arithmetic mean of the main objective. Only finite values count. */
-  MEAN_VALUE("mean_%s", "mean_%s", "mean %s", 0, epoch -> epoch.statistics().meanPerplexity()),
+  MEAN_VALUE(
+      "mean_%s", "mean_%s", "mean %s", 0, epoch -> epoch.value(epoch.statistics().meanCost())),
   /**
    * Best value of the main objective in the epoch. The live status instead shows the value of the
    * best architecture so far.
@@ -45,10 +46,10 @@ public enum Metric {
       "best_%s",
       "best %s",
       0,
-      EpochSummary::bestPerplexity,
-      epoch -> epoch.statistics().bestPerplexity()),
+      EpochSummary::bestValue,
+      epoch -> epoch.value(epoch.statistics().bestCost())),
   /** Worst value of the main objective in the epoch. */
-  WORST_VALUE("worst_%s", "", epoch -> epoch.statistics().worstPerplexity()),
+  WORST_VALUE("worst_%s", "", epoch -> epoch.value(epoch.statistics().worstCost())),
   /** Mean reward of the evaluated cells, or of the complete evaluations of a program. */
   MEAN_REWARD("mean_reward", "reward", "reward", 3, epoch -> epoch.statistics().meanReward()),
   /** Moving average of the rewards. */
@@ -91,7 +92,12 @@ public enum Metric {
   /** Evaluated cells without a finite value. The mean value leaves them out. */
   INFINITE_EVALUATIONS("infinite_evaluations", "", epoch -> epoch.statistics().count(Sum.INFINITE)),
   /** The reward of the best architecture of a program so far. */
-  BEST_REWARD("best_reward", "best_reward", "best reward", 4, EpochSummary::bestReward),
+  BEST_REWARD(
+      "best_reward",
+      "best_reward",
+      "best reward",
+      4,
+      epoch -> isReward(epoch.objectives()) ? epoch.bestValue() : Double.NaN),
   /** Architectures whose program failed. The mean reward leaves them out. */
   FAILED_EVALUATIONS("failed_evaluations", "", epoch -> epoch.statistics().count(Sum.FAILED));
 
@@ -144,7 +150,7 @@ public enum Metric {
   }
 
   private static boolean isReward(Objectives objectives) {
-    return objectives.main().name().equals(Objective.REWARD.name());
+    return objectives.main().measuresReward();
   }
 
   /** The objective whose name the columns have. Released files of programs have the paper's. */

@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 
 /**
@@ -14,11 +16,13 @@ import org.actornas.protocol.trial.Trial;
  * better than random ones.
  */
 final class Retraining {
+  private final Objectives objectives;
   private final int count;
   private final Map<Long, Task.ScratchTraining> open = new LinkedHashMap<>();
   private int planned;
 
-  Retraining(int count) {
+  Retraining(Objectives objectives, int count) {
+    this.objectives = objectives;
     this.count = count;
   }
 
@@ -29,7 +33,7 @@ final class Retraining {
    * @param first the number of the first task
    */
   List<Task.ScratchTraining> plan(List<Trial> scored, long first) {
-    for (Trial candidate : choose(scored, count)) {
+    for (Trial candidate : choose(objectives.rank(scored), count)) {
       long id = first + open.size();
       open.put(id, new Task.ScratchTraining(id, candidate));
     }
@@ -39,10 +43,10 @@ final class Retraining {
 
   /**
    * Chooses at most {@code count} candidates: the best, the worst, and others evenly spaced between
-   * them in the ranking by perplexity. Leaves out duplicates and cells without a finite perplexity.
+   * them in the ranking. Leaves out those without a finite value.
    */
-  static List<Trial> choose(List<Trial> scored, int count) {
-    List<Trial> ranked = Trial.best(scored, Integer.MAX_VALUE);
+  static List<Trial> choose(Ranking scored, int count) {
+    List<Trial> ranked = scored.best(Integer.MAX_VALUE).stream().map(Ranking.Entry::trial).toList();
     if (ranked.size() <= count) {
       return ranked;
     }
@@ -64,8 +68,7 @@ final class Retraining {
     return new Trial(
         new Trial.Position(Phase.RETRAINING, candidate.epoch(), candidate.step()),
         candidate.architecture(),
-        event.outcome().perplexity(0),
-        0,
+        event.outcome().reports().get(0),
         new Trial.Origin(
             candidate.origin().entropy(), event.worker(), candidate.origin().policyVersion(), 0));
   }

@@ -1,7 +1,8 @@
 package org.actornas.controller.search;
 
+import java.util.OptionalDouble;
 import org.actornas.controller.search.EpochStatistics.Sum;
-import org.actornas.protocol.status.Quality;
+import org.actornas.protocol.trial.Objective;
 
 /**
  * Warns when cells of a search diverge, and when its policy collapses. The warning is not repeated
@@ -14,14 +15,20 @@ public final class SearchHealth {
    */
   private static final double COLLAPSED = 0.1;
 
+  /** The share by which a value must beat guessing, because rounding can improve it a little. */
+  private static final double ROUNDING = 1e-3;
+
   private final SearchLog log;
-  private final int vocabulary;
+  private final OptionalDouble guessing;
   private boolean isDiverged;
   private boolean isCollapsed;
 
-  SearchHealth(SearchLog log, int vocabulary) {
+  /**
+   * @param guessing the value that mere guessing reaches; empty if it is unknown
+   */
+  SearchHealth(SearchLog log, OptionalDouble guessing) {
     this.log = log;
-    this.vocabulary = vocabulary;
+    this.guessing = guessing;
   }
 
   /** Whether a policy with this entropy samples the same cell at least 90 % of the time. */
@@ -34,16 +41,21 @@ public final class SearchHealth {
     if (statistics.count(Sum.EVALUATIONS) == 0) {
       return;
     }
-    boolean hasPerplexities = !Double.isNaN(statistics.bestPerplexity());
-    boolean diverges =
-        hasPerplexities && Quality.isGuessing(statistics.bestPerplexity(), vocabulary);
+    boolean diverges = statistics.bestCost() >= guessingCost(epoch.objectives().main());
     if (diverges && !isDiverged) {
-      log.searchDiverged(epoch.epoch(), statistics.bestPerplexity(), vocabulary);
+      log.searchDiverged(epoch, guessing);
     } else if (!diverges && statistics.count(Sum.INFINITE) > 0) {
       log.cellsDiverged(epoch.epoch(), statistics);
     }
     isDiverged = diverges;
     sampled(epoch.epoch(), statistics.meanEntropy());
+  }
+
+  private double guessingCost(Objective objective) {
+    return guessing.stream()
+        .map(value -> objective.cost(value) - ROUNDING * Math.abs(value))
+        .findFirst()
+        .orElse(Double.POSITIVE_INFINITY);
   }
 
   /**

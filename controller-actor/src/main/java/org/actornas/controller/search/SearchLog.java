@@ -5,15 +5,19 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
+import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.protocol.work.WorkerDescription;
 import org.slf4j.Logger;
 
@@ -118,33 +122,30 @@ public final class SearchLog {
         reward);
   }
 
-  void rewardAccepted(long task, Trial line) {
+  void rewardAccepted(long task, Trial trial, Objective objective) {
     log(
         LogEvent.REWARD_ACCEPTED,
         task,
-        line.step(),
-        line.origin().worker(),
-        known(line.perplexity()),
-        line.reward(),
-        space.filter(any -> line.report().isPresent()).map(all -> all.json(line.architecture())));
+        trial.step(),
+        trial.origin().worker(),
+        known(objective.name(), trial.result().number(objective.name())),
+        trial.reward(),
+        space
+            .filter(any -> !objective.equals(Objective.PERPLEXITY))
+            .map(all -> all.json(trial.architecture())));
   }
 
-  void candidateScored(long task, Trial line) {
-    candidate(LogEvent.CANDIDATE_SCORED, task, line);
-  }
-
-  void candidateRetrained(long task, Trial line) {
-    candidate(LogEvent.CANDIDATE_RETRAINED, task, line);
-  }
-
-  private void candidate(LogEvent event, long task, Trial line) {
+  /** Logs a final candidate that was scored or retrained. */
+  void candidate(long task, Trial trial, Objective objective) {
     log(
-        event,
+        trial.stage() == Phase.DERIVATION
+            ? LogEvent.CANDIDATE_SCORED
+            : LogEvent.CANDIDATE_RETRAINED,
         task,
-        line.step(),
-        line.origin().worker(),
-        line.perplexity(),
-        line.architecture().text());
+        trial.step(),
+        trial.origin().worker(),
+        new NamedNumber(objective.name(), objective.of(trial.result())),
+        trial.architecture().text());
   }
 
   void rewardStale(StaleStep stale) {
@@ -176,8 +177,16 @@ public final class SearchLog {
     }
   }
 
-  void searchDiverged(int epoch, double bestPerplexity, int vocabulary) {
-    log(LogEvent.SEARCH_DIVERGED, epoch, bestPerplexity, vocabulary, Remedy.DIVERGED_SEARCH.text());
+  void searchDiverged(EpochSummary epoch, OptionalDouble guessing) {
+    Objectives objectives = epoch.objectives();
+    log(
+        LogEvent.SEARCH_DIVERGED,
+        epoch.epoch(),
+        known(Metric.BEST_VALUE.column(objectives), Metric.BEST_VALUE.of(epoch).doubleValue()),
+        objectives.main().equals(Objective.PERPLEXITY)
+            ? Optional.of((int) guessing.orElse(0)) // the size of the vocabulary
+            : known("guessing", guessing.orElse(Double.NaN)),
+        Remedy.DIVERGED_SEARCH.text());
   }
 
   void cellsDiverged(int epoch, EpochStatistics statistics) {
@@ -193,6 +202,7 @@ public final class SearchLog {
   }
 
   void epochFinished(EpochSummary epoch, Duration took) {
+    Objectives objectives = epoch.objectives();
     TrainingTally training = epoch.training();
     if (2 * training.dropped() > training.minibatches()) {
       log(LogEvent.TRAINING_UNSTABLE, epoch.epoch(), training.dropped(), training.minibatches());
@@ -200,9 +210,9 @@ public final class SearchLog {
     log(
         LogEvent.EPOCH_FINISHED,
         epoch.epoch(),
-        known(rounded(Metric.TRAINING.of(epoch))),
-        known(rounded(Metric.MEAN_VALUE.of(epoch))),
-        known(rounded(Metric.BEST_VALUE.of(epoch))),
+        known(Metric.TRAINING.column(objectives), rounded(Metric.TRAINING.of(epoch))),
+        known(objectives.main().name(), rounded(Metric.MEAN_VALUE.of(epoch))),
+        known(Metric.BEST_VALUE.column(objectives), rounded(Metric.BEST_VALUE.of(epoch))),
         rounded(Metric.MEAN_REWARD.of(epoch)),
         rounded(Metric.MEAN_ENTROPY.of(epoch)),
         epoch.statistics().reconstructionLoss().isPresent()
@@ -212,11 +222,9 @@ public final class SearchLog {
         rounded(took.toMillis() / 1000.0));
   }
 
-  /**
-   * Returns the perplexity, or empty if it is NaN. Searches that use a program have no perplexity.
-   */
-  private static Optional<Double> known(double perplexity) {
-    return Double.isNaN(perplexity) ? Optional.empty() : Optional.of(perplexity);
+  /** A value with its own key, which is left out if the value is NaN. */
+  private static Optional<NamedNumber> known(String key, double value) {
+    return Double.isNaN(value) ? Optional.empty() : Optional.of(new NamedNumber(key, value));
   }
 
   /** Rounds a number to four significant digits. */

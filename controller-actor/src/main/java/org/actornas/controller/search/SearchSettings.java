@@ -36,8 +36,7 @@ public record SearchSettings(
    * @param steps the number of policy updates per epoch, C
    * @param architecturesPerStep the number of cells in a controller step. The policy update
    *     averages over them
-   * @param rewardScale the scale of the rewards, 80 in the paper. The reward of a cell is {@code
-   *     rewardScale / perplexity}
+   * @param rewardScale the scale of the rewards, 80 in the paper. The engine applies it
    * @param baselineDecay the decay of the moving average of the rewards, 0.95 in the paper
    */
   public record ControllerPhase(

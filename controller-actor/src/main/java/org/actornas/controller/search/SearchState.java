@@ -9,7 +9,6 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 
@@ -48,9 +47,8 @@ public final class SearchState {
   private final PolicyProgress policy;
   private final FinalStages finals;
   private final SuccessiveHalving halving = new SuccessiveHalving();
-  private final Ranking results = new Ranking(Objectives.REWARD);
   private final Coverage coverage;
-  private Optional<Trial> best = Optional.empty();
+  private final BestTrial best;
 
   /**
    * Creates the state of a new search.
@@ -73,9 +71,9 @@ public final class SearchState {
     this.policy =
         new PolicyProgress(
             settings,
-            new ControllerSteps.Rewards(
-                settings.controller().rewardScale(), rewardEntropyWeight, coverage.repeats()));
-    this.finals = new FinalStages(settings.candidates());
+            new ControllerSteps.Rewards(objectives, rewardEntropyWeight, coverage.repeats()));
+    this.finals = new FinalStages(settings.candidates(), objectives);
+    this.best = new BestTrial(objectives);
     this.phase = firstPhase();
   }
 
@@ -235,15 +233,8 @@ public final class SearchState {
     require(policy.isOpen(event.taskId()), event);
     List<Trial> history = policy.rewarded(epoch, event);
     for (Trial line : history) {
-      statistics = statistics.evaluated(line);
-      var unused = line.report().map(any -> results.add(line));
-      if (line.report().isPresent()) {
-        best = results.best().map(Ranking.Entry::trial);
-      } else if (best.filter(earlier -> earlier.epoch() == epoch).isEmpty()
-          || Trial.BEST_FIRST.compare(line, best.get()) < 0) {
-        // Shared weights improve with each epoch, so cells are compared only within an epoch.
-        best = Optional.of(line);
-      }
+      statistics = statistics.evaluated(line, objectives);
+      best.add(line);
     }
     return Effects.ofHistory(history, giveUpStale());
   }
@@ -368,7 +359,7 @@ public final class SearchState {
         bufferSize,
         statistics,
         finals.snapshot(training.snapshot(), policy.snapshot()),
-        best,
+        best.get(),
         halving.snapshot(),
         Effort.NONE);
   }
@@ -377,7 +368,7 @@ public final class SearchState {
    * Restores a snapshot into this newly created state. If the saved search had finished and more
    * epochs are now configured, the next epoch begins.
    *
-   * @param history the lines that were recorded up to the snapshot. Only a program's lines matter
+   * @param history the lines that a program's evaluations had recorded up to the snapshot
    */
   public void restore(SearchSnapshot snapshot, List<Trial> history) {
     epoch = snapshot.point().epoch();
@@ -388,12 +379,11 @@ public final class SearchState {
     statistics = snapshot.statistics();
     training.restore(snapshot.phases().training());
     policy.restore(snapshot.phases().policy(), history);
-    history.forEach(results::add);
     coverage.restore(
+        objectives,
         history,
         policy.openTasks().stream().flatMap(task -> task.architectures().stream()).toList());
-    best =
-        settings.usesSharedWeights() ? snapshot.best() : results.best().map(Ranking.Entry::trial);
+    best.restore(snapshot.best(), history);
     halving.restore(snapshot.rungs());
     if (epochsDone() == epoch && epoch < settings.epochs() && !isExhausted()) {
       beginNextEpoch();
@@ -417,6 +407,10 @@ public final class SearchState {
   /** The current epoch, from 1. */
   public int epoch() {
     return epoch;
+  }
+
+  Objectives objectives() {
+    return objectives;
   }
 
   public Phase phase() {
@@ -468,16 +462,9 @@ public final class SearchState {
     return finals.scored();
   }
 
-  /**
-   * The best candidate on the whole validation split. Until a candidate has been scored, returns
-   * the cell with the best minibatch result in the current epoch. If this epoch has no results yet,
-   * the previous epoch's best cell is used.
-   *
-   * <p>If a program evaluates the architectures, this is the best one of the whole search, with the
-   * mean of its repeats. It is empty if all evaluations have failed.
-   */
+  /** The best final candidate, or the {@link BestTrial} until one has been scored. */
   public Optional<Trial> best() {
-    return finals.scored().stream().min(Trial.BEST_FIRST).or(() -> best);
+    return finals.scored().stream().min(objectives.bestFirst()).or(best::get);
   }
 
   /** The progress of the search, as shown to users. */

@@ -18,7 +18,7 @@ import org.actornas.protocol.work.Report;
  * @param gradients the gradient of each architecture's loss with respect to the DARTS choice
  *     weights. Each gradient is empty unless the strategy {@linkplain
  *     StrategyName#learnsFromGradients learns from gradients}
- * @param reports the program's report on each architecture; empty with shared weights
+ * @param reports the report on each architecture; may be empty if none was stopped early
  */
 public record Results(
     List<Architecture> architectures,

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.protocol.architecture.Architecture;
@@ -16,6 +15,8 @@ import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -104,14 +105,39 @@ class HistoryFileTest {
         .hasMessageContaining("line 2: lacks the decision units");
   }
 
+  @Test
+  void the_line_of_another_objective_has_choices_numbers_and_the_version_of_the_weights()
+      throws IOException {
+    Objective error = new Objective("error", Objective.Goal.MIN, 3);
+    Trial trial =
+        new Trial(
+            FINITE.position(), Architecture.of(0, 0, 1), error.report(0.25, 4), FINITE.origin());
+
+    String line = line(trial, CONDITIONAL, new Objectives(error, Objectives.Span.STAGE));
+
+    assertThat(line)
+        .contains(
+            "\"choices\":{\"layers\":0,\"rate\":0.3},\"reward\":4.0,\"numbers\":{\"error\":0.25},")
+        .doesNotContain("perplexity");
+    assertThat(read(line, CONDITIONAL).lines()).containsExactly(trial);
+  }
+
+  @Test
+  void a_program_may_report_a_perplexity() throws IOException {
+    Trial trial = byProgram(Architecture.of(0, 0, 1), Objective.PERPLEXITY.report(90, -90));
+
+    assertThat(line(trial, CONDITIONAL))
+        .contains("\"numbers\":{\"perplexity\":90.0}")
+        .doesNotContain("weights_version");
+    assertThat(read(line(trial, CONDITIONAL), CONDITIONAL).lines()).containsExactly(trial);
+  }
+
   private static Trial byProgram(Architecture architecture, Report report) {
     return new Trial(
         new Trial.Position(Phase.CONTROLLER, 1, 0),
         architecture,
-        Double.NaN,
-        report.reward(),
-        new Trial.Origin(1.5, "worker-1", 3, 0),
-        Optional.of(report));
+        report,
+        new Trial.Origin(1.5, "worker-1", 3, 0));
   }
 
   private RecordedLines<Trial> read(String text) throws IOException {
@@ -123,10 +149,15 @@ class HistoryFileTest {
   }
 
   private static String line(Trial line) {
-    return line(line, RecurrentCell.space(3));
+    return line(line, RecurrentCell.space(3), Objectives.PERPLEXITY);
   }
 
   private static String line(Trial line, SearchSpace space) {
-    return new String(HistoryFile.line(line, space, RecorderLines.TIME), StandardCharsets.UTF_8);
+    return line(line, space, Objectives.REWARD);
+  }
+
+  private static String line(Trial line, SearchSpace space, Objectives objectives) {
+    return new String(
+        HistoryFile.line(line, space, objectives, RecorderLines.TIME), StandardCharsets.UTF_8);
   }
 }

@@ -11,6 +11,7 @@ import org.actornas.controller.search.EpochStatistics;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.TrainingTally;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -25,8 +26,7 @@ final class RecorderLines {
     return new Trial(
         new Trial.Position(stage, 2, step),
         Cells.cell(step),
-        perplexity,
-        0.5,
+        Objective.PERPLEXITY.report(perplexity, 0.5),
         new Trial.Origin(3.25, "worker-1", 7, 21));
   }
 
@@ -41,7 +41,7 @@ final class RecorderLines {
             perplexity,
             Map.ofEntries(
                 entry(Sum.EVALUATIONS, 30.0),
-                entry(Sum.PERPLEXITY, 30 * perplexity),
+                entry(Sum.COST, 30 * perplexity),
                 entry(Sum.REWARD, 15.0),
                 entry(Sum.ENTROPY, 97.5),
                 entry(Sum.RECONSTRUCTIONS, loss.isPresent() ? 1.0 : 0.0),

@@ -21,6 +21,7 @@ import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -130,8 +131,7 @@ class RunFilesTest {
     return new Trial(
         new Trial.Position(Phase.DERIVATION, epoch, step),
         Cells.cell(step),
-        perplexity,
-        0,
+        Objective.PERPLEXITY.report(perplexity, 0),
         new Trial.Origin(3.25, "worker-1", 7, 21));
   }
 

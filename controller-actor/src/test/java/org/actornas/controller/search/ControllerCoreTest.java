@@ -17,9 +17,9 @@ import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -82,7 +82,7 @@ class ControllerCoreTest {
     assertThat(completed.best())
         .isEqualTo(
             completed.candidates().stream()
-                .min(Comparator.comparingDouble(Trial::perplexity))
+                .min(Comparator.comparingDouble(Objectives.PERPLEXITY::of))
                 .orElseThrow());
     assertThat(ended.epochs()).isEqualTo(2);
     assertThat(strategy.learned).hasSize(4).allMatch(update -> update.remembered().isEmpty());
@@ -494,7 +494,10 @@ class ControllerCoreTest {
     for (int candidate = 0; candidate < 3; candidate++) {
       worker.ask();
       double perplexity = candidate == 1 ? Double.NaN : Double.POSITIVE_INFINITY;
-      worker.answer(worker.lease(), new Outcome.Evaluated(List.of(perplexity), 100, 1));
+      worker.answer(
+          worker.lease(),
+          new Outcome.Evaluated(
+              List.of(Objective.PERPLEXITY.report(perplexity, 80 / perplexity)), 100, 1));
     }
 
     assertThat(((SearchEnd.Failed) ended().how()).reason())

@@ -10,9 +10,12 @@ import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.search.ControllerSteps.Ready;
 import org.actornas.controller.search.ControllerSteps.Rewards;
 import org.actornas.controller.strategy.Results;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 
@@ -23,19 +26,20 @@ class ControllerStepsTest {
   private final Baseline none = Baseline.empty(0.75);
 
   private static ControllerSteps steps(Schedule schedule) {
-    return new ControllerSteps(new Rewards(80, 0.5f, 1), new Asynchrony(schedule, 2, 5, 1.5));
+    return new ControllerSteps(
+        new Rewards(Objectives.PERPLEXITY, 0.5f, 1), new Asynchrony(schedule, 2, 5, 1.5));
   }
 
   @Test
-  void a_reward_is_the_scale_over_the_perplexity_plus_the_weighted_entropy() {
-    assertThat(new Rewards(80, 0.5f, 1).of(160, 3)).isEqualTo(0.5 + 1.5);
-    assertThat(new Rewards(80, 0, 1).of(160, 3)).isEqualTo(0.5);
+  void the_policy_earns_the_reward_plus_the_weighted_entropy() {
+    assertThat(new Rewards(Objectives.PERPLEXITY, 0.5f, 1).of(0.5, 3)).isEqualTo(0.5 + 1.5);
+    assertThat(new Rewards(Objectives.PERPLEXITY, 0, 1).of(0.5, 3)).isEqualTo(0.5);
   }
 
   @Test
-  void for_an_infinite_or_nan_perplexity_the_reward_is_the_entropy_term() {
-    assertThat(new Rewards(80, 0.5f, 1).of(Double.NaN, 3)).isEqualTo(1.5);
-    assertThat(new Rewards(80, 0.5f, 1).of(Double.POSITIVE_INFINITY, 3)).isEqualTo(1.5);
+  void without_a_reward_the_policy_earns_the_entropy_term() {
+    assertThat(new Rewards(Objectives.PERPLEXITY, 0.5f, 1).of(Double.NaN, 3)).isEqualTo(1.5);
+    assertThat(new Rewards(Objectives.PERPLEXITY, 0.5f, 1).of(0, 3)).isEqualTo(1.5);
   }
 
   @Test
@@ -90,14 +94,12 @@ class ControllerStepsTest {
             new Trial(
                 new Trial.Position(Phase.CONTROLLER, 9, 3),
                 Cells.cell(50),
-                160,
-                0.5 + 1,
+                Objective.PERPLEXITY.report(160, 0.5 + 1),
                 new Trial.Origin(2, "w", 7, 21)),
             new Trial(
                 new Trial.Position(Phase.CONTROLLER, 9, 3),
                 Cells.cell(51),
-                80,
-                1 + 2,
+                Objective.PERPLEXITY.report(80, 1 + 2),
                 new Trial.Origin(4, "w", 7, 21)));
   }
 
@@ -185,9 +187,9 @@ class ControllerStepsTest {
   }
 
   private List<Trial> reward(long task, double... perplexities) {
-    List<Double> boxed = Arrays.stream(perplexities).boxed().toList();
+    List<Report> reports = ScriptedSearch.evaluated(perplexities).reports();
     return steps.rewarded(
-        9, new SearchEvent.RewardAccepted(task, "w", new Outcome.Evaluated(boxed, 100, 21)));
+        9, new SearchEvent.RewardAccepted(task, "w", new Outcome.Evaluated(reports, 100, 21)));
   }
 
   private Ready ready() {

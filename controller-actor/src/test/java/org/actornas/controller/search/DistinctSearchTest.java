@@ -22,6 +22,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
@@ -177,7 +178,7 @@ class DistinctSearchTest {
     search.play(11);
     search.play();
 
-    List<Report> reports = search.history.stream().flatMap(line -> line.report().stream()).toList();
+    List<Report> reports = search.history.stream().map(Trial::result).toList();
     long stopped = reports.stream().filter(Report::stopped).count();
     assertThat(stopped).isPositive();
     assertThat(reports).hasSize((int) (stopped + 2 * (27 - stopped)));
@@ -197,7 +198,7 @@ class DistinctSearchTest {
       search.play();
       restored.restore(strategy.snapshot());
 
-      assertThat(search.history).anyMatch(line -> line.report().orElseThrow().stopped());
+      assertThat(search.history).anyMatch(line -> line.result().stopped());
       assertThat(sum(restored.best(0, 1).get(0).architecture()))
           .containsExactly(search.best().reward());
       assertThat(restored.snapshot().variables()).containsKey("stops");

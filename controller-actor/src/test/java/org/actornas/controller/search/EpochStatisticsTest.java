@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.search.EpochStatistics.Sum;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.junit.jupiter.api.Test;
@@ -37,26 +42,29 @@ class EpochStatisticsTest {
 
   @Test
   void evaluations_have_a_mean_a_best_and_a_worst() {
-    statistics = statistics.evaluated(100, 0.8, 3).evaluated(50, 1.6, 5);
+    statistics =
+        statistics
+            .evaluated(trial(100, 0.8, 3), Objectives.PERPLEXITY)
+            .evaluated(trial(50, 1.6, 5), Objectives.PERPLEXITY);
 
     assertThat(statistics.count(Sum.EVALUATIONS)).isEqualTo(2);
-    assertThat(statistics.meanPerplexity()).isEqualTo(75);
-    assertThat(statistics.bestPerplexity()).isEqualTo(50);
-    assertThat(statistics.worstPerplexity()).isEqualTo(100);
+    assertThat(statistics.meanCost()).isEqualTo(75);
+    assertThat(statistics.bestCost()).isEqualTo(50);
+    assertThat(statistics.worstCost()).isEqualTo(100);
     assertThat(statistics.meanReward()).isEqualTo((0.8 + 1.6) / 2);
     assertThat(statistics.meanEntropy()).isEqualTo(4);
   }
 
   @Test
   void the_mean_leaves_out_cells_without_a_finite_perplexity_and_counts_them() {
-    statistics = statistics.evaluated(Double.NaN, 0, 3);
-    assertThat(statistics.meanPerplexity()).isInfinite();
+    statistics = statistics.evaluated(trial(Double.NaN, 0, 3), Objectives.PERPLEXITY);
+    assertThat(statistics.meanCost()).isInfinite();
 
-    statistics = statistics.evaluated(50, 1.6, 3);
+    statistics = statistics.evaluated(trial(50, 1.6, 3), Objectives.PERPLEXITY);
 
-    assertThat(statistics.bestPerplexity()).isEqualTo(50);
-    assertThat(statistics.worstPerplexity()).isInfinite();
-    assertThat(statistics.meanPerplexity()).isEqualTo(50);
+    assertThat(statistics.bestCost()).isEqualTo(50);
+    assertThat(statistics.worstCost()).isInfinite();
+    assertThat(statistics.meanCost()).isEqualTo(50);
     assertThat(statistics.count(Sum.INFINITE)).isEqualTo(1);
   }
 
@@ -83,9 +91,9 @@ class EpochStatisticsTest {
     assertThat(
             new double[] {
               TrainingTally.NONE.loss(),
-              statistics.meanPerplexity(),
-              statistics.bestPerplexity(),
-              statistics.worstPerplexity(),
+              statistics.meanCost(),
+              statistics.bestCost(),
+              statistics.worstCost(),
               statistics.mean(Sum.POLICY_LOSS, Sum.UPDATES)
             })
         .containsOnly(Double.NaN);
@@ -99,5 +107,13 @@ class EpochStatisticsTest {
   private static PolicyUpdate update(
       PolicyUpdate.Outcome outcome, double loss, OptionalDouble reconstruction) {
     return new PolicyUpdate(outcome, loss, reconstruction, 3, 1);
+  }
+
+  private static Trial trial(double perplexity, double reward, double entropy) {
+    return new Trial(
+        new Trial.Position(Phase.CONTROLLER, 1, 0),
+        Architecture.of(0),
+        Objective.PERPLEXITY.report(perplexity, reward),
+        new Trial.Origin(entropy, "w", 0, 0));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.actornas.controller.search.Leases.Completion;
 import org.actornas.controller.search.Leases.Lost;
 import org.actornas.controller.search.Leases.NewLease;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -375,7 +376,8 @@ class LeasesTest {
   }
 
   private static Outcome evaluated(int cells) {
-    return new Outcome.Evaluated(Collections.nCopies(cells, 50.0), 10, 1);
+    return new Outcome.Evaluated(
+        Collections.nCopies(cells, Objective.PERPLEXITY.report(50.0, 80 / 50.0)), 10, 1);
   }
 
   private static Outcome trained(int minibatches) {

@@ -117,9 +117,9 @@ class PolicyScheduleTest {
         .hasSize(STEPS * EPOCHS * CELLS)
         .allSatisfy(
             line -> {
-              assertThat(line.origin().entropy()).isEqualTo(line.perplexity() / 100);
+              assertThat(line.origin().entropy()).isEqualTo(Objectives.PERPLEXITY.of(line) / 100);
               assertThat(line.reward())
-                  .isEqualTo(80 / line.perplexity() + 0.25 * line.origin().entropy());
+                  .isEqualTo(80 / Objectives.PERPLEXITY.of(line) + 0.25 * line.origin().entropy());
             });
   }
 

@@ -96,7 +96,7 @@ class ProgramSearchTest {
       core.onDone(
           next.lease().id(),
           id(next.worker()),
-          Outcome.Evaluated.byProgram(List.of(Report.of(reward, List.of()))),
+          Outcome.Evaluated.of(List.of(Report.of(reward, List.of()))),
           now);
       act();
       int busy = running.size();
@@ -229,7 +229,7 @@ class ProgramSearchTest {
           next.lease().work().architectures().stream()
               .map(architecture -> new Report(Double.NaN, List.of(), "it failed"))
               .toList();
-      core.onDone(next.lease().id(), id(0), Outcome.Evaluated.byProgram(failures), now);
+      core.onDone(next.lease().id(), id(0), Outcome.Evaluated.of(failures), now);
       act();
       request(0);
     }
@@ -254,7 +254,7 @@ class ProgramSearchTest {
       baseline = baseline.next(rank);
       assertThat(strategy.learned.get(step).results().advantages())
           .containsExactly(baseline.advantage(rank));
-      kinds.add(history.get(step).succeeded());
+      kinds.add(Objectives.REWARD.succeeded(history.get(step)));
     }
     assertThat(kinds).containsExactlyInAnyOrder(true, false);
     assertThat(epochs)
@@ -291,7 +291,7 @@ class ProgramSearchTest {
     core.onDone(
         stopped.lease().id(),
         id(0),
-        Outcome.Evaluated.byProgram(List.of(Report.of(0.9, List.of()).asLast())),
+        Outcome.Evaluated.of(List.of(Report.of(0.9, List.of()).asLast())),
         now);
 
     assertThat(Metric.BEST_REWARD.of(core.status().standing()).doubleValue()).isNaN();

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.Test;
@@ -20,21 +22,21 @@ class RetrainingTest {
       candidates.add(candidate(i, 50 - i)); // the last candidate is the best
     }
 
-    assertThat(Retraining.choose(candidates, 3))
-        .extracting(Trial::perplexity)
+    assertThat(choose(candidates, 3))
+        .extracting(Objectives.PERPLEXITY::of)
         .containsExactly(42.0, 46.0, 50.0);
   }
 
   @Test
   void the_best_is_chosen_if_only_one_is_wanted() {
-    assertThat(Retraining.choose(List.of(candidate(0, 50), candidate(1, 40)), 1))
-        .extracting(Trial::perplexity)
+    assertThat(choose(List.of(candidate(0, 50), candidate(1, 40)), 1))
+        .extracting(Objectives.PERPLEXITY::of)
         .containsExactly(40.0);
   }
 
   @Test
   void duplicates_are_left_out() {
-    assertThat(Retraining.choose(List.of(candidate(0, 50), candidate(0, 50)), 2)).hasSize(1);
+    assertThat(choose(List.of(candidate(0, 50), candidate(0, 50)), 2)).hasSize(1);
   }
 
   @Test
@@ -42,14 +44,12 @@ class RetrainingTest {
     List<Trial> candidates =
         List.of(candidate(0, Double.NaN), candidate(1, Double.POSITIVE_INFINITY), candidate(2, 40));
 
-    assertThat(Retraining.choose(candidates, 3))
-        .extracting(Trial::perplexity)
-        .containsExactly(40.0);
+    assertThat(choose(candidates, 3)).extracting(Objectives.PERPLEXITY::of).containsExactly(40.0);
   }
 
   @Test
   void no_cell_is_chosen_if_none_is_wanted() {
-    assertThat(Retraining.choose(List.of(candidate(0, 50)), 0)).isEmpty();
+    assertThat(choose(List.of(candidate(0, 50)), 0)).isEmpty();
   }
 
   @Test
@@ -76,13 +76,16 @@ class RetrainingTest {
     assertThat(search.play().state.phase()).isEqualTo(Phase.DONE);
   }
 
+  private static List<Trial> choose(List<Trial> candidates, int count) {
+    return Retraining.choose(Objectives.PERPLEXITY.rank(candidates), count);
+  }
+
   /** One of the 16 cells with two nodes. */
   private static Trial candidate(int i, double perplexity) {
     return new Trial(
         new Trial.Position(Phase.DERIVATION, 1, i),
         Architecture.of(i / 4, 0, i % 4),
-        perplexity,
-        0,
+        Objective.PERPLEXITY.report(perplexity, 0),
         new Trial.Origin(1, "w", 0, 0));
   }
 }

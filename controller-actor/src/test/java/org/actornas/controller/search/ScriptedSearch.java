@@ -10,10 +10,12 @@ import java.util.stream.LongStream;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 
@@ -106,7 +108,14 @@ public final class ScriptedSearch {
   }
 
   static Outcome.Evaluated evaluated(double... perplexities) {
-    return new Outcome.Evaluated(DoubleStream.of(perplexities).boxed().toList(), 100, 7);
+    return new Outcome.Evaluated(
+        DoubleStream.of(perplexities).mapToObj(each -> report(each, 80)).toList(), 100, 7);
+  }
+
+  /** The report of the recurrent engine, whose scale of rewards is 0 for final candidates. */
+  static Report report(double perplexity, float scale) {
+    return Objective.PERPLEXITY.report(
+        perplexity, Double.isNaN(perplexity) ? 0 : scale / perplexity);
   }
 
   /** Returns the numbers from 0 to {@code end - 1}. */
@@ -137,6 +146,16 @@ public final class ScriptedSearch {
       step();
     }
     return this;
+  }
+
+  /** Returns a snapshot from the middle of a phase, when some of its results have arrived. */
+  public static SearchSnapshot midway(Phase phase) {
+    SearchSettings settings = settings(2, new Asynchrony(Schedule.ALTERNATING, 2, 2, 2), 3);
+    ScriptedSearch search = new ScriptedSearch(state(settings, true), 1).playTo(phase);
+    for (int before = search.history.size(); search.history.size() == before; ) {
+      search.step();
+    }
+    return search.snapshot();
   }
 
   public SearchSnapshot snapshot() {
@@ -259,9 +278,12 @@ public final class ScriptedSearch {
               0,
               new StreamCursor(from.id(), from.position() + 10 * minibatches, new float[] {1}));
     } else {
+      float scale = work instanceof Work.Evaluate ? 80 : 0;
       outcome =
           new Outcome.Evaluated(
-              work.architectures().stream().map(ScriptedSearch::perplexity).toList(), 100, 7);
+              work.architectures().stream().map(cell -> report(perplexity(cell), scale)).toList(),
+              100,
+              7);
     }
     return SearchEvent.ofResult(task, "w", outcome);
   }

@@ -6,16 +6,23 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SearchHealthTest {
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
   private final Logger logger = new LoggerContext().getLogger("search");
-  private final SearchHealth health = new SearchHealth(new SearchLog(() -> logger), 2000);
+  private final SearchHealth health =
+      new SearchHealth(new SearchLog(() -> logger), OptionalDouble.of(2000));
 
   @BeforeEach
   void listen() {
@@ -42,6 +49,31 @@ class SearchHealthTest {
     health.epochEnded(epoch(4, 3, 300, Double.POSITIVE_INFINITY, 280, Double.NaN));
 
     assertThat(lines()).containsExactly("cells-diverged {epoch=4, infinite=2, evaluations=4}");
+  }
+
+  @Test
+  void an_objective_to_maximize_is_judged_and_logged_by_its_own_name() {
+    Objectives accuracy =
+        new Objectives(new Objective("accuracy", Objective.Goal.MAX, 3), Objectives.Span.STAGE);
+    SearchLog log = new SearchLog(() -> logger);
+    SearchHealth ofAccuracy = new SearchHealth(log, OptionalDouble.of(0.5));
+    EpochSummary good = epoch(accuracy, 1, 3, 0.25, 0.75, Double.POSITIVE_INFINITY);
+
+    log.epochFinished(good, Duration.ZERO);
+    ofAccuracy.epochEnded(good);
+    ofAccuracy.epochEnded(epoch(accuracy, 2, 3, 0.25, 0.5));
+
+    assertThat(lines())
+        .satisfiesExactly(
+            line ->
+                assertThat(line)
+                    .startsWith(
+                        "epoch-finished {epoch=1, accuracy=0.5, best_accuracy=0.75, reward="),
+            line ->
+                assertThat(line).isEqualTo("cells-diverged {epoch=1, infinite=1, evaluations=3}"),
+            line ->
+                assertThat(line)
+                    .startsWith("search-diverged {epoch=2, best_accuracy=0.5, guessing=0.5,"));
   }
 
   @Test
@@ -75,9 +107,20 @@ class SearchHealthTest {
   }
 
   private static EpochSummary epoch(int number, double entropy, double... perplexities) {
+    return epoch(Objectives.PERPLEXITY, number, entropy, perplexities);
+  }
+
+  private static EpochSummary epoch(
+      Objectives objectives, int number, double entropy, double... values) {
     EpochStatistics statistics = EpochStatistics.NONE;
-    for (double perplexity : perplexities) {
-      statistics = statistics.evaluated(perplexity, 0, entropy);
+    for (double value : values) {
+      Trial trial =
+          new Trial(
+              new Trial.Position(Phase.CONTROLLER, number, 0),
+              Architecture.of(0),
+              objectives.main().report(value, 0),
+              new Trial.Origin(entropy, "w", 0, 0));
+      statistics = statistics.evaluated(trial, objectives);
     }
     return new EpochSummary(
         number,
@@ -85,7 +128,7 @@ class SearchHealthTest {
         TrainingTally.NONE,
         statistics,
         new EpochSummary.Policy(0, 0, 0),
-        Objectives.PERPLEXITY,
+        objectives,
         Optional.empty());
   }
 }

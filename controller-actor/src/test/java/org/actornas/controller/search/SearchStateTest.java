@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -124,9 +125,10 @@ class SearchStateTest {
       assertThat(Metric.EVALUATIONS.of(epoch)).isEqualTo(STEPS * CELLS);
       assertThat(Metric.MEAN_VALUE.of(epoch).doubleValue())
           .isCloseTo(
-              lines.stream().mapToDouble(Trial::perplexity).average().orElseThrow(), within(1e-9));
-      assertThat(epoch.bestPerplexity())
-          .isEqualTo(lines.stream().mapToDouble(Trial::perplexity).min().orElseThrow());
+              lines.stream().mapToDouble(Objectives.PERPLEXITY::of).average().orElseThrow(),
+              within(1e-9));
+      assertThat(epoch.bestValue())
+          .isEqualTo(lines.stream().mapToDouble(Objectives.PERPLEXITY::of).min().orElseThrow());
       assertThat(epoch.policy().version()).isEqualTo((long) STEPS * epoch.epoch());
     }
   }
@@ -154,7 +156,10 @@ class SearchStateTest {
         .containsExactlyInAnyOrderElementsOf(range(CANDIDATES));
     assertThat(search.history).endsWith(scored.toArray(new Trial[0]));
     assertThat(search.state.best())
-        .contains(scored.stream().min(Comparator.comparingDouble(Trial::perplexity)).orElseThrow());
+        .contains(
+            scored.stream()
+                .min(Comparator.comparingDouble(Objectives.PERPLEXITY::of))
+                .orElseThrow());
   }
 
   @Test
@@ -170,7 +175,7 @@ class SearchStateTest {
 
     assertThat(races).extracting(task -> task.architectures().size()).containsExactly(3, 3, 1);
     assertThat(second.history())
-        .extracting(Trial::step, Trial::perplexity)
+        .extracting(Trial::step, Objectives.PERPLEXITY::of)
         .containsExactly(tuple(3L, 50.0), tuple(4L, 40.0), tuple(5L, 60.0));
     assertThat(state.best().orElseThrow().architecture())
         .isEqualTo(races.get(1).architectures().get(1));
@@ -200,8 +205,9 @@ class SearchStateTest {
 
     search.playTo(Phase.EPOCH_END);
 
-    assertThat(search.state.best().orElseThrow().perplexity())
-        .isEqualTo(search.history.stream().mapToDouble(Trial::perplexity).min().orElseThrow());
+    assertThat(Objectives.PERPLEXITY.of(search.state.best().orElseThrow()))
+        .isEqualTo(
+            search.history.stream().mapToDouble(Objectives.PERPLEXITY::of).min().orElseThrow());
     Trial best = search.state.best().orElseThrow();
     search.playTo(Phase.SHARED);
     assertThat(search.state.best()).contains(best);
@@ -218,10 +224,10 @@ class SearchStateTest {
 
     search.state.apply(
         new SearchEvent.RewardAccepted(open.get(0).id(), "w", evaluated(Double.NaN, Double.NaN)));
-    assertThat(search.state.best().orElseThrow().perplexity()).isNaN();
+    assertThat(Objectives.PERPLEXITY.of(search.state.best().orElseThrow())).isNaN();
     search.state.apply(new SearchEvent.RewardAccepted(open.get(1).id(), "w", evaluated(90, 80)));
 
-    assertThat(search.state.best().orElseThrow().perplexity()).isEqualTo(80);
+    assertThat(Objectives.PERPLEXITY.of(search.state.best().orElseThrow())).isEqualTo(80);
     assertThat(Metric.BEST_VALUE.of(search.state.standing()).doubleValue()).isEqualTo(80);
   }
 

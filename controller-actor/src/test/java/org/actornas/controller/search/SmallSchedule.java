@@ -36,6 +36,10 @@ public final class SmallSchedule {
           4, cells, 0, new StreamCursor(train.cursor().id(), 10 * cells, new float[] {1}));
     }
     return new Outcome.Evaluated(
-        work.architectures().stream().map(cell -> 100.0 + cell.decision(0)).toList(), 100, 1);
+        work.architectures().stream()
+            .map(cell -> ScriptedSearch.report(100.0 + cell.decision(0), 80))
+            .toList(),
+        100,
+        1);
   }
 }

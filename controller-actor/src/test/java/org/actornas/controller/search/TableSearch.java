@@ -124,8 +124,7 @@ final class TableSearch {
           .map(rewards)
           .forEach(curve -> reports.add(Report.of(curve.get(curve.size() - 1), List.of())));
     }
-    core.onDone(
-        program.lease().id(), "w" + program.worker(), Outcome.Evaluated.byProgram(reports), 0);
+    core.onDone(program.lease().id(), "w" + program.worker(), Outcome.Evaluated.of(reports), 0);
     act();
     request(program.worker());
   }

@@ -110,7 +110,8 @@ public record RecurrentProblem(
             validation.batch(),
             validation.splitStreams(),
             validation.gradients(),
-            retraining);
+            retraining,
+            schedule.controller().rewardScale());
     Supernet supernet =
         new RecurrentSupernet(
             settings.model(),

@@ -14,6 +14,7 @@ import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.deploy.client.ClusterClient;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.protocol.trial.Objectives;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -121,7 +122,7 @@ class ClusterStudyTest {
                         line.epoch(),
                         line.step(),
                         line.architecture(),
-                        line.perplexity()))
+                        Objectives.PERPLEXITY.of(line)))
         .toList();
   }
 }

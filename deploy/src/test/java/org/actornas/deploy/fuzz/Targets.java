@@ -51,6 +51,7 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.serialization.WireSerializer;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -81,8 +82,7 @@ final class Targets {
       new Trial(
           new Trial.Position(Phase.CONTROLLER, 2, 11),
           CELL,
-          50,
-          1.6,
+          Objective.PERPLEXITY.report(50, 1.6),
           new Trial.Origin(3, "w", 9, 4));
 
   private static final Identity SEARCH = new Identity("text", Map.of("nas.a", "1"));
@@ -122,8 +122,7 @@ final class Targets {
 
   /** Returns the target that reads {@code history.jsonl} for a warm start. */
   static Target namedHistory(Path folder) throws IOException {
-    Optional<Report> report = Optional.of(Report.of(1.6, List.of()));
-    Trial named = new Trial(LINE.position(), CELL, Double.NaN, 1.6, LINE.origin(), report);
+    Trial named = LINE.with(Report.of(1.6, List.of()));
     try (RunStorage storage = open(folder)) {
       storage.files().history(List.of(LINE, named));
     }

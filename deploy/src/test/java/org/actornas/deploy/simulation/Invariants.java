@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.actornas.controller.search.SearchState;
 import org.actornas.deploy.simulation.SimulatedCore.Checkpoint;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockValue;
@@ -91,7 +92,7 @@ final class Invariants {
     long version = line.origin().weightsVersion();
     same(
         "perplexity of a cell",
-        line.perplexity(),
+        Objectives.PERPLEXITY.of(line),
         SearchPlan.perplexity(line.architecture(), version));
     if (!plan.isOverlapped() || line.stage() == Phase.DERIVATION) {
       same("version of the weights", version, (long) line.epoch() * plan.trainingTasks());

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.actornas.controller.search.ControllerCore;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Outcome;
@@ -244,7 +245,14 @@ final class SimulatedWorker {
     List<Double> perplexities =
         work.architectures().stream().map(cell -> SearchPlan.perplexity(cell, version)).toList();
     return () ->
-        worker.onEvaluated(compute.task(), new Outcome.Evaluated(perplexities, 100, version));
+        worker.onEvaluated(
+            compute.task(),
+            new Outcome.Evaluated(
+                perplexities.stream()
+                    .map(each -> Objective.PERPLEXITY.report(each, 80 / each))
+                    .toList(),
+                100,
+                version));
   }
 
   /** Simulates training: each minibatch changes a different element, and each outcome is unique. */

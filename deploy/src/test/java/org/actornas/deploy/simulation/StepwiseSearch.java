@@ -37,6 +37,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
@@ -182,7 +183,9 @@ final class StepwiseSearch implements AutoCloseable {
     }
     int input = Math.floorMod(lease.work().hashCode(), 1009);
     if (!(lease.work() instanceof Work.TrainShared train)) {
-      return new Outcome.Evaluated(List.of(100 + input + sum), 10, weights.version());
+      double perplexity = 100 + input + sum;
+      return new Outcome.Evaluated(
+          List.of(Objective.PERPLEXITY.report(perplexity, 80 / perplexity)), 10, weights.version());
     }
     float change = (float) (input / 1009.0 + sum / 7);
     StreamCursor next =

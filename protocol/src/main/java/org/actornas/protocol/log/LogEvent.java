@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -534,7 +535,7 @@ public enum LogEvent implements Labelled {
    * Logs one occurrence.
    *
    * @param values one value for each key, in order. If a value is an empty {@link Optional}, its
-   *     key is left out
+   *     key is left out. A {@link NamedNumber} replaces the key with its name
    */
   public void log(Logger logger, Object... values) {
     log(logger, null, values);
@@ -548,10 +549,11 @@ public enum LogEvent implements Labelled {
     }
     LoggingEventBuilder builder = logger.atLevel(level);
     for (int i = 0; i < values.length; i++) {
-      if (!(values[i] instanceof Optional<?> optional)) {
-        builder = builder.addKeyValue(keys.get(i), values[i]);
-      } else if (optional.isPresent()) {
-        builder = builder.addKeyValue(keys.get(i), optional.get());
+      Object value = values[i] instanceof Optional<?> optional ? optional.orElse(null) : values[i];
+      if (value instanceof NamedNumber number) {
+        builder = builder.addKeyValue(number.name(), number.value());
+      } else if (value != null) {
+        builder = builder.addKeyValue(keys.get(i), value);
       }
     }
     if (cause != null) {

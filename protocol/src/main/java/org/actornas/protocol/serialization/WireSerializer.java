@@ -42,7 +42,7 @@ public final class WireSerializer extends SerializerWithStringManifest
       Map.ofEntries(
           entry("C1", ControllerProtocol.RequestWork.class),
           entry("C2", ControllerProtocol.RenewLease.class),
-          entry("C3", ControllerProtocol.WorkDone.class),
+          entry("C13", ControllerProtocol.WorkDone.class),
           entry("C4", ControllerProtocol.WorkFailed.class),
           entry("C5", ControllerProtocol.GetStatus.class),
           entry("C6", ControllerProtocol.StopSearch.class),

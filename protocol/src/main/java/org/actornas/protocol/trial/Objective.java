@@ -1,5 +1,6 @@
 package org.actornas.protocol.trial;
 
+import java.util.List;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.work.Report;
@@ -28,7 +29,22 @@ public record Objective(String name, Goal goal, int decimals) {
 
   /** The value in a report; NaN if it has none. */
   public double of(Report report) {
-    return name.equals(REWARD.name) ? report.reward() : report.number(name);
+    return measuresReward() ? report.reward() : report.number(name);
+  }
+
+  /** Returns a report with a value of this objective. */
+  public Report report(double value, double reward) {
+    return Report.of(reward, List.of(new Report.NamedNumber(name, value)));
+  }
+
+  /** Whether this is the reward itself, and not one of a report's numbers. */
+  public boolean measuresReward() {
+    return name.equals(REWARD.name);
+  }
+
+  /** The infinite value that is worse than all others. */
+  public double worst() {
+    return cost(Double.POSITIVE_INFINITY);
   }
 
   /** Turns a value into a cost, of which less is better, and a cost back into its value. */

@@ -48,9 +48,14 @@ public record Objectives(Objective main, Span span) {
   /** Orders single trials: complete ones, stopped ones, failed ones, each by their values. */
   public Comparator<Trial> bestFirst() {
     return Comparator.comparingInt((Trial trial) -> -trial.result().progress())
-        .thenComparingDouble(trial -> main.cost(of(trial)))
+        .thenComparingDouble(this::cost)
         .thenComparingDouble(trial -> -trial.reward())
         .thenComparingLong(Trial::step);
+  }
+
+  /** The cost of a trial; infinite if it has no finite value. */
+  public double cost(Trial trial) {
+    return succeeded(trial) ? main.cost(of(trial)) : Double.POSITIVE_INFINITY;
   }
 
   /** Ranks the architectures of trials that can be compared. */

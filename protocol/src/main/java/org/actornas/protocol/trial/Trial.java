@@ -1,32 +1,18 @@
 package org.actornas.protocol.trial;
 
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.work.Report;
 
 /**
  * An evaluated architecture: one line of a run's history.
  *
- * @param perplexity the perplexity with the shared weights, or after training from scratch. It is
- *     NaN if a program has evaluated the architecture
- * @param reward the reward, including the entropy term. It is 0 for a final candidate. For a
- *     program, this is the reported reward, or NaN if the program failed
- * @param report the report of the program that evaluated the architecture; empty if the search uses
- *     shared weights
+ * @param result the reward and the named numbers, and how the evaluation ended. With shared
+ *     weights, the reward of a controller step includes the entropy term
  */
-public record Trial(
-    Position position,
-    Architecture architecture,
-    double perplexity,
-    double reward,
-    Origin origin,
-    Optional<Report> report) {
-
+public record Trial(Position position, Architecture architecture, Report result, Origin origin) {
   /**
    * The point of the search at which an architecture was evaluated.
    *
@@ -49,47 +35,63 @@ public record Trial(
    */
   public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {}
 
-  /**
-   * Orders single evaluations from best to worst. Cells are compared by perplexity, and the reports
-   * of a program by {@link Report#WORST_FIRST}. NaN comes last. To find the best architecture of a
-   * program, use {@link #best}, which also combines repeats.
-   */
+  // Transitional: these go when their callers have moved.
   public static final Comparator<Trial> BEST_FIRST =
-      Comparator.comparingDouble(Trial::perplexity)
-          .thenComparing(
-              line -> line.report().orElseGet(() -> Report.of(line.reward(), List.of())),
-              Report.WORST_FIRST.reversed())
-          .thenComparingLong(Trial::step);
+      (one, other) -> one.objectives().bestFirst().compare(one, other);
 
-  /** An architecture that was evaluated with shared weights. */
   public Trial(
       Position position,
       Architecture architecture,
       double perplexity,
       double reward,
       Origin origin) {
-    this(position, architecture, perplexity, reward, origin, Optional.empty());
+    this(position, architecture, Objective.PERPLEXITY.report(perplexity, reward), origin);
   }
 
-  /**
-   * Returns the top architectures, best first. Failed evaluations are left out. An architecture
-   * that was evaluated several times is returned once: a cell with its best perplexity, and the
-   * architecture of a program with the mean of its reports.
-   *
-   * @param most the maximum number to return
-   */
-  public static List<Trial> best(List<Trial> all, int most) {
-    if (!all.isEmpty() && all.get(0).report().isPresent()) {
-      return Objectives.REWARD.rank(all).best(most).stream().map(Ranking.Entry::trial).toList();
-    }
-    Set<Architecture> seen = new HashSet<>();
-    return all.stream()
-        .filter(Trial::succeeded)
-        .sorted(BEST_FIRST)
-        .filter(line -> seen.add(line.architecture()))
-        .limit(most)
-        .toList();
+  public Trial(
+      Position position,
+      Architecture architecture,
+      double perplexity,
+      double reward,
+      Origin origin,
+      Optional<Report> report) {
+    this(
+        position,
+        architecture,
+        report.orElse(Objective.PERPLEXITY.report(perplexity, reward)),
+        origin);
   }
+
+  public static List<Trial> best(List<Trial> all, int most) {
+    return all.isEmpty()
+        ? all
+        : all.get(0).objectives().rank(all).best(most).stream().map(Ranking.Entry::trial).toList();
+  }
+
+  private Objectives objectives() {
+    return result.numbers().size() == 1 && result.numbersByName().containsKey("perplexity")
+        ? Objectives.PERPLEXITY
+        : Objectives.REWARD;
+  }
+
+  public double perplexity() {
+    return report().isPresent() ? Double.NaN : Objective.PERPLEXITY.of(result);
+  }
+
+  public Optional<Report> report() {
+    return Optional.of(result).filter(any -> objectives().equals(Objectives.REWARD));
+  }
+
+  public String resultText() {
+    return (report().isPresent() ? "reward " : "")
+        + objectives().main().text(objectives().of(this));
+  }
+
+  public boolean succeeded() {
+    return objectives().succeeded(this);
+  }
+
+  // End of the transitional members.
 
   public Phase stage() {
     return position.stage();
@@ -103,16 +105,13 @@ public record Trial(
     return position.step();
   }
 
-  /** The reward and the named numbers of the trial, and how it ended. */
-  public Report result() {
-    return report.orElseGet(
-        () -> Report.of(reward, List.of(new Report.NamedNumber("perplexity", perplexity))));
+  public double reward() {
+    return result.reward();
   }
 
   /** Returns a copy with another result. */
-  public Trial with(Report result) {
-    return new Trial(
-        position, architecture, Double.NaN, result.reward(), origin, Optional.of(result));
+  public Trial with(Report other) {
+    return new Trial(position, architecture, other, origin);
   }
 
   /** A controller step's trial of which only the result is known. */
@@ -120,21 +119,7 @@ public record Trial(
     return new Trial(
         new Position(Phase.CONTROLLER, 1, step),
         architecture,
-        Double.NaN,
-        result.reward(),
-        new Origin(Double.NaN, "", 0, 0),
-        Optional.of(result));
-  }
-
-  /** The result as human-readable text: a perplexity, or a reward such as {@code reward 0.9713}. */
-  public String resultText() {
-    return report.isPresent()
-        ? "reward " + NumberText.fourDigits(reward)
-        : NumberText.perplexity(perplexity);
-  }
-
-  /** Whether the evaluation gave a result. */
-  public boolean succeeded() {
-    return Double.isFinite(report.isPresent() ? reward : perplexity);
+        result,
+        new Origin(Double.NaN, "", 0, 0));
   }
 }

@@ -20,45 +20,33 @@ public sealed interface Outcome {
   /**
    * Result of {@link Work.Evaluate}, {@link Work.Score} and {@link Work.TrainFromScratch}.
    *
-   * @param perplexities the perplexity of each architecture, in request order; empty if a program
-   *     has evaluated the architectures
+   * @param reports the report on each architecture, in request order
    * @param tokens the mean number of tokens evaluated per architecture
    * @param weightsVersion the version of the store when the worker pulled the weights
-   * @param reports the program's report on each architecture, in request order; empty if there was
-   *     no program
    * @param gradients the gradients of the loss with respect to the weights that DARTS gives to the
    *     choices. The gradients of all architectures are concatenated. Empty if the strategy does
    *     not need gradients
    */
-  record Evaluated(
-      List<Double> perplexities,
-      long tokens,
-      long weightsVersion,
-      List<Report> reports,
-      List<Double> gradients)
+  record Evaluated(List<Report> reports, long tokens, long weightsVersion, List<Double> gradients)
       implements Outcome {
-    /** The result of a failed training run. */
-    public static final Evaluated FAILED = new Evaluated(List.of(Double.POSITIVE_INFINITY), 0, 0);
-
     public Evaluated {
-      perplexities = List.copyOf(perplexities);
       reports = List.copyOf(reports);
       gradients = List.copyOf(gradients);
     }
 
-    /** Result of an evaluation with shared weights. */
-    public Evaluated(List<Double> perplexities, long tokens, long weightsVersion) {
-      this(perplexities, tokens, weightsVersion, List.of(), List.of());
+    /** A result without gradients. */
+    public Evaluated(List<Report> reports, long tokens, long weightsVersion) {
+      this(reports, tokens, weightsVersion, List.of());
     }
 
-    /** Result of an evaluation by a program. */
-    public static Evaluated byProgram(List<Report> reports) {
-      return new Evaluated(List.of(), 0, 0, reports, List.of());
+    /** A result that needed no shared weights. */
+    public static Evaluated of(List<Report> reports) {
+      return new Evaluated(reports, 0, 0);
     }
 
     /** The number of evaluated architectures. */
     public int size() {
-      return Math.max(perplexities.size(), reports.size());
+      return reports.size();
     }
 
     /** The gradients of an architecture. */
@@ -67,9 +55,9 @@ public sealed interface Outcome {
       return gradients.subList(index * choices, (index + 1) * choices);
     }
 
-    /** The perplexity of an architecture; NaN if a program has evaluated it. */
-    public double perplexity(int index) {
-      return perplexities.isEmpty() ? Double.NaN : perplexities.get(index);
+    /** One of the named numbers, for each architecture. */
+    public List<Double> numbers(String name) {
+      return reports.stream().map(report -> report.number(name)).toList();
     }
   }
 }

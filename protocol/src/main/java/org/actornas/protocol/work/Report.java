@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result that a user's program reports after evaluating an architecture.
+ * The result of evaluating an architecture, by a user's program or with shared weights.
  *
  * @param reward the reward, or NaN if the program failed. Higher is better
- * @param numbers any other numbers that the program reported
+ * @param numbers any other results, by name
  * @param failure why the program failed, and where its output is; empty if it succeeded
  * @param stopped whether the program was stopped early, because other architectures had better
  *     rewards
@@ -50,7 +50,12 @@ public record Report(
     return new Report(reward, numbers, failure, stopped, rungs);
   }
 
-  /** The report of a program that succeeded. */
+  /** Returns a copy of this report with another reward. */
+  public Report rewarded(double other) {
+    return new Report(other, numbers, failure, stopped, promotions);
+  }
+
+  /** The report of an evaluation that succeeded. */
   public static Report of(double reward, List<NamedNumber> numbers) {
     return new Report(reward, numbers, "");
   }

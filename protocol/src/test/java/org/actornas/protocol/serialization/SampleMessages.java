@@ -19,6 +19,7 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.Lease;
@@ -63,15 +64,20 @@ final class SampleMessages {
         new ControllerProtocol.RenewLease(LEASE, "worker-1", ref(refs, "worker")),
         new ControllerProtocol.WorkDone(LEASE, "worker-1", TRAINED),
         new ControllerProtocol.WorkDone(
-            LEASE, "worker-2", new Outcome.Evaluated(List.of(99.5, 1e9), 640, 12)),
+            LEASE,
+            "worker-2",
+            new Outcome.Evaluated(
+                List.of(
+                    Objective.PERPLEXITY.report(99.5, 0.8), Objective.PERPLEXITY.report(1e9, 0)),
+                640,
+                12)),
         new ControllerProtocol.WorkDone(
             LEASE,
             "worker-2",
-            new Outcome.Evaluated(List.of(99.5), 640, 12, List.of(), List.of(0.5, -0.25))),
-        new ControllerProtocol.WorkDone(
-            LEASE, "worker-2", Outcome.Evaluated.byProgram(List.of(REPORT))),
-        new ControllerProtocol.WorkDone(
-            LEASE, "worker-2", Outcome.Evaluated.byProgram(List.of(FAILED))),
+            new Outcome.Evaluated(
+                List.of(Objective.PERPLEXITY.report(99.5, 0.8)), 640, 12, List.of(0.5, -0.25))),
+        new ControllerProtocol.WorkDone(LEASE, "worker-2", Outcome.Evaluated.of(List.of(REPORT))),
+        new ControllerProtocol.WorkDone(LEASE, "worker-2", Outcome.Evaluated.of(List.of(FAILED))),
         new ControllerProtocol.ReachedRung(LEASE, "worker-2", 1, REPORT, ref(refs, "worker")),
         new ControllerProtocol.WorkFailed(LEASE, "worker-1", "out of memory", false),
         new ControllerProtocol.WorkFailed(LEASE, "worker-1", "out of memory", true),

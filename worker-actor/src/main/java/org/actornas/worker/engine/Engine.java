@@ -1,8 +1,11 @@
 package org.actornas.worker.engine;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -11,7 +14,7 @@ import org.actornas.protocol.work.Work;
 
 /**
  * Executes a worker's tasks on one model. The result depends only on the task, the weights and the
- * corpus. Calls may come from any thread but must not overlap. If a call fails, the model's weights
+ * data. Calls may come from any thread but must not overlap. If a call fails, the model's weights
  * are undefined afterwards.
  */
 public interface Engine extends AutoCloseable {
@@ -42,32 +45,58 @@ public interface Engine extends AutoCloseable {
   void install(List<BlockValue> blocks);
 
   /**
-   * Trains on consecutive minibatches, one per cell. The hidden state carries over from each
-   * minibatch to the next. At the end of the text, training returns to the beginning and resets the
-   * hidden state to zero.
+   * Trains on consecutive minibatches, one per architecture. {@link #advance} builds the result.
    *
    * @param base the blocks that the work uses, with their current values in the model
    */
   Training train(Work.TrainShared work, List<BlockValue> base, Listener listener);
 
   /**
-   * Evaluates cells on one validation minibatch, with a zero initial state.
+   * Computes each block's delta, and then overwrites the trained values with {@code base + delta}.
+   * The two can differ by a rounding error, and the store computes the sum. The model therefore
+   * matches the store exactly after the push, unless another worker changes the blocks.
+   *
+   * @param trained returns the current values of a block, in a new array
+   */
+  default Training advance(
+      Outcome.Trained outcome, List<BlockValue> base, Function<BlockName, float[]> trained) {
+    if (outcome.dropped() == outcome.minibatches()) {
+      return new Training(outcome, List.of(), List.of());
+    }
+    List<BlockDelta> deltas = new ArrayList<>();
+    List<BlockValue> advanced = new ArrayList<>();
+    for (BlockValue block : base) {
+      float[] delta = trained.apply(block.name());
+      for (int i = 0; i < delta.length; i++) {
+        delta[i] -= block.values()[i];
+      }
+      BlockDelta made = new BlockDelta(block.name(), block.version(), delta);
+      deltas.add(made);
+      advanced.add(new BlockValue(block.name(), block.version(), made.addedTo(block.values(), 1f)));
+    }
+    install(advanced);
+    return new Training(outcome, deltas, advanced);
+  }
+
+  /**
+   * Evaluates the architectures of a controller step. The policy learns from their rewards.
    *
    * @param weightsVersion the store's version of the weights, which is copied to the result
    */
   Outcome.Evaluated evaluate(Work.Evaluate work, long weightsVersion, Listener listener);
 
   /**
-   * Finds the best cell on the whole validation split. The perplexity of a cell that cannot win is
-   * estimated from a part of the split.
+   * Evaluates final candidates on the whole validation split. The result of one that cannot win may
+   * be an estimate. By default they are evaluated like the architectures of the first step.
    *
    * @param weightsVersion the store's version of the weights, which is copied to the result
    */
-  Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener);
+  default Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener) {
+    return evaluate(new Work.Evaluate(work.architectures(), 0), weightsVersion, listener);
+  }
 
   /**
-   * Trains a cell from scratch and returns its perplexity on the whole validation split: infinity
-   * if the training diverged.
+   * Trains an architecture from scratch, and evaluates it on the whole validation split.
    *
    * @throws CancellationException if the thread was interrupted
    */
@@ -75,6 +104,11 @@ public interface Engine extends AutoCloseable {
     throw new UnsupportedOperationException("this engine does not train from scratch");
   }
 
+  /** The mean loss of evaluated architectures, for the log; NaN if it is unknown. */
+  default double loss(Outcome.Evaluated outcome) {
+    return Double.NaN;
+  }
+
   @Override
-  void close();
+  default void close() {}
 }

@@ -14,6 +14,7 @@ import org.actornas.worker.scratch.ScratchSettings;
  * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
  *     Some strategies need these gradients
  * @param scratch the settings for training from scratch. The engine does not support a time budget
+ * @param rewardScale the reward of a cell in a controller step is this divided by its perplexity
  */
 public record EngineSettings(
     ModelSettings model,
@@ -21,4 +22,5 @@ public record EngineSettings(
     int evaluationStreams,
     int scoringStreams,
     boolean evaluatesChoices,
-    ScratchSettings scratch) {}
+    ScratchSettings scratch,
+    float rewardScale) {}

@@ -9,9 +9,10 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.SessionSettings;
@@ -29,8 +30,9 @@ import org.actornas.worker.scratch.ScratchTrainer;
 import org.actornas.worker.scratch.TrainingListener;
 
 /**
- * Trains and evaluates cells with TensorFlow, on one shared model. Close the engine to free its
- * native memory.
+ * Trains and evaluates cells with TensorFlow, on one shared model. In training, the hidden state
+ * carries over from each minibatch to the next. At the end of the text, training returns to the
+ * beginning and resets the hidden state to zero. Close the engine to free its native memory.
  */
 public final class WorkerEngine implements Engine {
   /**
@@ -116,32 +118,9 @@ public final class WorkerEngine implements Engine {
     }
     StreamCursor next = new StreamCursor(cursor.id(), position, carry);
     return advance(
-        new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next), base);
-  }
-
-  /**
-   * Computes each block's delta, and then overwrites the trained values with {@code base + delta}.
-   * The two can differ by a rounding error, and the store computes the sum. The model therefore
-   * matches the store exactly after the push, unless another worker changes the blocks.
-   */
-  private Training advance(Outcome.Trained outcome, List<BlockValue> base) {
-    if (outcome.dropped() == outcome.minibatches()) {
-      return new Training(outcome, List.of(), List.of());
-    }
-    List<BlockDelta> deltas = new ArrayList<>();
-    List<BlockValue> advanced = new ArrayList<>();
-    for (BlockValue block : base) {
-      float[] delta = model.read(block.name());
-      for (int i = 0; i < delta.length; i++) {
-        delta[i] -= block.values()[i];
-      }
-      BlockDelta made = new BlockDelta(block.name(), block.version(), delta);
-      float[] moved = made.addedTo(block.values(), 1f);
-      model.write(block.name(), moved);
-      deltas.add(made);
-      advanced.add(new BlockValue(block.name(), block.version(), moved));
-    }
-    return new Training(outcome, deltas, advanced);
+        new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next),
+        base,
+        model::read);
   }
 
   @Override
@@ -166,7 +145,29 @@ public final class WorkerEngine implements Engine {
       progress.addAndGet(minibatch.targets().length);
     }
     return new Outcome.Evaluated(
-        perplexities, minibatch.targets().length, weightsVersion, List.of(), gradients);
+        perplexities.stream().map(this::rewarded).toList(),
+        minibatch.targets().length,
+        weightsVersion,
+        gradients);
+  }
+
+  /** The report on a cell of a controller step. A perplexity of NaN counts as infinite. */
+  private Report rewarded(double perplexity) {
+    return Objective.PERPLEXITY.report(
+        perplexity, Double.isNaN(perplexity) ? 0 : settings.rewardScale() / perplexity);
+  }
+
+  /** The report on a final candidate, from which no policy learns. */
+  private static Report unrewarded(double perplexity) {
+    return Objective.PERPLEXITY.report(perplexity, 0);
+  }
+
+  @Override
+  public double loss(Outcome.Evaluated outcome) {
+    return outcome.reports().stream()
+        .mapToDouble(report -> Math.log(Objective.PERPLEXITY.of(report)))
+        .average()
+        .orElse(Double.NaN);
   }
 
   @Override
@@ -200,7 +201,7 @@ public final class WorkerEngine implements Engine {
     }
     return new Outcome.Evaluated(
         IntStream.range(0, cells.size())
-            .mapToObj(cell -> Math.exp(race.loss(cell) / scoring.targets()))
+            .mapToObj(cell -> unrewarded(Math.exp(race.loss(cell) / scoring.targets())))
             .toList(),
         tokens / cells.size(),
         weightsVersion);
@@ -241,7 +242,9 @@ public final class WorkerEngine implements Engine {
       }
       double perplexity = trainer.progress().best().perplexity();
       return new Outcome.Evaluated(
-          List.of(perplexity > corpus.vocabulary().size() ? Double.POSITIVE_INFINITY : perplexity),
+          List.of(
+              unrewarded(
+                  perplexity > corpus.vocabulary().size() ? Double.POSITIVE_INFINITY : perplexity)),
           trainer.progress().steps().taken() * minibatch,
           0);
     }

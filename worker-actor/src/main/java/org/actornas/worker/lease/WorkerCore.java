@@ -407,7 +407,7 @@ public final class WorkerCore {
       return;
     }
     if (root(failure) instanceof CancellationException && task.isStopped) {
-      done(task, Outcome.Evaluated.byProgram(List.of(task.atRung.orElseThrow().asLast())));
+      done(task, Outcome.Evaluated.of(List.of(task.atRung.orElseThrow().asLast())));
     } else if (root(failure) instanceof CancellationException) {
       giveBack(task.lease, "the computation was interrupted", true);
       end(task);

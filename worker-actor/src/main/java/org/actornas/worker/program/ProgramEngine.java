@@ -59,7 +59,7 @@ public final class ProgramEngine implements Engine {
       }
       reports.add(result.promoted(rungs.passed));
     }
-    return Outcome.Evaluated.byProgram(reports);
+    return Outcome.Evaluated.of(reports);
   }
 
   /** Notifies the engine's listener whenever the program reaches a new {@linkplain Rungs rung}. */
@@ -101,11 +101,6 @@ public final class ProgramEngine implements Engine {
   @Override
   public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
     throw new UnsupportedOperationException("a program does not train shared weights");
-  }
-
-  @Override
-  public Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener) {
-    throw new UnsupportedOperationException("a program has no validation split");
   }
 
   @Override

@@ -20,6 +20,7 @@ import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
@@ -256,9 +257,12 @@ class WorkerEngineTest {
       Outcome.Evaluated again =
           engine.evaluate(new Work.Evaluate(List.of(STAR, CHAIN), 1), 9, () -> {});
 
-      assertThat(again.perplexities().get(1)).isEqualTo(first.perplexities().get(0));
+      assertThat(first.reports().get(0).reward())
+          .isEqualTo(80 / first.numbers("perplexity").get(0));
+      assertThat(again.numbers("perplexity").get(1)).isEqualTo(first.numbers("perplexity").get(0));
       assertThat(again.weightsVersion()).isEqualTo(9);
-      assertThat(again.perplexities().get(0)).isNotEqualTo(first.perplexities().get(0));
+      assertThat(again.numbers("perplexity").get(0))
+          .isNotEqualTo(first.numbers("perplexity").get(0));
     }
   }
 
@@ -272,8 +276,8 @@ class WorkerEngineTest {
       assertThat(evaluate(engine, 1).tokens()).isEqualTo(4 * 3);
       assertThat(evaluate(engine, 2)).isEqualTo(evaluate(engine, 0));
       assertThat(evaluate(engine, 3_000_000_001L)).isEqualTo(evaluate(engine, 1));
-      assertThat(evaluate(engine, 1).perplexities())
-          .isNotEqualTo(evaluate(engine, 0).perplexities());
+      assertThat(evaluate(engine, 1).numbers("perplexity"))
+          .isNotEqualTo(evaluate(engine, 0).numbers("perplexity"));
     }
   }
 
@@ -297,7 +301,7 @@ class WorkerEngineTest {
                 new RecurrentCell(List.of(CHAIN, STAR).get(cell), output),
                 streams.at(0, streams.length()),
                 new float[3 * HIDDEN]);
-        assertThat(score.perplexities().get(cell))
+        assertThat(score.numbers("perplexity").get(cell))
             .isCloseTo(Math.exp(whole.totalLoss() / 30), within(1e-4));
       }
     }
@@ -308,7 +312,8 @@ class WorkerEngineTest {
     try (WorkerEngine engine = engine()) {
       engine.install(withNaN(initial(CHAIN), CellBlocks.SOFTMAX_BIAS));
 
-      assertThat(evaluate(engine, 0).perplexities()).containsExactly(Double.NaN);
+      assertThat(evaluate(engine, 0).reports())
+          .containsExactly(Objective.PERPLEXITY.report(Double.NaN, 0));
     }
   }
 
@@ -350,7 +355,7 @@ class WorkerEngineTest {
       Outcome.Evaluated after = engine.trainFromScratch(work, () -> {});
 
       assertThat(after).isEqualTo(before);
-      assertThat(before.perplexities().get(0)).isBetween(1.0, (double) VOCABULARY);
+      assertThat(before.numbers("perplexity").get(0)).isBetween(1.0, (double) VOCABULARY);
       assertThat(nearlyDone).hasValue(1);
       // the progress count also includes the validation tokens
       assertThat(progress.get()).isGreaterThan(2 * before.tokens());
@@ -363,7 +368,7 @@ class WorkerEngineTest {
       Outcome.Evaluated outcome =
           engine.trainFromScratch(new Work.TrainFromScratch(List.of(CHAIN)), () -> {});
 
-      assertThat(outcome.perplexities()).containsExactly(Double.POSITIVE_INFINITY);
+      assertThat(outcome.numbers("perplexity")).containsExactly(Double.POSITIVE_INFINITY);
     }
   }
 
@@ -398,7 +403,8 @@ class WorkerEngineTest {
             new ScratchSettings.Descent(rate, 1, 0, false, 0),
             new ScratchSettings.Limits(2, 0, Optional.empty()),
             2,
-            11));
+            11),
+        80);
   }
 
   private WorkerEngine engine() {

@@ -26,6 +26,7 @@ import org.actornas.protocol.WorkerProtocol.StopEvaluation;
 import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NodeForm;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
@@ -55,7 +56,8 @@ class WorkerCoreTest {
   private static final Architecture CHAIN = Architecture.of(0, 0, 1, 1, 2);
   private static final Architecture STAR = Architecture.of(3, 0, 0, 0, 1);
   private static final List<BlockName> CHAIN_BLOCKS = SHAPE.touchedBy(List.of(CHAIN));
-  private static final Outcome.Evaluated EVALUATED = new Outcome.Evaluated(List.of(50.0), 100, 9);
+  private static final Outcome.Evaluated EVALUATED =
+      new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(50, 1.6)), 100, 9);
   private static final org.actornas.protocol.work.Report REPORT =
       org.actornas.protocol.work.Report.of(0.5, List.of());
   private static final Outcome.Trained TRAINED =
@@ -244,7 +246,7 @@ class WorkerCoreTest {
 
     assertThat(actions())
         .containsExactly(
-            new Report(evaluation(1).id(), Outcome.Evaluated.byProgram(List.of(REPORT.asLast()))),
+            new Report(evaluation(1).id(), Outcome.Evaluated.of(List.of(REPORT.asLast()))),
             new Request(Optional.empty()));
   }
 
