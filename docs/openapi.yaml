@@ -515,7 +515,7 @@ components:
         problem: {type: string, description: why the run can't be read; empty if it can}
         strategy: {type: string}
         seed: {type: integer}
-        corpus: {type: string, description: the text that shared weights learn from; may be empty}
+        corpus: {type: string, description: the text; empty if the run has none}
         epochs: {type: integer, description: number of finished epochs}
         epochs_planned: {type: integer}
         mean_perplexity:

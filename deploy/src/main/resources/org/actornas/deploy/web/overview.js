@@ -87,13 +87,12 @@ function Best({ run }) {
   }
   const shown = { detail: run, decisions: best.decisions };
   const said = words(run);
-  const { numbers, stopped } = best.result;
+  const others = best.result.numbers.filter(({ name }) => name !== run.objective.name);
   return html`
     <section><h2>Best architecture</h2>
       <p>${said.title} <strong>${valueText(run.objective, best.value)}</strong>
-        ${numbers.filter(({ name }) => name !== run.objective.name).map(({ name, value }) => `, ${name} ${short(value)}`)}${
-        said['in_' + best.stage]}${
-        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${stopped && ', stopped early'}</p>
+        ${others.map(({ name, value }) => `, ${name} ${short(value)}`)}${said['in_' + best.stage]}${
+        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.result.stopped && ', stopped early'}</p>
       <${Picture} ...${shown} />
       <${Text} ...${shown} />
     </section>`;

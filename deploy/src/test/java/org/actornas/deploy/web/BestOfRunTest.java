@@ -91,6 +91,18 @@ class BestOfRunTest {
   }
 
   @Test
+  void an_epoch_that_extends_a_search_ranks_above_its_earlier_candidates() throws Exception {
+    Path run =
+        WrittenRuns.ofCells(
+            folder.resolve("a"), List.of("controller 1 20", "derivation 1 40", "controller 2 44"));
+
+    assertThat(ranked(run)).extracting(CellRow::line).containsExactly(3, 2, 1);
+    assertThat(RunDetails.of(Runs.at(run), Instant.EPOCH).best())
+        .extracting("value")
+        .isEqualTo(44.0);
+  }
+
+  @Test
   void the_list_reads_all_candidates_but_not_the_epochs_before_them() throws IOException {
     List<String> cells = new ArrayList<>(List.of("controller 1 damaged", "controller 1 20"));
     cells.add("derivation 1 40");

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.actornas.checkpoint.Disk;
 import org.actornas.deploy.command.SmallSearch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -83,11 +85,7 @@ class PageInBrowserTest {
     browser.find("select[name=stage] option[value=derivation]").click();
     browser.awaitRows(".architectures tbody th", SmallSearch.CANDIDATES);
     browser.find(".architectures tbody a").sendKeys(Keys.ENTER);
-    browser.awaitRows("dialog img.drawing", 1);
-    await()
-        .atMost(Browser.PATIENCE)
-        .until(
-            () -> !"0".equals(browser.find("dialog img.drawing").getDomProperty("naturalWidth")));
+    awaitDrawing("dialog img.drawing");
     assertThat(browser.find("dialog .architecture-text code").getText()).matches("\\d( \\d){4}");
     browser.find("dialog header button").sendKeys(Keys.ESCAPE);
     browser.awaitRows("dialog", 0);
@@ -177,6 +175,35 @@ class PageInBrowserTest {
       Files.delete(run.resolve("history.jsonl"));
     }
     browser.awaitRows(".runs tbody th", 4);
+  }
+
+  @Test
+  void cells_that_were_trained_from_scratch_are_drawn_and_exported() throws Exception {
+    Path run = WrittenRuns.fromScratch(folder.resolve("scratch"), List.of("0,0,1 -4", "1,0,2 -3"));
+    try {
+      show("#/run/scratch/overview");
+      browser.awaitTexts(".architecture-text code", "1 0 2");
+      awaitDrawing("img.drawing");
+
+      show("#/run/scratch/architectures");
+      browser.awaitTexts(".architectures td:nth-child(2)", "-3.000", "-4.000");
+      browser.awaitTexts(".architectures code", "1 0 2", "0 0 1");
+      browser.find(".architectures tbody a").sendKeys(Keys.ENTER);
+      awaitDrawing("dialog img.drawing");
+      browser.find("dialog summary").click();
+      String file = browser.link("integers (ENAS)").getDomProperty("href");
+      assertThat(URI.create(file).toURL().openStream()).hasContent("1 0 2\n");
+    } finally {
+      browser.show("about:blank");
+      Disk.deleteAll(run);
+    }
+  }
+
+  private static void awaitDrawing(String selector) {
+    browser.awaitRows(selector, 1);
+    await()
+        .atMost(Browser.PATIENCE)
+        .until(() -> !"0".equals(browser.find(selector).getDomProperty("naturalWidth")));
   }
 
   private static void show(String address) {

@@ -29,7 +29,18 @@ final class WrittenRuns {
         run,
         "nas.evaluation { kind = command, command = [\"true\"] }\nnas.search-space.decisions = "
             + decisions,
-        IntStream.range(0, trials.size()).mapToObj(i -> trial(i, trials.get(i))).toList());
+        lines(trials));
+  }
+
+  /**
+   * Writes a run that trained cells of two nodes from scratch. Its trials are those of a program.
+   */
+  static Path fromScratch(Path run, List<String> trials) throws IOException {
+    return write(run, "nas { evaluation.kind = scratch, search-space.nodes = 2 }", lines(trials));
+  }
+
+  private static List<String> lines(List<String> trials) {
+    return IntStream.range(0, trials.size()).mapToObj(i -> trial(i, trials.get(i))).toList();
   }
 
   private static String trial(int step, String trial) {
