@@ -33,9 +33,11 @@ import org.actornas.deploy.folder.ShownPhase;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report.NamedNumber;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tensorflow.TensorFlow;
@@ -93,13 +95,14 @@ public final class FinishedRun {
   }
 
   private void logFinished(Summary summary, Architecture best) {
-    Map<String, Double> value = Map.of(summary.objective().name(), summary.bestValue());
+    NamedNumber value = new NamedNumber(summary.objective().name(), summary.bestValue());
+    boolean isReward = summary.objective().equals(Objective.REWARD);
     LogEvent.SEARCH_FINISHED.log(
         LOG,
-        Optional.ofNullable(value.get("perplexity")),
+        isReward ? Optional.empty() : value,
         best.text(),
         summary.elapsed().toMillis() / 1000.0,
-        Optional.ofNullable(value.get("reward")),
+        isReward ? value : Optional.empty(),
         Optional.of(problem.space().json(best)).filter(json -> presentation.notation().isEmpty()));
   }
 

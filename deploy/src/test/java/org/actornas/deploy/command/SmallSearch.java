@@ -142,7 +142,7 @@ public final class SmallSearch {
       Map<String, String> environment)
       throws IOException {
     List<String> command = new ArrayList<>(prefix);
-    command.addAll(program());
+    command.addAll(program(""));
     command.addAll(arguments);
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -154,7 +154,8 @@ public final class SmallSearch {
   }
 
   /** The beginning of a command line that starts this program in a new process. */
-  private static List<String> program() {
+  /** The command of nas, with text to append to its class path. */
+  public static List<String> program(String morePath) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         // keeps the JVM small, because several processes share the machine
@@ -162,7 +163,7 @@ public final class SmallSearch {
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-cp",
-        System.getProperty("java.class.path"),
+        System.getProperty("java.class.path") + morePath,
         Nas.class.getName());
   }
 
