@@ -7,8 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
@@ -161,17 +160,14 @@ record RunDetails(
     SearchSpace space = record.problem().space();
     Presentation presentation = record.presentation();
     String objective = record.objectives().main().name();
+    Presentation.Yardstick yardstick = record.yardstick().orElse(null);
     return new RunDetails(
         summary,
         Progress.of(record, summary),
         Terms.of(ObjectiveRow.of(record.objectives()), presentation),
         columns(record),
-        record.yardstick().orElse(null),
-        record
-            .yardstick()
-            .filter(any -> objective.equals(CellRow.PERPLEXITY))
-            .map(Presentation.Yardstick::value)
-            .orElse(Double.NaN),
+        yardstick,
+        yardstick != null && objective.equals(CellRow.PERPLEXITY) ? yardstick.value() : Double.NaN,
         space.maxEntropy(),
         record.ranking().best().map(best -> Best.of(best, record)).orElse(null),
         trained(run, presentation),
@@ -204,35 +200,26 @@ record RunDetails(
   private static Map<String, List<Double>> columns(RunSnapshot record) {
     List<EpochsFile.Epoch> epochs = record.rankedEpochs();
     Map<String, List<Double>> columns = new LinkedHashMap<>();
-    columns.put("epoch", column(epochs, epoch -> (double) epoch.epoch()));
+    columns.put("epoch", epochs.stream().map(epoch -> (double) epoch.epoch()).toList());
     for (Metric metric : Metric.values()) {
-      columns.put(metric.column(record.objectives()), column(epochs, epoch -> epoch.value(metric)));
+      String name = metric.column(record.objectives());
+      columns.put(name, epochs.stream().map(epoch -> epoch.value(metric)).toList());
     }
-    columns.put("seconds", column(epochs, EpochsFile.Epoch::seconds));
+    columns.put("seconds", epochs.stream().map(EpochsFile.Epoch::seconds).toList());
     return columns;
-  }
-
-  private static List<Double> column(
-      List<EpochsFile.Epoch> epochs, Function<EpochsFile.Epoch, Double> value) {
-    return epochs.stream().map(value).toList();
   }
 
   private static Map<String, String> facts(RunSnapshot record) {
     Map<String, String> facts = new LinkedHashMap<>(record.presentation().facts(record));
-    record
-        .presentation()
-        .program()
-        .ifPresent(
-            program -> {
-              long failed =
-                  record.history().stream()
-                      .filter(Predicate.not(record.objectives()::succeeded))
-                      .count();
-              facts.put("program", program);
-              facts.put("evaluations", String.format(Locale.ROOT, "%,d", record.history().size()));
-              facts.put("failed evaluations", String.format(Locale.ROOT, "%,d", failed));
-              facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
-            });
+    Optional<String> program = record.presentation().program();
+    if (program.isPresent()) {
+      int all = record.history().size();
+      long failed = all - record.history().stream().filter(record.objectives()::succeeded).count();
+      facts.put("program", program.get());
+      facts.put("evaluations", String.format(Locale.ROOT, "%,d", all));
+      facts.put("failed evaluations", String.format(Locale.ROOT, "%,d", failed));
+      facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
+    }
     facts.put("seed", Long.toString(record.plan().seed()));
     SearchSettings search = record.problem().schedule();
     putUnlessZero(facts, "minibatches per epoch", search.shared().minibatches());

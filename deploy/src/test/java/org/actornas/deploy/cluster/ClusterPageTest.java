@@ -35,6 +35,7 @@ class ClusterPageTest {
           .until(() -> browser.find("td[data-label=busy]").getText().matches("\\d+ %"));
       assertThat(browser.find(".figures div:last-child").getText())
           .matches("checkpoint\\n\\d+s ago");
+      assertThat(browser.find(".figures").getText()).contains("mean ppl", "best ppl");
       browser.press("Pause");
       browser.find("dialog input").sendKeys("another-token", Keys.ENTER);
       browser.awaitTexts("p.problem[role=status]", "the token is not this node's");
