@@ -7,15 +7,18 @@ import org.actornas.protocol.architecture.Architecture;
  * The states and probabilities that a controller's LSTM computed for some architectures. The
  * architectures were either sampled by the LSTM or fed to it. Callers must not change the arrays.
  *
- * @param architectures the n architectures, all with the same number of nodes
+ * @param architectures the n architectures
  * @param finalHidden the hidden state from which the last decision was drawn, with one row per
  *     architecture and one column per hidden unit
  * @param argmaxProbabilities the probability of the most likely choice, with one row per
- *     architecture and one column per decision
+ *     architecture and one column per decision. It is NaN where a decision is inactive
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ControllerTrace(
     List<Architecture> architectures, double[][] finalHidden, double[][] argmaxProbabilities) {
+
+  static final ControllerTrace NONE =
+      new ControllerTrace(List.of(), new double[0][], new double[0][]);
 
   public ControllerTrace {
     architectures = List.copyOf(architectures);

@@ -1,10 +1,15 @@
 package org.actornas.analysis.evidence;
 
-/** One row of epochs.csv. See docs/files.md for the columns. */
+/**
+ * One row of epochs.csv. See docs/files.md for the columns.
+ *
+ * @param training how well the shared weights fit their training data; less is better
+ * @param meanValue the mean of the objective under the shared weights
+ */
 public record EpochPoint(
     int epoch,
-    double trainPerplexity,
-    double meanPerplexity,
+    double training,
+    double meanValue,
     double meanReward,
     double baseline,
     double meanEntropy,

@@ -1,95 +1,178 @@
 package org.actornas.analysis.evidence;
 
+import static java.util.Comparator.comparingDouble;
+
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.CellOutput;
-import org.actornas.protocol.architecture.RecurrentCell;
-import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 
 /**
- * Everything that the analysis reads from a finished run that searched for cells.
+ * Everything that the analysis reads from a finished run.
  *
- * @param output the nodes whose mean is a cell's output
- * @param candidates the distinct cells sampled at the end of the run, in sampling order
- * @param retrained the candidates that were trained from scratch, if any
- * @param best the result of fully training the best cell from scratch; empty if the cell was not
- *     trained
+ * @param trials the trials that decide the result. If the search ended with candidates, these are
+ *     the candidates and their retrainings, in sampling order. Otherwise they are all trials, in
+ *     the order in which the controller accepted them
  */
 public record RunEvidence(
-    SearchEvidence.Run run,
-    CorpusEvidence corpus,
-    CellOutput output,
-    List<Candidate> candidates,
+    Search search,
+    SearchTerms terms,
+    List<Trial> trials,
+    List<EpochPoint> epochs,
+    List<EpochDecisions> decisions,
     Traces traces,
-    List<Retrained> retrained,
-    Optional<TrainedBest> best)
-    implements SearchEvidence {
+    ReportAdditions additions) {
+
+  /**
+   * Which search the run was.
+   *
+   * @param id the name of the run
+   * @param strategy the strategy name, such as {@code enas} (the paper's "unsupervised") or {@code
+   *     enas-memory} (the paper's "supervised")
+   * @param reconstruction the form and weight of the reconstruction loss, such as {@code nll x 1};
+   *     empty if the strategy has no such loss
+   */
+  public record Search(
+      String id,
+      String strategy,
+      Optional<String> reconstruction,
+      long seed,
+      Provenance provenance) {}
+
+  /**
+   * Per-decision statistics of the {@link #trials} of one epoch's controller steps.
+   *
+   * @param entropies the entropy of each decision, in nats
+   * @param shares the relative frequency of each decision's most common choice, 0 to 1
+   */
+  public record EpochDecisions(int epoch, List<Double> entropies, List<Double> shares) {}
 
   /**
    * The hidden states of the policy before and after the search.
    *
    * @param untrained the trace of the initial policy on its own samples
-   * @param trained the trace of the final policy on the candidates. If the strategy has no policy
-   *     network, the trace comes from an untrained network
+   * @param trained the trace of the final policy on the architectures of the last trials. If the
+   *     strategy has no policy network, the trace comes from an untrained network
    */
-  public record Traces(ControllerTrace untrained, ControllerTrace trained) {}
+  public record Traces(ControllerTrace untrained, ControllerTrace trained) {
+    public static final Traces NONE = new Traces(ControllerTrace.NONE, ControllerTrace.NONE);
+  }
 
   /**
-   * Sorts runs by {@link #retrainedPerplexity}, lowest first. Perplexities under the shared weights
-   * of different runs cannot be compared, so they serve only as a tie-breaker.
+   * Sorts runs by their {@link #retrainedValue}. Values under the shared weights of different runs
+   * cannot be compared, so they serve only as a tie-breaker.
    */
   public static final Comparator<RunEvidence> BEST_FIRST =
-      Comparator.comparingDouble(RunEvidence::retrainedPerplexity)
+      comparingDouble((RunEvidence run) -> run.terms.cost(run.retrainedValue()))
           .thenComparingDouble(
-              run ->
-                  run.bestCandidate().map(Candidate::perplexity).orElse(Double.POSITIVE_INFINITY));
+              run -> run.terms.cost(run.bestCandidate().map(run::value).orElse(Double.NaN)));
 
-  public RunEvidence {
-    candidates = List.copyOf(candidates);
-    retrained = List.copyOf(retrained);
+  public String id() {
+    return search.id();
   }
 
-  /** The candidate with the lowest perplexity under the shared weights; empty if none is finite. */
-  public Optional<Candidate> bestCandidate() {
-    return candidates.stream()
-        .filter(candidate -> Double.isFinite(candidate.perplexity()))
-        .min(Comparator.comparingDouble(Candidate::perplexity));
+  public String strategy() {
+    return search.strategy();
   }
 
-  /**
-   * The validation perplexity of the best candidate after the short training from scratch; infinite
-   * if it was not trained or diverged.
-   */
-  public double retrainedPerplexity() {
-    return bestCandidate().stream()
-        .flatMap(
-            best ->
-                retrained.stream().filter(row -> row.architecture().equals(best.architecture())))
-        .mapToDouble(Retrained::perplexity)
-        .filter(Double::isFinite)
-        .findFirst()
-        .orElse(Double.POSITIVE_INFINITY);
+  public long seed() {
+    return search.seed();
   }
 
-  /** The validation perplexity of a model that knows only word frequencies. */
-  public double unigramPerplexity() {
-    return corpus.unigramPerplexity();
+  /** The strategy name, followed by the reconstruction loss if there is one. */
+  public String label() {
+    return strategy() + search.reconstruction().map(form -> " (" + form + ")").orElse("");
   }
 
-  /** The search space of the candidates. There must be at least one candidate. */
-  public SearchSpace space() {
-    return RecurrentCell.space(cell(candidates.get(0).architecture()).nodes());
+  /** Whether a policy network has chosen the architectures. */
+  public boolean hasPolicy() {
+    return strategy().startsWith("enas");
   }
 
-  /** Converts an architecture of this run to a cell. */
-  public RecurrentCell cell(Architecture architecture) {
-    return new RecurrentCell(architecture, output);
+  public boolean isRandom() {
+    return strategy().equals("random");
   }
 
   /** A copy with another id. */
   public RunEvidence named(String name) {
-    return new RunEvidence(run.named(name), corpus, output, candidates, traces, retrained, best);
+    Search named =
+        new Search(name, strategy(), search.reconstruction(), seed(), search.provenance());
+    return new RunEvidence(named, terms, trials, epochs, decisions, traces, additions);
+  }
+
+  /** The problem's own words for a place, or else the general ones. */
+  public String text(ReportAdditions.Passage place, String general) {
+    return additions.texts().getOrDefault(place, general);
+  }
+
+  public double value(Trial trial) {
+    return terms.objectives().of(trial);
+  }
+
+  public double[] values(List<Trial> some) {
+    return some.stream().mapToDouble(this::value).toArray();
+  }
+
+  /** The trials of one stage. */
+  public List<Trial> trials(Phase stage) {
+    return trials.stream().filter(trial -> trial.stage() == stage).toList();
+  }
+
+  /** The final candidates. Copies are left out, because their evaluations are not independent. */
+  public List<Trial> candidates() {
+    Set<Architecture> seen = new HashSet<>();
+    return trials(Phase.DERIVATION).stream().filter(one -> seen.add(one.architecture())).toList();
+  }
+
+  /** The candidates that were trained from scratch on a short budget, equal within a study. */
+  public List<Trial> retrained() {
+    return trials(Phase.RETRAINING);
+  }
+
+  /** The value that a retrained candidate had under the shared weights. */
+  public double sharedValue(Trial retrained) {
+    return first(trials(Phase.DERIVATION), candidate -> candidate.step() == retrained.step());
+  }
+
+  /** Ranks the candidates, or all trials if there are none. */
+  public Ranking ranking() {
+    List<Trial> candidates = candidates();
+    return terms.objectives().rank(candidates.isEmpty() ? trials : candidates);
+  }
+
+  /** The best candidate under the shared weights; empty if none has a finite value. */
+  public Optional<Trial> bestCandidate() {
+    return terms.objectives().rank(candidates()).best().map(Ranking.Entry::trial);
+  }
+
+  /** The value of the best candidate after its retraining; NaN if it was not retrained. */
+  public double retrainedValue() {
+    return bestCandidate()
+        .map(best -> first(retrained(), trial -> trial.architecture().equals(best.architecture())))
+        .orElse(Double.NaN);
+  }
+
+  private double first(List<Trial> some, Predicate<Trial> wanted) {
+    return some.stream().filter(wanted).mapToDouble(this::value).findFirst().orElse(Double.NaN);
+  }
+
+  /**
+   * Returns the value of the best architecture after each trial. The values are NaN until a trial
+   * is complete. A repeat can make them worse.
+   */
+  public double[] bestSoFar() {
+    Ranking ranking = new Ranking(terms.objectives());
+    double[] best = new double[trials.size()];
+    for (int i = 0; i < best.length; i++) {
+      var unused = ranking.add(trials.get(i));
+      best[i] = ranking.bestValue();
+    }
+    return best;
   }
 }

@@ -14,26 +14,26 @@ import java.util.Set;
 /**
  * The runs that use the same strategy and the same reconstruction loss.
  *
- * @param label the {@linkplain SearchEvidence#label label} that the runs share
+ * @param label the {@linkplain RunEvidence#label label} that the runs share
  * @param runs the runs, sorted by seed
  */
-public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs) {
+public record StrategyRuns(String label, List<RunEvidence> runs) {
 
   /**
    * Groups runs by label. Random search comes first. The other labels keep the order of {@code
    * runs}.
    */
-  public static <R extends SearchEvidence> List<StrategyRuns<R>> of(List<R> runs) {
-    Map<String, List<R>> byLabel =
+  public static List<StrategyRuns> of(List<RunEvidence> runs) {
+    Map<String, List<RunEvidence>> byLabel =
         runs.stream()
             .sorted(comparing(run -> !run.isRandom()))
-            .collect(groupingBy(SearchEvidence::label, LinkedHashMap::new, toList()));
+            .collect(groupingBy(RunEvidence::label, LinkedHashMap::new, toList()));
     return byLabel.entrySet().stream()
         .map(
             same ->
-                new StrategyRuns<>(
+                new StrategyRuns(
                     same.getKey(),
-                    same.getValue().stream().sorted(comparingLong(SearchEvidence::seed)).toList()))
+                    same.getValue().stream().sorted(comparingLong(RunEvidence::seed)).toList()))
         .toList();
   }
 
@@ -41,11 +41,15 @@ public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs)
    * Returns the runs that used random search. If several have the same seed, only the first is
    * included.
    */
-  public static <R extends SearchEvidence> List<R> random(List<StrategyRuns<R>> strategies) {
+  public static List<RunEvidence> random(List<StrategyRuns> strategies) {
     return strategies.stream()
         .filter(StrategyRuns::isRandom)
         .flatMap(strategy -> strategy.seeds().stream())
         .toList();
+  }
+
+  public SearchTerms terms() {
+    return runs.get(0).terms();
   }
 
   public boolean hasPolicy() {
@@ -60,7 +64,7 @@ public record StrategyRuns<R extends SearchEvidence>(String label, List<R> runs)
    * The first run of each seed. A second run with the same seed is not independent, so it is
    * excluded from means, spreads and tests.
    */
-  public List<R> seeds() {
+  public List<RunEvidence> seeds() {
     Set<Long> seen = new HashSet<>();
     return runs.stream().filter(run -> seen.add(run.seed())).toList();
   }

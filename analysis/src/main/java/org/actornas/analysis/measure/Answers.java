@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.analysis.measure.BeatsRandom.Subject;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
@@ -30,18 +31,17 @@ public record Answers(String summary, List<OfStrategy> strategies) {
    * The answers for one strategy.
    *
    * @param seeds the number of different seeds
-   * @param betterShared whether the strategy's cells are better than random cells, under shared
-   *     weights
-   * @param betterFromScratch whether the strategy's cells are better than random cells, after
-   *     training from scratch
+   * @param betterShared whether the strategy's architectures are better than random ones, under
+   *     shared weights
+   * @param betterFromScratch whether the strategy's architectures are better than random ones,
+   *     after training from scratch
    * @param remembers whether the controller's decisions depend on its earlier choices
    */
   public record OfStrategy(
       String label, int seeds, Answer betterShared, Answer betterFromScratch, Answer remembers) {}
 
   static Answers of(
-      List<StrategyRuns<RunEvidence>> strategies,
-      Function<RunEvidence, ControllerState> finalState) {
+      List<StrategyRuns> strategies, Function<RunEvidence, ControllerState> finalState) {
     List<RunEvidence> random = StrategyRuns.random(strategies);
     List<OfStrategy> answers =
         strategies.stream()
@@ -55,11 +55,10 @@ public record Answers(String summary, List<OfStrategy> strategies) {
                         better(Subject.FROM_SCRATCH, strategy, random),
                         remembers(strategy, finalState)))
             .toList();
-    return new Answers(summary(answers, random.isEmpty()), answers);
+    return new Answers(summary(strategies.get(0).terms(), answers, random.isEmpty()), answers);
   }
 
-  private static Answer better(
-      Subject subject, StrategyRuns<RunEvidence> strategy, List<RunEvidence> random) {
+  private static Answer better(Subject subject, StrategyRuns strategy, List<RunEvidence> random) {
     BeatsRandom comparison = BeatsRandom.of(subject, strategy, random);
     if (comparison.seeds().isEmpty() || isNearlyUntrained(strategy)) {
       return Answer.UNKNOWN;
@@ -72,7 +71,7 @@ public record Answers(String summary, List<OfStrategy> strategies) {
   }
 
   private static Answer remembers(
-      StrategyRuns<RunEvidence> strategy, Function<RunEvidence, ControllerState> finalState) {
+      StrategyRuns strategy, Function<RunEvidence, ControllerState> finalState) {
     List<Conditioning> found =
         strategy.seeds().stream()
             .map(run -> finalState.apply(run).conditioning())
@@ -88,16 +87,17 @@ public record Answers(String summary, List<OfStrategy> strategies) {
     };
   }
 
-  private static boolean isNearlyUntrained(StrategyRuns<RunEvidence> strategy) {
+  private static boolean isNearlyUntrained(StrategyRuns strategy) {
     return strategy.seeds().stream().anyMatch(Doubts::isNearlyUntrained);
   }
 
-  private static String summary(List<OfStrategy> answers, boolean noRandom) {
+  private static String summary(SearchTerms terms, List<OfStrategy> answers, boolean noRandom) {
     if (answers.isEmpty()) {
-      return "All runs sampled cells at random, so there is no controller to judge.";
+      return terms.say("All runs sampled {nouns} at random, so there is no controller to judge.");
     }
     if (noRandom) {
-      return "Whether the controller finds better cells than random sampling is unknown, because there is no random run to compare with.";
+      return terms.say(
+          "Whether the controller finds better {nouns} than random sampling is unknown, because there is no random run to compare with.");
     }
     String fromScratch = labels(answers, answer -> answer.betterFromScratch() == Answer.YES);
     String doubt =
@@ -105,13 +105,14 @@ public record Answers(String summary, List<OfStrategy> strategies) {
             ? " One seed does not show that another run would give the same result."
             : "";
     if (!fromScratch.isEmpty()) {
-      return "Cells of %s are better than random ones.%s".formatted(fromScratch, doubt);
+      return terms.say("{Nouns} of %s are better than random ones.%s", fromScratch, doubt);
     }
     String shared = labels(answers, answer -> answer.betterShared() == Answer.YES);
     return shared.isEmpty()
-        ? "No controller is shown to find better cells than random sampling."
-        : "Cells of %s are better than random ones under the weights of their own search, but this is not shown after training from scratch.%s"
-            .formatted(shared, doubt);
+        ? terms.say("No controller is shown to find better {nouns} than random sampling.")
+        : terms.say(
+            "{Nouns} of %s are better than random ones under the weights of their own search, but this is not shown after training from scratch.%s",
+            shared, doubt);
   }
 
   private static String labels(List<OfStrategy> answers, Predicate<OfStrategy> condition) {

@@ -2,27 +2,31 @@ package org.actornas.analysis.measure;
 
 import java.util.List;
 import java.util.Optional;
-import org.actornas.analysis.evidence.Candidate;
-import org.actornas.analysis.evidence.Retrained;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.analysis.measure.RankTests.MannWhitney;
 
 /**
  * Tests whether a trained strategy beats random search. Each seed is tested separately.
  *
- * <p>For a single seed, the Mann-Whitney test shows only whether two sets of cells differ. The
- * cells of a run share a controller and its weights, so they are not independent evidence about the
- * strategy. A strategy is therefore called better only if it is better in every seed.
+ * <p>For a single seed, the Mann-Whitney test shows only whether two sets of candidates differ. The
+ * candidates of a run share a controller and its weights, so they are not independent evidence
+ * about the strategy. A strategy is therefore called better only if it is better in every seed.
  *
  * @param label the trained strategy
- * @param seeds the comparison for each seed. A seed is included only if both strategies have a cell
- *     with a finite perplexity
+ * @param seeds the comparison for each seed. A seed is included only if both strategies have a
+ *     candidate with a finite value
  * @param missing the reason why there is nothing to compare, if {@code seeds} is empty
  * @param equalBudget whether the runs of each seed have the same number of epochs
  */
 record BeatsRandom(
-    String label, Subject subject, List<Seed> seeds, String missing, boolean equalBudget) {
+    SearchTerms terms,
+    String label,
+    Subject subject,
+    List<Seed> seeds,
+    String missing,
+    boolean equalBudget) {
   static final double SIGNIFICANT = 0.05;
 
   enum Subject {
@@ -39,11 +43,8 @@ record BeatsRandom(
       return words;
     }
 
-    private double[] perplexities(RunEvidence run) {
-      return (this == SHARED_WEIGHTS
-              ? run.candidates().stream().mapToDouble(Candidate::perplexity)
-              : run.retrained().stream().mapToDouble(Retrained::perplexity))
-          .toArray();
+    private double[] values(RunEvidence run) {
+      return run.values(this == SHARED_WEIGHTS ? run.candidates() : run.retrained());
     }
   }
 
@@ -64,8 +65,8 @@ record BeatsRandom(
       return test.cliffsDelta() > 0 ? Outcome.BETTER : Outcome.WORSE;
     }
 
-    boolean hasLowerMedian() {
-      return trained.medianOfAll() < random.medianOfAll();
+    boolean hasBetterMedian(SearchTerms terms) {
+      return terms.cost(trained.medianOfAll()) < terms.cost(random.medianOfAll());
     }
 
     boolean hasEqualMedians() {
@@ -75,8 +76,7 @@ record BeatsRandom(
 
   private record Pair(RunEvidence trained, RunEvidence random) {}
 
-  static BeatsRandom of(
-      Subject subject, StrategyRuns<RunEvidence> trained, List<RunEvidence> random) {
+  static BeatsRandom of(Subject subject, StrategyRuns trained, List<RunEvidence> random) {
     List<Pair> pairs =
         trained.seeds().stream()
             .flatMap(
@@ -90,31 +90,33 @@ record BeatsRandom(
         pairs.isEmpty()
             ? "no random run has the same seed"
             : subject == Subject.FROM_SCRATCH
-                ? "there is no seed for which both strategies have cells trained from scratch"
-                : "there is no seed for which both strategies have cells with a finite perplexity";
+                ? "there is no seed for which both strategies have {nouns} trained from scratch"
+                : "there is no seed for which both strategies have {nouns} with a finite {objective}";
     return new BeatsRandom(
+        trained.terms(),
         trained.label(),
         subject,
         pairs.stream().flatMap(pair -> compare(subject, pair).stream()).toList(),
-        missing,
+        trained.terms().say(missing),
         pairs.stream()
             .allMatch(pair -> pair.trained.epochs().size() == pair.random.epochs().size()));
   }
 
   private static Optional<Seed> compare(Subject subject, Pair pair) {
-    double[] trained = subject.perplexities(pair.trained);
-    double[] random = subject.perplexities(pair.random);
-    return Distribution.of(trained)
+    SearchTerms terms = pair.trained.terms();
+    double[] trained = subject.values(pair.trained);
+    double[] random = subject.values(pair.random);
+    return Distribution.of(terms, trained)
         .flatMap(
             ours ->
-                Distribution.of(random)
+                Distribution.of(terms, random)
                     .map(
                         theirs ->
                             new Seed(
                                 pair.trained.seed(),
                                 ours,
                                 theirs,
-                                RankTests.mannWhitney(trained, random))));
+                                RankTests.mannWhitney(terms.costs(trained), terms.costs(random)))));
   }
 
   /** Returns the outcome that all seeds share, or {@link Outcome#NOT_SHOWN} if they disagree. */

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.Candidate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
-import org.actornas.protocol.work.Report;
+import org.actornas.protocol.trial.Trial;
 import org.hipparchus.distribution.continuous.TDistribution;
 import org.hipparchus.stat.StatUtils;
 
@@ -27,77 +29,96 @@ import org.hipparchus.stat.StatUtils;
  * @param decision the index of the decision in sampling order
  * @param choice the index of the choice within the decision
  * @param cells the number of distinct architectures with the choice
- * @param effect how much the architectures with this choice differ from the mean score. The
- *     difference is absolute for rewards. It is relative for perplexities, so -0.03 means 3 % lower
+ * @param effect how much the architectures with this choice differ from the mean score. If the
+ *     difference is {@linkplain #areRelative relative}, -0.03 means 3 % lower
  * @param low the lower end of the 95 % confidence interval
  * @param high the upper end of the 95 % confidence interval
  */
 public record ChoiceEffect(
     int decision, int choice, int cells, double effect, double low, double high) {
-  /** The minimum number of cells for a useful confidence interval. */
+  /** The minimum number of architectures for a useful confidence interval. */
   private static final int ENOUGH = 5;
 
   private static final double UPPER_QUANTILE = 0.975;
 
   /**
-   * Computes the effect on the reward for each choice that occurs in enough architectures. The
-   * choice with the strongest evidence comes first. The baseline is the mean reward of all
-   * architectures to which the decision applies. Extremely low rewards are clamped. Otherwise, a
-   * few training runs that diverged would hide all other effects.
+   * Computes the effect on the objective for each choice that occurs in enough architectures. The
+   * choice with the strongest evidence comes first. An architecture is measured against the mean of
+   * the trials that it can be compared with. Failed trials and retrainings are left out.
+   */
+  public static List<ChoiceEffect> of(
+      SearchSpace space, Objectives objectives, List<Trial> history) {
+    boolean relative = areRelative(objectives, history);
+    List<List<Trial>> groups =
+        objectives.groups(history.stream().filter(one -> one.stage() != Phase.RETRAINING).toList());
+    Map<Architecture, Tally> differences = new LinkedHashMap<>();
+    for (List<Trial> group : groups) {
+      Map<Architecture, Double> scores =
+          relative ? logarithms(objectives, group) : clamped(objectives, group);
+      // Each architecture counts once in the mean, as it does in an effect. A controller repeats
+      // good ones, so the typical architecture is worse than the mean of all trials.
+      double mean =
+          groups.size() == 1
+              ? 0
+              : scores.values().stream().collect(averagingDouble(score -> score));
+      scores.forEach((one, score) -> differences.merge(one, Tally.of(score - mean), Tally::plus));
+    }
+    return effects(space, differences, relative ? Math::expm1 : difference -> difference);
+  }
+
+  /**
+   * Whether effects are shares of the mean. Shared weights change the scale of the values during a
+   * search, so shares are used if all values are positive.
+   */
+  public static boolean areRelative(Objectives objectives, List<Trial> history) {
+    return objectives.span() == Objectives.Span.STAGE
+        && history.stream().noneMatch(trial -> objectives.of(trial) <= 0);
+  }
+
+  private static Map<Architecture, Double> logarithms(Objectives objectives, List<Trial> group) {
+    return group.stream()
+        .filter(objectives::succeeded)
+        .collect(
+            groupingBy(
+                Trial::architecture,
+                LinkedHashMap::new,
+                averagingDouble(trial -> Math.log(objectives.of(trial)))));
+  }
+
+  /**
+   * Returns the value of each architecture. Extremely bad values are clamped. Otherwise, a few
+   * training runs that diverged would hide all other effects.
    *
-   * <p>An early reward says nothing about the final one, so an architecture that was stopped counts
+   * <p>An early value says nothing about the final one, so an architecture that was stopped counts
    * as the worst complete one. Leaving it out would flatter the choices that are often stopped.
-   *
-   * @param results the result of each distinct architecture. Failed ones are left out
    */
-  public static List<ChoiceEffect> onRewards(SearchSpace space, List<Ranking.Entry> results) {
+  private static Map<Architecture, Double> clamped(Objectives objectives, List<Trial> group) {
+    List<Ranking.Entry> results = objectives.rank(group).best(group.size());
+    ToDoubleFunction<Ranking.Entry> cost =
+        result -> objectives.main().cost(objectives.of(result.trial()));
     double[] complete =
-        results.stream()
-            .map(Ranking.Entry::report)
-            .filter(Report::isComplete)
-            .mapToDouble(Report::reward)
-            .toArray();
+        results.stream().filter(result -> result.report().isComplete()).mapToDouble(cost).toArray();
     if (complete.length == 0) {
-      return List.of();
+      return Map.of();
     }
-    double lowest = Math.max(StatUtils.min(complete), lowestUsual(complete));
-    Map<Architecture, Double> rewards = new LinkedHashMap<>();
+    double worst = Math.min(StatUtils.max(complete), highestUsual(complete));
+    Map<Architecture, Double> values = new LinkedHashMap<>();
     for (Ranking.Entry result : results) {
-      Report report = result.report();
-      if (!report.hasFailed()) {
-        rewards.put(
-            result.architecture(), report.stopped() ? lowest : Math.max(report.reward(), lowest));
-      }
+      double clamped =
+          result.report().stopped() ? worst : Math.min(cost.applyAsDouble(result), worst);
+      values.put(result.architecture(), objectives.main().cost(clamped));
     }
-    return effects(space, rewards, difference -> difference);
+    return values;
   }
 
   /**
-   * The lower bound for clamping rewards: the lower quartile minus three times the interquartile
-   * range. There is no bound if the quartiles are equal.
+   * The bound for clamping costs: the upper quartile plus three times the interquartile range.
+   * There is no bound if the quartiles are equal.
    */
-  private static double lowestUsual(double[] values) {
-    double lower = StatUtils.percentile(values, 25);
-    double distance = StatUtils.percentile(values, 75) - lower;
-    return distance > 0 ? lower - 3 * distance : Double.NEGATIVE_INFINITY;
-  }
-
-  /**
-   * Computes the effect on the perplexity for each choice that occurs in enough cells. The choice
-   * with the strongest evidence comes first. Cells are compared with the mean of their group.
-   *
-   * @param space the search space of the cells. It must have no conditional decisions
-   * @param groups the cells, grouped by when they were evaluated. Perplexities are compared only
-   *     within a group, because the shared weights improve during a search.
-   */
-  public static List<ChoiceEffect> of(SearchSpace space, List<List<Candidate>> groups) {
-    Map<Architecture, Double> differences =
-        groups.stream()
-            .flatMap(ChoiceEffect::differences)
-            .collect(
-                groupingBy(
-                    Difference::cell, LinkedHashMap::new, averagingDouble(Difference::value)));
-    return effects(space, differences, Math::expm1);
+  private static double highestUsual(double[] costs) {
+    double upper = StatUtils.percentile(costs, 75);
+    double distance = upper - StatUtils.percentile(costs, 25);
+    return distance > 0 ? upper + 3 * distance : Double.POSITIVE_INFINITY;
   }
 
   /**
@@ -107,21 +128,23 @@ public record ChoiceEffect(
   private record Tested(ChoiceEffect effect, float evidence) {}
 
   /**
-   * @param scores the score of each distinct architecture
+   * @param scores the scores of each distinct architecture
    * @param scale a function that converts a difference of scores to an effect
    */
   private static List<ChoiceEffect> effects(
-      SearchSpace space, Map<Architecture, Double> scores, DoubleUnaryOperator scale) {
+      SearchSpace space, Map<Architecture, Tally> scores, DoubleUnaryOperator scale) {
     List<Map<Integer, Tally>> tallies =
         Stream.<Map<Integer, Tally>>generate(TreeMap::new).limit(space.size()).toList();
     // scores near zero keep the sums of squares exact
-    double origin = scores.values().stream().findFirst().orElse(0.0);
+    double origin = scores.values().stream().findFirst().map(Tally::mean).orElse(0.0);
     scores.forEach(
-        (cell, score) -> {
-          boolean[] active = space.active(cell.decisions());
+        (one, score) -> {
+          boolean[] active = space.active(one.decisions());
           for (int step = 0; step < active.length; step++) {
             if (active[step]) {
-              tallies.get(step).merge(cell.decision(step), Tally.of(score - origin), Tally::plus);
+              tallies
+                  .get(step)
+                  .merge(one.decision(step), Tally.of(score.mean() - origin), Tally::plus);
             }
           }
         });
@@ -195,26 +218,5 @@ public record ChoiceEffect(
     double varianceOfMean() {
       return Math.max(0, squares - sum * mean()) / (count - 1) / count;
     }
-  }
-
-  /** A cell's log perplexity minus the mean log perplexity of its group. */
-  private record Difference(Architecture cell, double value) {}
-
-  /**
-   * Each cell counts once in the mean of its group, as it does in an effect. A controller repeats
-   * good cells, so the typical cell is worse than the mean of all evaluations.
-   */
-  private static Stream<Difference> differences(List<Candidate> group) {
-    Map<Architecture, Double> logarithms =
-        group.stream()
-            .filter(cell -> Double.isFinite(cell.perplexity()))
-            .collect(
-                groupingBy(
-                    Candidate::architecture,
-                    LinkedHashMap::new,
-                    averagingDouble(cell -> Math.log(cell.perplexity()))));
-    double mean = logarithms.values().stream().collect(averagingDouble(value -> value));
-    return logarithms.entrySet().stream()
-        .map(cell -> new Difference(cell.getKey(), cell.getValue() - mean));
   }
 }

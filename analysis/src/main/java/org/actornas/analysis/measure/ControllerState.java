@@ -17,8 +17,8 @@ import org.hipparchus.stat.StatUtils;
  * decimal.
  *
  * @param probabilities the controller's confidence in each decision (the paper's Figure 1). Each
- *     value is the probability of the most likely choice, averaged over architectures. The list is
- *     empty if there are no architectures
+ *     value is the probability of the most likely choice, averaged over the architectures in which
+ *     the decision is active. The list is empty if there are no architectures
  * @param index the collapse index, which measures how much the final hidden state varies between
  *     architectures. It is the mean of the neurons' sample standard deviations. It is NaN if there
  *     are fewer than two architectures
@@ -76,10 +76,14 @@ public record ControllerState(
   }
 
   private static ControllerState of(ControllerTrace trace, double nearZeroIndex) {
-    double index = meanDeviation(trace.finalHidden());
-    double dependence = meanDeviation(trace.argmaxProbabilities());
+    List<double[]> active =
+        columns(trace.argmaxProbabilities())
+            .map(column -> Arrays.stream(column).filter(p -> !Double.isNaN(p)).toArray())
+            .toList();
+    double index = meanDeviation(columns(trace.finalHidden()));
+    double dependence = meanDeviation(active.stream());
     return new ControllerState(
-        columns(trace.argmaxProbabilities()).map(StatUtils::mean).toList(),
+        active.stream().map(StatUtils::mean).toList(),
         index,
         effectiveRank(trace.finalHidden()),
         dependence,
@@ -96,12 +100,10 @@ public record ControllerState(
     return index < nearZeroIndex ? Conditioning.NOTHING : Conditioning.STATE_ONLY;
   }
 
-  /** Returns the mean of the columns' standard deviations. */
-  private static double meanDeviation(double[][] rows) {
-    if (rows.length < 2) {
-      return Double.NaN;
-    }
-    return columns(rows)
+  /** Returns the mean standard deviation of the columns that have several values. */
+  private static double meanDeviation(Stream<double[]> columns) {
+    return columns
+        .filter(column -> column.length > 1)
         .mapToDouble(column -> Math.sqrt(StatUtils.variance(column)))
         .average()
         .orElse(Double.NaN);

@@ -2,10 +2,11 @@ package org.actornas.analysis.measure;
 
 import java.util.Arrays;
 import java.util.Optional;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.hipparchus.stat.StatUtils;
 
 /**
- * A summary of the perplexities of several cells.
+ * A summary of the values of several architectures.
  *
  * @param n the number of finite values, at least 1
  * @param notFinite the number of non-finite values; only {@code medianOfAll} includes them
@@ -21,8 +22,13 @@ public record Distribution(
     return notFinite == 0 ? Integer.toString(n) : "%s + %s infinite".formatted(n, notFinite);
   }
 
+  /** The best of the finite values. */
+  public double best(SearchTerms terms) {
+    return terms.cost(min) <= terms.cost(max) ? min : max;
+  }
+
   /** Summarises values; empty if none of them is finite. */
-  static Optional<Distribution> of(double... values) {
+  static Optional<Distribution> of(SearchTerms terms, double... values) {
     double[] finite = Arrays.stream(values).filter(Double::isFinite).toArray();
     if (finite.length == 0) {
       return Optional.empty();
@@ -35,6 +41,6 @@ public record Distribution(
             StatUtils.min(finite),
             RankTests.median(finite),
             StatUtils.max(finite),
-            RankTests.median(values)));
+            terms.objective().cost(RankTests.median(terms.costs(values)))));
   }
 }

@@ -4,15 +4,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.actornas.analysis.evidence.SearchTerms;
+import org.actornas.protocol.trial.Objective;
 import org.hipparchus.stat.StatUtils;
 
 /**
- * The paper's Figure 2: counts of cells by perplexity. All series have the same bins.
+ * The paper's Figure 2: counts of candidates by their values. All series have the same bins.
  *
- * <p>The bins range from the lowest value to the highest value that is not an outlier. A value is
- * an outlier if it exceeds the upper quartile of its series by more than three times the
- * interquartile range. The bins are logarithmic if they span a factor of at least {@value #WIDE}.
+ * <p>The bins range from the lowest value to the highest value that is not an outlier. If low
+ * values are better, a value is an outlier if it exceeds the upper quartile of its series by more
+ * than three times the interquartile range. The bins are logarithmic if they span a factor of at
+ * least {@value #WIDE}.
  *
  * @param edges the edges of the bins, ascending. A bin includes its lower edge
  */
@@ -31,7 +35,7 @@ public record Histogram(List<Double> edges, List<Series> series) {
       String label, List<Integer> counts, int beyond, Optional<Distribution> finite) {}
 
   /** Counts the values of each series; empty if no value is finite. */
-  static Optional<Histogram> of(Map<String, double[]> values) {
+  static Optional<Histogram> of(SearchTerms terms, Map<String, double[]> values) {
     List<double[]> finite =
         values.values().stream()
             .map(series -> Arrays.stream(series).filter(Double::isFinite).toArray())
@@ -41,7 +45,9 @@ public record Histogram(List<Double> edges, List<Series> series) {
       return Optional.empty();
     }
     double low = finite.stream().mapToDouble(StatUtils::min).min().orElseThrow();
-    double usual = finite.stream().mapToDouble(Histogram::highestUsual).max().orElseThrow();
+    ToDoubleFunction<double[]> highest =
+        terms.objective().goal() == Objective.Goal.MIN ? Histogram::highestUsual : StatUtils::max;
+    double usual = finite.stream().mapToDouble(highest).max().orElseThrow();
     boolean logarithmic = low > 0 && usual >= WIDE * low;
     double high = usual > low ? usual : low + 1;
     double[] edges =
@@ -57,7 +63,7 @@ public record Histogram(List<Double> edges, List<Series> series) {
         new Histogram(
             Arrays.stream(edges).boxed().toList(),
             values.entrySet().stream()
-                .map(entry -> count(entry.getKey(), entry.getValue(), edges))
+                .map(entry -> count(terms, entry.getKey(), entry.getValue(), edges))
                 .toList()));
   }
 
@@ -68,7 +74,7 @@ public record Histogram(List<Double> edges, List<Series> series) {
     return Arrays.stream(values).filter(value -> value <= fence).max().orElse(upper);
   }
 
-  private static Series count(String label, double[] values, double[] edges) {
+  private static Series count(SearchTerms terms, String label, double[] values, double[] edges) {
     int[] counts = new int[BINS];
     int beyond = 0;
     for (double value : values) {
@@ -81,6 +87,6 @@ public record Histogram(List<Double> edges, List<Series> series) {
       }
     }
     return new Series(
-        label, Arrays.stream(counts).boxed().toList(), beyond, Distribution.of(values));
+        label, Arrays.stream(counts).boxed().toList(), beyond, Distribution.of(terms, values));
   }
 }

@@ -4,13 +4,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.hipparchus.distribution.continuous.NormalDistribution;
 import org.hipparchus.distribution.discrete.BinomialDistribution;
 import org.hipparchus.stat.correlation.KendallsCorrelation;
 import org.hipparchus.stat.inference.MannWhitneyUTest;
 
 /**
- * Rank-based statistical tests, which are robust to the long tail of perplexities. NaN counts as
+ * Rank-based statistical tests, which are robust to the long tail of bad results. NaN counts as
  * infinite, so it ranks last.
  */
 final class RankTests {
@@ -30,7 +31,7 @@ final class RankTests {
    */
   record MannWhitney(double pValue, double cliffsDelta) {}
 
-  /** Compares two non-empty sets of perplexities. */
+  /** Compares two non-empty sets of costs. */
   static MannWhitney mannWhitney(double[] first, double[] second) {
     double[] ours = numbers(first);
     double[] theirs = numbers(second);
@@ -47,20 +48,20 @@ final class RankTests {
   }
 
   /**
-   * Kendall's tau-b between two lists of perplexities for the same cells. The two-sided p is exact
-   * for up to {@value #EXACT_TAU} cells without ties. Otherwise it uses the normal approximation
-   * with a correction for ties (Kendall 1970).
+   * Kendall's tau-b between two lists of values for the same architectures. The two-sided p is
+   * exact for up to {@value #EXACT_TAU} of them without ties. Otherwise it uses the normal
+   * approximation with a correction for ties (Kendall 1970).
    */
-  static Correlation kendall(double[] x, double[] y) {
+  static Correlation kendall(SearchTerms terms, double[] x, double[] y) {
     int n = x.length;
     if (n < 3) {
       return Correlation.undefined(
-          n, n == 0 ? "no cell was trained from scratch" : "fewer than three cells");
+          n, terms.say(n == 0 ? "no {noun} was trained from scratch" : "fewer than three {nouns}"));
     }
-    double[] first = numbers(x);
-    double[] second = numbers(y);
+    double[] first = terms.costs(x);
+    double[] second = terms.costs(y);
     if (isConstant(first) || isConstant(second)) {
-      return Correlation.undefined(n, "all cells have the same perplexity");
+      return Correlation.undefined(n, terms.say("all {nouns} have the same {objective}"));
     }
     int s = 0; // concordant minus discordant pairs
     for (int i = 0; i < n; i++) {

@@ -4,8 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.analysis.evidence.Candidate;
-import org.actornas.analysis.evidence.Retrained;
+import org.actornas.analysis.evidence.PairMeasure;
 import org.actornas.analysis.evidence.RunEvidence;
 
 /**
@@ -13,13 +12,12 @@ import org.actornas.analysis.evidence.RunEvidence;
  *
  * @param untrained the measures of the initial controller
  * @param trained the measures of the final controller
- * @param sampled the perplexities of the candidates under the shared weights; empty if none is
- *     finite
- * @param retrained the perplexities of the cells trained from scratch; empty if none is finite
- * @param table1 this run's row of the paper's Table 1. It shows how each {@link PairMeasure}
- *     correlates with the distance between two cells' hidden states
- * @param ranking how well the shared weights rank cells. This is the correlation between the cells'
- *     shared-weight perplexities and their from-scratch perplexities
+ * @param sampled the values of the candidates under the shared weights; empty if none is finite
+ * @param retrained the values of the candidates trained from scratch; empty if none is finite
+ * @param table1 this run's row of the paper's Table 1, by column. It shows how each {@link
+ *     PairMeasure} correlates with the distance between two architectures' hidden states
+ * @param ranking how well the shared weights rank architectures. This is the correlation between
+ *     the values under the shared weights and those after training from scratch
  */
 public record RunFindings(
     RunEvidence evidence,
@@ -27,26 +25,25 @@ public record RunFindings(
     ControllerState trained,
     Optional<Distribution> sampled,
     Optional<Distribution> retrained,
-    Map<PairMeasure, Correlation> table1,
+    Map<String, Correlation> table1,
     Correlation ranking) {
 
   static RunFindings of(RunEvidence run, MeasureSettings settings) {
     ControllerState untrained = ControllerState.untrained(run.traces().untrained());
-    double[] scratch = run.retrained().stream().mapToDouble(Retrained::perplexity).toArray();
+    double[] shared = run.retrained().stream().mapToDouble(run::sharedValue).toArray();
+    double[] scratch = run.values(run.retrained());
     return new RunFindings(
         run,
         untrained,
         ControllerState.trained(run.traces().trained(), untrained),
-        Distribution.of(run.candidates().stream().mapToDouble(Candidate::perplexity).toArray()),
-        Distribution.of(scratch),
-        new StateDistances(run.traces().trained(), run.output(), settings)
-            .correlations(run.candidates()),
-        RankTests.kendall(
-            run.retrained().stream().mapToDouble(Retrained::sharedPerplexity).toArray(), scratch));
+        Distribution.of(run.terms(), run.values(run.candidates())),
+        Distribution.of(run.terms(), scratch),
+        new StateDistances(run, settings).correlations(),
+        RankTests.kendall(run.terms(), shared, scratch));
   }
 
   /** The correlation of a measure with the distance between hidden states. */
-  public Correlation table1(PairMeasure measure) {
-    return requireNonNull(table1.get(measure));
+  public Correlation table1(String column) {
+    return requireNonNull(table1.get(column));
   }
 }

@@ -1,19 +1,15 @@
 package org.actornas.analysis.measure;
 
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.actornas.analysis.evidence.Candidate;
-import org.actornas.analysis.evidence.ControllerTrace;
-import org.actornas.analysis.measure.EditDistance.Labels;
+import org.actornas.analysis.evidence.PairMeasure;
+import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.CellOutput;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.hipparchus.util.MathArrays;
 
 /**
@@ -21,44 +17,38 @@ import org.hipparchus.util.MathArrays;
  * distance between their final controller states.
  */
 final class StateDistances {
+  private final RunEvidence run;
   private final MantelTest test;
-  private final List<RecurrentCell> cells;
+  private final List<Architecture> architectures;
   private final List<double[]> states;
   private final PairMatrix distances;
 
-  /**
-   * @param output the nodes whose mean is a cell's output
-   */
-  StateDistances(ControllerTrace trace, CellOutput output, MeasureSettings settings) {
+  StateDistances(RunEvidence run, MeasureSettings settings) {
+    this.run = run;
     test = new MantelTest(settings);
-    cells =
-        trace.architectures().stream()
-            .map(architecture -> new RecurrentCell(architecture, output))
-            .toList();
-    states = Arrays.asList(trace.finalHidden());
+    architectures = run.traces().trained().architectures();
+    states = Arrays.asList(run.traces().trained().finalHidden());
     distances = PairMatrix.of(states, MathArrays::distance);
   }
 
-  /**
-   * Computes a row of Table 1. The performance column leaves out architectures that have no finite
-   * perplexity.
-   */
-  Map<PairMeasure, Correlation> correlations(List<Candidate> candidates) {
-    Optional<String> undefined = undefined();
-    Map<PairMeasure, Correlation> row = new EnumMap<>(PairMeasure.class);
-    for (PairMeasure measure : PairMeasure.values()) {
-      row.put(
-          measure,
-          undefined.isPresent()
-              ? Correlation.undefined(distances.values().length, undefined.get())
-              : correlation(measure, candidates));
+  /** Computes a row of Table 1, by the titles of its columns. */
+  Map<String, Correlation> correlations() {
+    Optional<Correlation> none = undefined().map(this::undefined);
+    Map<String, Correlation> row = new LinkedHashMap<>();
+    for (PairMeasure measure : run.additions().pairMeasures(run.terms().space())) {
+      row.put(measure.title(), none.orElseGet(() -> correlation(measure)));
     }
+    row.put("performance", none.orElseGet(this::performance));
     return row;
   }
 
+  private Correlation undefined(String reason) {
+    return Correlation.undefined(distances.values().length, reason);
+  }
+
   private Optional<String> undefined() {
-    if (cells.size() < 3) {
-      return Optional.of("fewer than three distinct cells");
+    if (architectures.size() < 3) {
+      return Optional.of(run.terms().say("fewer than three distinct {nouns}"));
     }
     if (!Arrays.stream(distances.values()).allMatch(Double::isFinite)) {
       return Optional.of("a hidden state is not finite");
@@ -68,16 +58,12 @@ final class StateDistances {
         : Optional.empty();
   }
 
-  private Correlation correlation(PairMeasure measure, List<Candidate> candidates) {
-    return switch (measure) {
-      case COMMON_ACTIVATIONS -> common(CommonParts::activations);
-      case COMMON_ACTIVATIONS_ON_COMMON_EDGES -> common(CommonParts::activationsOnEdges);
-      case COMMON_CONNECTIONS -> common(CommonParts::connections);
-      case COMMON_EDGES -> common(CommonParts::edges);
-      case EDIT_DISTANCE -> editDistance(Labels.COUNTED);
-      case EDIT_DISTANCE_UNLABELLED -> editDistance(Labels.IGNORED);
-      case PERFORMANCE -> performance(candidates);
-    };
+  private Correlation correlation(PairMeasure measure) {
+    return measure
+        .undefined()
+        .map(this::undefined)
+        .orElseGet(
+            () -> correlate(distances, PairMatrix.parallel(architectures, measure.function())));
   }
 
   private Correlation correlate(PairMatrix ofStates, PairMatrix measure) {
@@ -86,43 +72,24 @@ final class StateDistances {
         : test.correlate(ofStates, measure);
   }
 
-  private Correlation common(ToIntFunction<CommonParts> count) {
-    return correlate(
-        distances, PairMatrix.of(cells, (a, b) -> count.applyAsInt(CommonParts.of(a, b))));
-  }
-
-  private Correlation editDistance(Labels labels) {
-    int nodes = cells.get(0).nodes();
-    if (nodes > EditDistance.MAX_NODES) {
-      return Correlation.undefined(
-          distances.values().length,
-          "edit distances are computed for up to %d nodes, and the cells have %d"
-              .formatted(EditDistance.MAX_NODES, nodes));
-    }
-    return correlate(
-        distances, PairMatrix.parallel(cells, () -> new EditDistance(labels)::between));
-  }
-
-  private Correlation performance(List<Candidate> candidates) {
+  /** Compares the objective's values. Architectures without a final value are left out. */
+  private Correlation performance() {
     Map<Architecture, Double> known = new HashMap<>();
-    candidates.forEach(cell -> known.put(cell.architecture(), cell.perplexity()));
-    double[] perplexities =
-        cells.stream()
-            .mapToDouble(cell -> known.getOrDefault(cell.architecture(), Double.NaN))
-            .toArray();
+    run.ranking().all().stream()
+        .filter(entry -> entry.report().isComplete())
+        .forEach(entry -> known.put(entry.architecture(), run.value(entry.trial())));
+    double[] values =
+        architectures.stream().mapToDouble(one -> known.getOrDefault(one, Double.NaN)).toArray();
     List<Integer> finite =
-        IntStream.range(0, perplexities.length)
-            .filter(i -> Double.isFinite(perplexities[i]))
-            .boxed()
-            .toList();
+        IntStream.range(0, values.length).filter(i -> Double.isFinite(values[i])).boxed().toList();
     if (finite.size() < 3) {
-      return Correlation.undefined(0, "fewer than three architectures have a finite perplexity");
+      return Correlation.undefined(
+          0, run.terms().say("fewer than three architectures have a finite {objective}"));
     }
     PairMatrix ofStates =
         PairMatrix.of(finite, (i, j) -> MathArrays.distance(states.get(i), states.get(j)));
     return ofStates.isConstant()
         ? Correlation.undefined(ofStates.values().length, "all hidden states are equally far apart")
-        : correlate(
-            ofStates, PairMatrix.of(finite, (i, j) -> Math.abs(perplexities[i] - perplexities[j])));
+        : correlate(ofStates, PairMatrix.of(finite, (i, j) -> Math.abs(values[i] - values[j])));
   }
 }

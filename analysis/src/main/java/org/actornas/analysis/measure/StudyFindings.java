@@ -3,35 +3,39 @@ package org.actornas.analysis.measure;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.actornas.analysis.evidence.Candidate;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
+import org.actornas.protocol.trial.Objectives;
 
 /**
- * The measures of all runs of a study.
+ * The measures of all runs of a study. Strategies are compared by their best trials if all trials
+ * of a search can be compared, and otherwise by their final candidates.
  *
  * @param runs the measures of each run, by the id of the run
- * @param figure2 a histogram of the candidates' perplexities under shared weights. The seeds of
- *     each strategy are pooled. Empty if no perplexity is finite
- * @param answers a yes/no summary of the verdict
- * @param verdict the conclusions as sentences, with caveats first and then results
+ * @param figure2 a histogram of the candidates' values under shared weights. The seeds of each
+ *     strategy are pooled. Empty if no value is finite
+ * @param answers the comparison by final candidates, as yes or no
+ * @param bestSoFar the comparison by best trials
+ * @param summary the overall conclusion
+ * @param verdict the conclusions as sentences, in order of importance
  */
 public record StudyFindings(
     Map<String, RunFindings> runs,
     Optional<Histogram> figure2,
-    Answers answers,
+    Optional<Answers> answers,
+    Optional<BestSoFar> bestSoFar,
+    String summary,
     List<String> verdict) {
 
   /**
-   * Computes the findings for the given runs. The result is deterministic.
-   *
-   * <p>Edit distances take almost all of the time: about 25 seconds on two cores for a run with 100
-   * cells of 12 nodes.
+   * Computes the findings for one or more runs of the same problem. The result is deterministic.
    *
    * @throws IllegalArgumentException if two runs have the same id
    */
@@ -43,21 +47,37 @@ public record StudyFindings(
             "Two runs have the id " + run.id() + ". Each run needs its own.");
       }
     }
-    List<StrategyRuns<RunEvidence>> strategies = StrategyRuns.of(runs);
+    SearchTerms terms = runs.get(0).terms();
+    if (terms.objectives().span() == Objectives.Span.SEARCH) {
+      BestSoFar best = BestSoFar.of(runs);
+      return new StudyFindings(
+          findings,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(best),
+          best.summary(),
+          best.verdict());
+    }
+    List<StrategyRuns> strategies = StrategyRuns.of(runs);
     Map<String, double[]> sampled = new LinkedHashMap<>();
-    for (StrategyRuns<RunEvidence> strategy : strategies) {
+    for (StrategyRuns strategy : strategies) {
       sampled.put(
           strategy.label(),
           strategy.seeds().stream()
-              .flatMap(run -> run.candidates().stream())
-              .mapToDouble(Candidate::perplexity)
+              .flatMapToDouble(run -> Arrays.stream(run.values(run.candidates())))
               .toArray());
     }
     Function<RunEvidence, ControllerState> finalState =
         run -> requireNonNull(findings.get(run.id())).trained();
     List<String> verdict = new ArrayList<>(Doubts.of(strategies));
     verdict.addAll(Verdict.of(strategies, finalState));
+    Answers answers = Answers.of(strategies, finalState);
     return new StudyFindings(
-        findings, Histogram.of(sampled), Answers.of(strategies, finalState), verdict);
+        findings,
+        Histogram.of(terms, sampled),
+        Optional.of(answers),
+        Optional.empty(),
+        answers.summary(),
+        verdict);
   }
 }

@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.analysis.measure.BeatsRandom.Outcome;
 import org.actornas.analysis.measure.BeatsRandom.Seed;
 import org.actornas.analysis.measure.BeatsRandom.Subject;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
-import org.actornas.protocol.status.NumberText;
 
 /** States in plain sentences whether the controllers learned anything, with supporting numbers. */
 final class Verdict {
@@ -26,36 +26,36 @@ final class Verdict {
    * @param finalState a function that returns the measures of a run's final controller
    */
   static List<String> of(
-      List<StrategyRuns<RunEvidence>> strategies,
-      Function<RunEvidence, ControllerState> finalState) {
-    List<StrategyRuns<RunEvidence>> trained =
+      List<StrategyRuns> strategies, Function<RunEvidence, ControllerState> finalState) {
+    List<StrategyRuns> trained =
         strategies.stream().filter(strategy -> !strategy.isRandom()).toList();
     List<RunEvidence> random = StrategyRuns.random(strategies);
     List<BeatsRandom> comparisons =
         Stream.of(Subject.values())
             .flatMap(subject -> trained.stream().map(s -> BeatsRandom.of(subject, s, random)))
             .toList();
+    SearchTerms terms = strategies.get(0).terms();
     List<String> sentences = new ArrayList<>();
     comparisons.forEach(comparison -> sentences.add(sentence(comparison)));
     if (comparisons.stream()
         .anyMatch(c -> c.subject() == Subject.SHARED_WEIGHTS && !c.seeds().isEmpty())) {
       sentences.add(
-          "Perplexity under shared weights judges a controller together with the weights that it"
-              + " trained. Only training from scratch judges the cells alone.");
+          terms.say(
+              "{Objective} under shared weights judges a controller together with the weights that it"
+                  + " trained. Only training from scratch judges the {nouns} alone."));
     }
     if (trained.isEmpty()) {
       sentences.add("There is no run of a strategy that learns to compare with random.");
     }
     strategies.forEach(strategy -> sentences.addAll(repeatedSeeds(strategy)));
-    for (StrategyRuns<RunEvidence> strategy :
-        trained.stream().filter(StrategyRuns::hasPolicy).toList()) {
+    for (StrategyRuns strategy : trained.stream().filter(StrategyRuns::hasPolicy).toList()) {
       List<ControllerState> states =
           strategy.seeds().stream()
               .filter(run -> !Doubts.isNearlyUntrained(run))
               .map(finalState)
               .toList();
       if (!states.isEmpty()) {
-        sentences.add(conditioning(strategy.label(), states));
+        sentences.add(conditioning(terms, strategy.label(), states));
       }
     }
     return sentences;
@@ -76,14 +76,15 @@ final class Verdict {
   private static String claim(BeatsRandom comparison) {
     String claim =
         switch (comparison.outcome()) {
-          case BETTER -> "cells of %s have a lower perplexity than random cells %s";
-          case WORSE -> "cells of %s have a higher perplexity than random cells %s";
-          case NOT_SHOWN -> "no difference is shown between cells of %s and random cells %s";
+          case BETTER -> "{nouns} of %s have a {better} {objective} than random {nouns} %s";
+          case WORSE -> "{nouns} of %s have a {worse} {objective} than random {nouns} %s";
+          case NOT_SHOWN -> "no difference is shown between {nouns} of %s and random {nouns} %s";
         };
-    return claim.formatted(comparison.label(), comparison.subject().words());
+    return comparison.terms().say(claim, comparison.label(), comparison.subject().words());
   }
 
   private static String oneSeed(BeatsRandom comparison, Seed seed) {
+    SearchTerms terms = comparison.terms();
     Distribution trained = seed.trained();
     Distribution random = seed.random();
     boolean allEqual =
@@ -91,24 +92,28 @@ final class Verdict {
             && Math.min(trained.min(), random.min()) == Math.max(trained.max(), random.max());
     String result =
         allEqual
-            ? "all cells of %s and all random cells have the perplexity %s %s"
-                .formatted(
-                    comparison.label(), perplexity(trained.min()), comparison.subject().words())
+            ? terms.say(
+                "all {nouns} of %s and all random {nouns} have the {objective} %s %s",
+                comparison.label(),
+                terms.objective().text(trained.min()),
+                comparison.subject().words())
             : "%s (medians %s and %s, sample sizes %s and %s, Mann-Whitney %s, Cliff's delta %s)"
                 .formatted(
                     claim(comparison),
-                    perplexity(trained.medianOfAll()),
-                    perplexity(random.medianOfAll()),
+                    terms.objective().text(trained.medianOfAll()),
+                    terms.objective().text(random.medianOfAll()),
                     trained.count(),
                     random.count(),
                     pValue(seed.test().pValue()),
                     twoDecimals(seed.test().cliffsDelta()));
-    return "Seed %s: %s. One seed does not show that another run would give the same result, because the cells of a run share a controller and its weights."
-        .formatted(seed.seed(), result);
+    return terms.say(
+        "Seed %s: %s. One seed does not show that another run would give the same result, because the {nouns} of a run share a controller and its weights.",
+        seed.seed(), result);
   }
 
   private static String severalSeeds(BeatsRandom comparison) {
     List<Seed> seeds = comparison.seeds();
+    SearchTerms terms = comparison.terms();
     String claim = claim(comparison);
     String agreement =
         comparison.outcome() == Outcome.NOT_SHOWN
@@ -122,44 +127,38 @@ final class Verdict {
     List<Distribution> sides =
         seeds.stream().flatMap(seed -> Stream.of(seed.trained(), seed.random())).toList();
     int notFinite = sides.stream().mapToInt(Distribution::notFinite).sum();
-    return "%s%s (medians, averaged over seeds, %s and %s; largest Mann-Whitney %s; Cliff's delta %s; %s cells per seed and strategy%s). %s"
-        .formatted(
-            claim.substring(0, 1).toUpperCase(Locale.ROOT) + claim.substring(1),
-            agreement,
-            perplexity(mean(seeds, seed -> seed.trained().medianOfAll())),
-            perplexity(mean(seeds, seed -> seed.random().medianOfAll())),
-            pValue(seeds.stream().mapToDouble(seed -> seed.test().pValue()).max().orElseThrow()),
-            range(seeds, seed -> seed.test().cliffsDelta(), Verdict::twoDecimals),
-            range(sides, Distribution::n, n -> Integer.toString((int) n)),
-            notFinite == 0 ? "" : "; %d cells are infinite and rank last".formatted(notFinite),
-            signTest(seeds));
+    return terms.say(
+        "%s%s (medians, averaged over seeds, %s and %s; largest Mann-Whitney %s; Cliff's delta %s; %s {nouns} per seed and strategy%s). %s",
+        claim.substring(0, 1).toUpperCase(Locale.ROOT) + claim.substring(1),
+        agreement,
+        terms.objective().text(mean(seeds, seed -> seed.trained().medianOfAll())),
+        terms.objective().text(mean(seeds, seed -> seed.random().medianOfAll())),
+        pValue(seeds.stream().mapToDouble(seed -> seed.test().pValue()).max().orElseThrow()),
+        range(seeds, seed -> seed.test().cliffsDelta(), Verdict::twoDecimals),
+        range(sides, Distribution::n, n -> Integer.toString((int) n)),
+        notFinite == 0 ? "" : terms.say("; %d {nouns} are infinite and rank last", notFinite),
+        signTest(terms, seeds));
   }
 
-  private static String signTest(List<Seed> seeds) {
+  private static String signTest(SearchTerms terms, List<Seed> seeds) {
     int different = (int) count(seeds, seed -> !seed.hasEqualMedians());
-    int lower = (int) count(seeds, Seed::hasLowerMedian);
+    int better = (int) count(seeds, seed -> seed.hasBetterMedian(terms));
     if (different == 0) {
       return "The medians are equal in all seeds.";
     }
-    return "The median is lower in %d of %d independent seeds (%s"
-        .formatted(lower, different, signTest(different, lower));
+    double smallest = RankTests.signTest(different, different);
+    return terms.say(
+        "The median is {better} in %d of %d independent seeds (sign test %s).%s",
+        better,
+        different,
+        pValue(RankTests.signTest(different, better)),
+        smallest > BeatsRandom.SIGNIFICANT
+            ? " With so few seeds the test gives %s at best, so it cannot show a difference."
+                .formatted(pValue(smallest))
+            : "");
   }
 
-  /**
-   * Formats the result of a sign test. The text closes a parenthesis that the caller has opened.
-   */
-  private static String signTest(int trials, int successes) {
-    double smallest = RankTests.signTest(trials, trials);
-    return "sign test %s).%s"
-        .formatted(
-            pValue(RankTests.signTest(trials, successes)),
-            smallest > BeatsRandom.SIGNIFICANT
-                ? " With so few seeds the test gives %s at best, so it cannot show a difference."
-                    .formatted(pValue(smallest))
-                : "");
-  }
-
-  private static List<String> repeatedSeeds(StrategyRuns<RunEvidence> strategy) {
+  private static List<String> repeatedSeeds(StrategyRuns strategy) {
     return strategy.seeds().stream()
         .flatMap(
             first -> {
@@ -173,7 +172,8 @@ final class Verdict {
         .toList();
   }
 
-  private static String conditioning(String label, List<ControllerState> states) {
+  private static String conditioning(
+      SearchTerms terms, String label, List<ControllerState> states) {
     String result =
         states.size() > 1
             ? "the controller's decisions depend on its earlier choices in %d of %d seeds, only its state does in %d, and neither does in %d"
@@ -189,7 +189,8 @@ final class Verdict {
                   "the controller's state depends on its earlier choices, but its decisions hardly do";
               case EARLIER_CHOICES -> "the controller's decisions depend on its earlier choices";
               case UNKNOWN ->
-                  "there are too few distinct cells or finite numbers to say whether the controller's decisions depend on its earlier choices";
+                  terms.say(
+                      "there are too few distinct {nouns} or finite numbers to say whether the controller's decisions depend on its earlier choices");
             };
     return "%s: %s (collapse index %s, dependence %s)."
         .formatted(
@@ -225,10 +226,6 @@ final class Verdict {
     }
     boolean tooSmall = value != 0 && Math.abs(value) < 5e-5;
     return String.format(Locale.ROOT, tooSmall ? "%.1e" : "%.4f", value);
-  }
-
-  private static String perplexity(double value) {
-    return NumberText.perplexity(value);
   }
 
   private static String twoDecimals(double value) {

@@ -1,72 +1,75 @@
 package org.actornas.analysis.report;
 
+import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.EpochPoint;
+import org.actornas.analysis.evidence.ReportAdditions.Passage;
+import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.report.Section.Gallery;
 import org.actornas.analysis.report.Section.Part;
-import org.actornas.analysis.report.Study.Group;
 import org.actornas.analysis.report.figure.Axis;
 import org.actornas.analysis.report.figure.Figure;
 import org.actornas.analysis.report.figure.Look;
 import org.actornas.analysis.report.figure.Series;
 import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
-import org.actornas.protocol.architecture.RecurrentCell;
 
 /** Plots the per-epoch metrics from epochs.csv, with a line for each strategy. */
 final class EpochSections {
   private EpochSections() {}
 
   static Section learning(Study study) {
+    RunEvidence run = study.first();
+    String training = run.text(Passage.TRAINING, "loss");
     Stream<Figure> shared =
         figure(
             "learning-shared-weights",
             "Shared weights",
-            "Training perplexity of the shared weights per epoch, a line for each strategy.",
-            Axis.logarithmic("training perplexity"),
-            lines(study.strategies(), EpochPoint::trainPerplexity));
-    Stream<Figure> cells =
+            "Training %s of the shared weights per epoch, a line for each strategy."
+                .formatted(training),
+            Axis.logarithmic("training " + training),
+            lines(study.strategies(), EpochPoint::training));
+    Stream<Figure> drawn =
         figure(
-            "learning-cells",
-            "Cells that the controller draws",
-            "Mean validation perplexity of the cells drawn in each epoch, a line for each strategy.",
-            Axis.logarithmic("validation perplexity, mean of cells"),
-            Stream.concat(
-                lines(study.strategies(), EpochPoint::meanPerplexity), wordFrequencies(study)));
+            study.say("learning-{nouns}"),
+            study.say("{Nouns} that the controller draws"),
+            study.say(
+                "Mean validation {objective} of the {nouns} drawn in each epoch, a line for each strategy."),
+            Axis.logarithmic(study.say("validation {objective}, mean of {nouns}")),
+            Stream.concat(lines(study.strategies(), EpochPoint::meanValue), references(study)));
+    String caption =
+        study.say(
+            "Shared weights: the loss during training, each minibatch with a newly drawn {noun}. {Nouns}: the mean {objective} of those that the controller learned from, each scored on one validation minibatch; {better} is better.");
     Part gallery =
         Gallery.of(
             "",
-            "Perplexity per word; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn cell. Cells: the mean over the cells that the controller was rewarded for, each scored on one validation minibatch. Word frequencies: a model that ignores the context. A search whose cells stay above this line has learned nothing about sentences."
-                + study.bandCaption(),
-            Stream.concat(shared, cells).toList(),
+            run.text(Passage.LEARNING, caption) + study.bandCaption(),
+            Stream.concat(shared, drawn).toList(),
             "No run has a finished epoch. Let a search run for at least one whole epoch.");
     return new Section("learning", "Learning curves", List.of(gallery));
   }
 
-  /** Returns a horizontal reference line at the unigram perplexity. */
-  private static Stream<Series> wordFrequencies(Study study) {
-    double unigram = study.best().evidence().unigramPerplexity();
+  /** Returns a horizontal line at each value that needs no search. */
+  private static Stream<Series> references(Study study) {
     int epochs = study.runs().mapToInt(run -> run.evidence().epochs().size()).max().orElse(0);
-    return epochs == 0 || !Double.isFinite(unigram)
-        ? Stream.of()
-        : Stream.of(
-            new Series(
-                "word frequencies",
-                Look.solid("#222222", Look.Marker.DIAMOND).dashes(),
-                Series.Form.LINE,
-                true,
-                Stream.of(1, epochs).distinct().map(epoch -> Point.at(epoch, unigram)).toList()));
+    return study.first().additions().references().entrySet().stream()
+        .filter(reference -> epochs > 0)
+        .map(
+            reference ->
+                Series.mean(
+                    reference.getKey(),
+                    Look.solid("#222222", Look.Marker.DIAMOND).dashes(),
+                    Stream.of(1, epochs).map(epoch -> Point.at(epoch, reference.getValue()))));
   }
 
   static Section health(Study study) {
-    List<ReportedStrategy> trained = study.controllers().stream().map(Group::strategy).toList();
-    Stream<Figure> entropy = entropy(study.strategies(), "cell");
+    List<ReportedStrategy> trained = study.controllers();
+    Stream<Figure> entropy = entropy(study);
     Stream<Series> baselines =
         study.strategies().stream()
             .map(
@@ -117,42 +120,35 @@ final class EpochSections {
   }
 
   private static String healthCaption(Study study) {
-    return "Entropy: of the policy when it drew the epoch's cells. "
-        + uniformEntropies(study)
-        + "A controller that always draws the same cell has 0. Reward: the policy's reward, including its entropy term. The dashed baseline is the moving average at the end of the epoch. Policy loss L_PG and reconstruction loss L_Sup: means over the updates of the epoch; L_Sup is not weighted.";
+    return study.say(
+        "Entropy: of the policy when it drew the epoch's {nouns}. %s A controller that always draws the same {noun} has 0. Reward: the policy's reward, including its entropy term. The dashed baseline is the moving average at the end of the epoch. Policy loss L_PG and reconstruction loss L_Sup: means over the updates of the epoch; L_Sup is not weighted.",
+        uniformEntropies(study));
   }
 
-  /** Describes the entropy of a uniform policy for each cell size in the study. */
+  /** Describes the entropy of a uniform policy for each search space in the study. */
   private static String uniformEntropies(Study study) {
     return study
         .runs()
         .map(RunFindings::evidence)
-        .filter(run -> !run.candidates().isEmpty())
-        .map(run -> run.cell(run.candidates().get(0).architecture()).nodes())
-        .distinct()
-        .sorted()
+        .sorted(comparingDouble(run -> run.terms().space().maxEntropy()))
         .map(
-            nodes ->
-                String.format(
-                    Locale.ROOT,
-                    "A uniform controller of %d nodes has %.1f nats. ",
-                    nodes,
-                    RecurrentCell.space(nodes).maxEntropy()))
-        .collect(joining());
+            run ->
+                study.say(
+                    "%s has %.1f nats.",
+                    run.text(Passage.UNIFORM, "A uniform controller"),
+                    run.terms().space().maxEntropy()))
+        .distinct()
+        .collect(joining(" "));
   }
 
-  /**
-   * The entropy of the policy over the epochs.
-   *
-   * @param sampled the noun for what the policy samples, such as "cell"
-   */
-  static Stream<Figure> entropy(List<ReportedStrategy> strategies, String sampled) {
+  /** The entropy of the policy over the epochs. */
+  static Stream<Figure> entropy(Study study) {
     return figure(
         "health-entropy",
         "Entropy",
         "Mean entropy of the policy in each epoch, a line for each strategy.",
-        Axis.linear("nats per " + sampled),
-        lines(strategies, EpochPoint::meanEntropy));
+        Axis.linear(study.say("nats per {noun}")),
+        lines(study.strategies(), EpochPoint::meanEntropy));
   }
 
   static Stream<Series> lines(

@@ -5,18 +5,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ControllerTrace;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.measure.ControllerState;
 import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.report.Section.Absent;
 import org.actornas.analysis.report.Section.Gallery;
 import org.actornas.analysis.report.Section.Table;
-import org.actornas.analysis.report.Study.Group;
-import org.actornas.analysis.report.figure.Axis;
 import org.actornas.analysis.report.figure.Figure;
 import org.actornas.analysis.report.figure.HeatMapFigure;
 import org.actornas.analysis.report.figure.Series;
 import org.actornas.analysis.report.figure.Series.Form;
-import org.actornas.analysis.report.figure.XyFigure;
 
 /**
  * Shows whether the controller remembers its choices: the paper's Figures 3 and 4, and the collapse
@@ -27,8 +25,8 @@ final class MemorySection {
 
   static Section of(Study study) {
     String title = "What the controller remembers";
-    List<Group> shown =
-        (study.controllers().isEmpty() ? study.groups() : study.controllers())
+    List<ReportedStrategy> shown =
+        (study.controllers().isEmpty() ? study.strategies() : study.controllers())
             .stream().filter(group -> trace(group).size() > 0).toList();
     if (shown.isEmpty()) {
       return new Section(
@@ -46,28 +44,31 @@ final class MemorySection {
             table(study),
             new Gallery(
                 "Figure 3: the final hidden state",
-                "Each row is a sampled cell and each column a neuron of the controller's LSTM. The state has read all decisions but the last one. All maps have the same colour scale. If each column has one colour, the state does not depend on the choices. If the controller remembers its choices, the rows differ."
+                study.say(
+                        "Each row is a sampled {noun} and each column a neuron of the controller's LSTM. The state has read all decisions but the last one. All maps have the same colour scale. If each column has one colour, the state does not depend on the choices. If the controller remembers its choices, the rows differ.")
                     + seed
                     + " The paper's Figure 3.",
                 figure3(shown)),
             new Gallery(
                 "Figure 4: do choices depend on earlier ones?",
-                "Probability of the most likely choice for each node, with a thin line for each sampled cell. If the lines coincide, choices do not depend on earlier ones. If they fan out, choices do. The dashed line is a controller whose choices are equally likely."
+                study.say(
+                        "Probability of the most likely choice for each %s, with a thin line for each sampled {noun}. If the lines coincide, choices do not depend on earlier ones. If they fan out, choices do. The dashed line is a controller whose choices are equally likely.",
+                        DecisionChart.unit(study.first()))
                     + seed
                     + " The paper's Figure 4.",
                 shown.stream()
                     .flatMap(
                         group ->
-                            DecisionKind.of(group.first().trained().probabilities().size())
-                                .map(kind -> figure4(group, kind)))
+                            DecisionChart.of(group.first().evidence())
+                                .map(chart -> figure4(group, chart)))
                     .toList())));
   }
 
-  private static ControllerTrace trace(Group group) {
+  private static ControllerTrace trace(ReportedStrategy group) {
     return group.first().evidence().traces().trained();
   }
 
-  private static List<Figure> figure3(List<Group> shown) {
+  private static List<Figure> figure3(List<ReportedStrategy> shown) {
     double largest =
         shown.stream()
             .flatMap(group -> Arrays.stream(trace(group).finalHidden()))
@@ -80,17 +81,16 @@ final class MemorySection {
     return shown.stream().map(group -> figure3(group, limit)).toList();
   }
 
-  private static Figure figure3(Group group, double limit) {
+  private static Figure figure3(ReportedStrategy group, double limit) {
+    SearchTerms terms = group.first().evidence().terms();
     return new HeatMapFigure(
         "figure3-" + group.key(),
         "Figure 3: " + group.label(),
-        "Heat map of the final hidden states of %s cells, %s: index %s."
-            .formatted(
-                trace(group).size(),
-                group.label(),
-                PageNumbers.small(group.first().trained().index())),
+        terms.say(
+            "Heat map of the final hidden states of %s {nouns}, %s: index %s.",
+            trace(group).size(), group.label(), PageNumbers.small(group.first().trained().index())),
         "neuron",
-        "cell",
+        terms.noun(),
         trace(group).finalHidden(),
         limit);
   }
@@ -104,38 +104,38 @@ final class MemorySection {
     return Math.ceil(largest / step - 1e-9) * step;
   }
 
-  private static Figure figure4(Group group, DecisionKind kind) {
+  private static Figure figure4(ReportedStrategy group, DecisionChart chart) {
+    SearchTerms terms = group.first().evidence().terms();
     double[][] probabilities = trace(group).argmaxProbabilities();
-    int decisions = probabilities[0].length;
     Stream<Series> lines =
         IntStream.range(0, probabilities.length)
             .mapToObj(
-                cell ->
+                i ->
                     new Series(
-                        "cell " + (cell + 1),
+                        terms.noun() + " " + (i + 1),
                         group.look().oneOfMany(),
                         Form.LINE,
                         false,
-                        kind.points(decisions, step -> probabilities[cell][step])));
-    return new XyFigure(
-        "figure4-%s-%s".formatted(group.key(), kind.label()),
-        "Figure 4: %s, %s".formatted(group.label(), kind.label()),
-        "Probability of the most likely choice for each node, a line for each of %s cells, %s: dependence %s."
-            .formatted(
-                probabilities.length,
-                group.label(),
-                PageNumbers.small(group.first().trained().dependence())),
-        kind.axis(decisions),
-        Axis.linear("probability").covering(0, 1),
-        Stream.concat(lines, Stream.of(kind.uniform(decisions, false))).toList());
+                        chart.points(probabilities[i].length, step -> probabilities[i][step])));
+    return chart.figure(
+        "figure4-" + group.key(),
+        "Figure 4: %s, ".formatted(group.label()),
+        terms.say(
+            "Probability of the most likely choice for each %s, a line for each of %s {nouns}, %s: dependence %s.",
+            chart.kind().unit(),
+            probabilities.length,
+            group.label(),
+            PageNumbers.small(group.first().trained().dependence())),
+        Stream.concat(lines, Stream.of(chart.uniform(false))));
   }
 
   private static Table table(Study study) {
     return new Table(
         "collapse",
-        "Before training → at the end. Collapse index: the standard deviation of the final hidden state over cells, mean over neurons. If it is 0, all states are the same. Effective rank: the number of directions in which the states differ, however little, from 1 to the number of neurons. Dependence: the standard deviation over cells of the probability of the most likely choice, mean over decisions. If it is 0, no choice depends on earlier ones.",
+        study.say(
+            "Before training → at the end. Collapse index: the standard deviation of the final hidden state over {nouns}, mean over neurons. If it is 0, all states are the same. Effective rank: the number of directions in which the states differ, however little, from 1 to the number of neurons. Dependence: the standard deviation over {nouns} of the probability of the most likely choice, mean over decisions. If it is 0, no choice depends on earlier ones."),
         List.of("Controller", "Seed", "Collapse index", "Effective rank", "Dependence"),
-        study.runs().map(MemorySection::row).toList());
+        study.traced().map(MemorySection::row).toList());
   }
 
   private static List<String> row(RunFindings run) {

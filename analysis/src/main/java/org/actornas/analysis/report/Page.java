@@ -3,7 +3,8 @@ package org.actornas.analysis.report;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,8 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.actornas.analysis.evidence.SearchEvidence;
+import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.report.Section.Absent;
 import org.actornas.analysis.report.Section.Gallery;
 import org.actornas.analysis.report.Section.Markup;
@@ -30,7 +32,10 @@ import org.actornas.analysis.report.figure.Figure;
  * blocks network access and allows only the two embedded scripts, identified by their hashes.
  */
 final class Page {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** Sorts the keys, because reflection lists the methods of a figure in no fixed order. */
+  private static final JsonMapper JSON =
+      JsonMapper.builder().enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY).build();
+
   private static final String WEBJAR = "/META-INF/maven/org.webjars.npm/echarts/pom.properties";
   private static final String ECHARTS =
       "/META-INF/resources/webjars/echarts/%s/dist/echarts.min.js";
@@ -47,13 +52,11 @@ final class Page {
    * @param pictures the PNG file of each figure, by the name of the figure
    * @throws IOException if a resource is not on the class path
    */
-  static String of(
-      List<ReportedStrategy> strategies, List<Section> sections, Map<String, byte[]> pictures)
+  static String of(Study study, List<Section> sections, Map<String, byte[]> pictures)
       throws IOException {
     String charts = echarts();
     String script = resource("report.js");
-    List<SearchEvidence> runs =
-        strategies.stream().<SearchEvidence>flatMap(s -> s.runs().stream()).toList();
+    List<RunEvidence> runs = study.runs().map(RunFindings::evidence).toList();
     String name =
         runs.size() == 1 ? "run " + Markup.escape(runs.get(0).id()) : runs.size() + " runs";
     StringBuilder html = new StringBuilder();
@@ -85,9 +88,9 @@ final class Page {
                 name,
                 resource("report.css"),
                 name,
-                Markup.escape(runs.get(0).provenance().corpus()),
+                Markup.escape(runs.get(0).search().provenance().evaluation()),
                 epochs(runs)));
-    strategies.forEach(strategy -> html.append(strategy(strategy)));
+    study.strategies().forEach(strategy -> html.append(strategy(strategy)));
     html.append("</ul>\n<nav aria-label=\"Sections\"><ol>\n");
     for (Section section : sections) {
       html.append(
@@ -122,7 +125,7 @@ final class Page {
   }
 
   /** The number of epochs of each search, such as "6 epochs" or "1 to 6 epochs". */
-  private static String epochs(List<SearchEvidence> runs) {
+  private static String epochs(List<RunEvidence> runs) {
     IntSummaryStatistics epochs =
         runs.stream().mapToInt(run -> run.epochs().size()).summaryStatistics();
     return (epochs.getMin() == epochs.getMax() ? "" : epochs.getMin() + " to ")
@@ -142,7 +145,9 @@ final class Page {
             Markup.escape(strategy.label()),
             inPaper,
             strategy.seeds().size() == 1 ? "seed" : "seeds",
-            strategy.seeds().stream().map(run -> Long.toString(run.seed())).collect(joining(", ")));
+            strategy.seeds().stream()
+                .map(run -> Long.toString(run.evidence().seed()))
+                .collect(joining(", ")));
   }
 
   private String part(Part part) throws JsonProcessingException {

@@ -1,21 +1,12 @@
 package org.actornas.analysis.report;
 
 import java.util.Locale;
-import org.actornas.protocol.status.NumberText;
 
 /** Formats numbers for the page, regardless of locale. NaN appears as a dash. */
 final class PageNumbers {
   static final String NONE = "–";
 
   private PageNumbers() {}
-
-  static String perplexity(double value) {
-    return Double.isNaN(value) ? NONE : NumberText.perplexity(value);
-  }
-
-  static String reward(double value) {
-    return Double.isNaN(value) ? NONE : NumberText.fourDigits(value).replace('-', '−');
-  }
 
   static String correlation(double value) {
     return format("%+.3f", value);

@@ -2,9 +2,8 @@ package org.actornas.analysis.report;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.List;
 import org.actornas.analysis.evidence.Provenance;
-import org.actornas.analysis.evidence.SearchEvidence;
+import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.report.Section.Markup;
 
 /**
@@ -14,18 +13,15 @@ import org.actornas.analysis.report.Section.Markup;
 final class ProvenanceSection {
   private ProvenanceSection() {}
 
-  static Section of(List<ReportedStrategy> strategies) {
+  static Section of(Study study) {
     return new Section(
         "provenance",
         "Configuration and provenance",
-        strategies.stream()
-            .flatMap(strategy -> strategy.runs().stream())
-            .<Section.Part>map(run -> new Markup(details(run)))
-            .toList());
+        study.runs().<Section.Part>map(run -> new Markup(details(run.evidence()))).toList());
   }
 
-  private static String details(SearchEvidence run) {
-    Provenance provenance = run.provenance();
+  private static String details(RunEvidence run) {
+    Provenance provenance = run.search().provenance();
     String facts =
         provenance.facts().entrySet().stream()
             .map(

@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.actornas.analysis.evidence.ProgramEvidence;
-import org.actornas.analysis.evidence.StrategyRuns;
-import org.actornas.analysis.measure.ProgramFindings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.Section.Gallery;
 import org.actornas.analysis.report.Section.Part;
@@ -34,36 +32,7 @@ public final class ReportFiles {
    */
   public static Path write(Path directory, StudyFindings findings) throws IOException {
     Study study = Study.of(findings);
-    return write(
-        directory,
-        study.strategies(),
-        List.of(
-            VerdictSection.of(study),
-            BestCellSection.of(study),
-            EpochSections.learning(study),
-            SampledCellsSection.of(study),
-            MemorySection.of(study),
-            Table1Section.of(study),
-            EpochSections.health(study),
-            RankingSection.of(study),
-            ProvenanceSection.of(study.strategies())));
-  }
-
-  /**
-   * Writes the report on runs in which a program evaluated the architectures.
-   *
-   * @param findings the result of {@link ProgramFindings#of} for the same runs
-   * @return the path of the page
-   */
-  public static Path write(Path directory, List<ProgramEvidence> runs, ProgramFindings findings)
-      throws IOException {
-    return write(
-        directory, ReportedStrategy.of(StrategyRuns.of(runs)), ProgramSections.of(runs, findings));
-  }
-
-  private static Path write(
-      Path directory, List<ReportedStrategy> strategies, List<Section> sections)
-      throws IOException {
+    List<Section> sections = sections(study);
     Path folder = Files.createDirectories(directory.resolve("figures"));
     Map<String, byte[]> pictures = new HashMap<>();
     for (Section section : sections) {
@@ -81,8 +50,30 @@ public final class ReportFiles {
       }
     }
     Path page = directory.resolve("report.html");
-    write(page, Page.of(strategies, sections, pictures));
+    write(page, Page.of(study, sections, pictures));
     return page;
+  }
+
+  /** The sections for which the runs have data, or should have. */
+  private static List<Section> sections(Study study) {
+    boolean hasCandidates = study.findings().answers().isPresent();
+    List<Section> sections = new ArrayList<>(List.of(VerdictSection.of(study)));
+    if (study.findings().bestSoFar().isPresent()) {
+      sections.addAll(TrialSections.of(study));
+    }
+    if (hasCandidates) {
+      sections.addAll(
+          List.of(
+              BestSection.of(study), EpochSections.learning(study), CandidatesSection.of(study)));
+    }
+    if (hasCandidates || study.traced().findAny().isPresent()) {
+      sections.addAll(List.of(MemorySection.of(study), Table1Section.of(study)));
+    }
+    if (hasCandidates) {
+      sections.addAll(List.of(EpochSections.health(study), RankingSection.of(study)));
+    }
+    sections.add(ProvenanceSection.of(study));
+    return sections;
   }
 
   private static void write(Path file, String text) throws IOException {

@@ -1,14 +1,19 @@
 package org.actornas.analysis.report;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.actornas.analysis.evidence.EpochPoint;
-import org.actornas.analysis.evidence.SearchEvidence;
+import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.StrategyRuns;
+import org.actornas.analysis.measure.RunFindings;
+import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.figure.Look;
 import org.actornas.analysis.report.figure.Look.Marker;
 import org.actornas.analysis.report.figure.Series;
@@ -20,11 +25,7 @@ import org.hipparchus.stat.StatUtils;
  *
  * @param seeds the first run of each seed
  */
-record ReportedStrategy(
-    String label,
-    Look look,
-    List<? extends SearchEvidence> runs,
-    List<? extends SearchEvidence> seeds) {
+record ReportedStrategy(String label, Look look, List<RunFindings> runs, List<RunFindings> seeds) {
   /**
    * Fallback colours and markers for strategies without a fixed colour. The colours come from the
    * colour-blind-safe Okabe-Ito palette, darkened for a white background.
@@ -37,15 +38,18 @@ record ReportedStrategy(
           Look.solid("#6a51a3", Marker.DIAMOND),
           Look.solid("#000000", Marker.CIRCLE));
 
-  static <R extends SearchEvidence> List<ReportedStrategy> of(List<StrategyRuns<R>> groups) {
+  static List<ReportedStrategy> of(StudyFindings findings) {
+    Function<List<RunEvidence>, List<RunFindings>> findingsOf =
+        runs -> runs.stream().map(run -> requireNonNull(findings.runs().get(run.id()))).toList();
     List<ReportedStrategy> strategies = new ArrayList<>();
-    for (StrategyRuns<R> group : groups) {
+    for (StrategyRuns group :
+        StrategyRuns.of(findings.runs().values().stream().map(RunFindings::evidence).toList())) {
       strategies.add(
           new ReportedStrategy(
               group.label(),
               look(group.runs().get(0).strategy(), strategies),
-              group.runs(),
-              group.seeds()));
+              findingsOf.apply(group.runs()),
+              findingsOf.apply(group.seeds())));
     }
     return strategies;
   }
@@ -78,7 +82,15 @@ record ReportedStrategy(
 
   /** The name of the strategy, without the reconstruction loss suffix. */
   String name() {
-    return runs.get(0).strategy();
+    return first().evidence().strategy();
+  }
+
+  RunFindings first() {
+    return runs.get(0);
+  }
+
+  boolean isRandom() {
+    return first().evidence().isRandom();
   }
 
   /** Returns the label in a form that is safe for file names. */
@@ -96,7 +108,7 @@ record ReportedStrategy(
         name,
         drawn,
         seeds.stream()
-            .flatMap(run -> run.epochs().stream())
+            .flatMap(run -> run.evidence().epochs().stream())
             .map(epoch -> Point.at(epoch.epoch(), value.applyAsDouble(epoch))));
   }
 
@@ -104,9 +116,10 @@ record ReportedStrategy(
    * Formats the mean over seeds, with the standard deviation if several seeds have a value. If some
    * seeds have no value, appends the number of seeds included.
    *
-   * @param values the value of each seed; NaN if the seed has none
+   * @param value the value of a seed; NaN if the seed has none
    */
-  static String mean(double[] values, DoubleFunction<String> form) {
+  String mean(ToDoubleFunction<RunFindings> value, DoubleFunction<String> form) {
+    double[] values = seeds.stream().mapToDouble(value).toArray();
     double[] known = Arrays.stream(values).filter(number -> !Double.isNaN(number)).toArray();
     String mean = form.apply(StatUtils.mean(known));
     double deviation = Math.sqrt(StatUtils.variance(known));

@@ -1,99 +1,79 @@
 package org.actornas.analysis.report;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Comparator.comparingDouble;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.DoubleFunction;
-import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.ReportAdditions.FullTraining;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.analysis.evidence.StrategyRuns;
-import org.actornas.analysis.evidence.TrainedBest;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.measure.StudyFindings;
-import org.actornas.analysis.report.figure.Look;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * The findings of runs, grouped by strategy.
  *
- * @param groups the groups, one per strategy. Random search comes first
+ * @param strategies the strategies. Random search comes first
  */
-record Study(List<Group> groups, StudyFindings findings) {
-  /**
-   * The findings of the runs of one strategy.
-   *
-   * @param seeds the first run of each seed
-   */
-  record Group(ReportedStrategy strategy, List<RunFindings> runs, List<RunFindings> seeds) {
-    String label() {
-      return strategy.label();
-    }
-
-    Look look() {
-      return strategy.look();
-    }
-
-    String key() {
-      return strategy.key();
-    }
-
-    boolean isRandom() {
-      return first().evidence().isRandom();
-    }
-
-    RunFindings first() {
-      return runs.get(0);
-    }
-
-    /** Formats the mean over seeds. */
-    String mean(ToDoubleFunction<RunFindings> value, DoubleFunction<String> form) {
-      return ReportedStrategy.mean(seeds.stream().mapToDouble(value).toArray(), form);
-    }
-  }
+record Study(List<ReportedStrategy> strategies, StudyFindings findings) {
 
   static Study of(StudyFindings findings) {
-    List<StrategyRuns<RunEvidence>> strategies =
-        StrategyRuns.of(findings.runs().values().stream().map(RunFindings::evidence).toList());
-    List<ReportedStrategy> shown = ReportedStrategy.of(strategies);
-    Function<List<RunEvidence>, List<RunFindings>> findingsOf =
-        runs -> runs.stream().map(run -> requireNonNull(findings.runs().get(run.id()))).toList();
-    List<Group> groups = new ArrayList<>();
-    for (int i = 0; i < shown.size(); i++) {
-      groups.add(
-          new Group(
-              shown.get(i),
-              findingsOf.apply(strategies.get(i).runs()),
-              findingsOf.apply(strategies.get(i).seeds())));
-    }
-    return new Study(groups, findings);
-  }
-
-  List<ReportedStrategy> strategies() {
-    return groups.stream().map(Group::strategy).toList();
+    return new Study(ReportedStrategy.of(findings), findings);
   }
 
   Stream<RunFindings> runs() {
-    return groups.stream().flatMap(group -> group.runs().stream());
+    return strategies.stream().flatMap(strategy -> strategy.runs().stream());
   }
 
-  List<Group> trained() {
-    return groups.stream().filter(group -> !group.isRandom()).toList();
+  /** The first run, which stands for all in what they have in common. */
+  RunEvidence first() {
+    return strategies.get(0).first().evidence();
+  }
+
+  SearchTerms terms() {
+    return first().terms();
+  }
+
+  /** See {@link SearchTerms#say}. */
+  String say(String text, Object... values) {
+    return terms().say(text, values);
+  }
+
+  /** Formats a value of the objective. */
+  String text(double value) {
+    return Double.isNaN(value)
+        ? PageNumbers.NONE
+        : terms().objective().text(value).replace('-', '−');
+  }
+
+  /** The trials of all runs. */
+  List<Trial> trials() {
+    return findings.runs().values().stream()
+        .flatMap(run -> run.evidence().trials().stream())
+        .toList();
+  }
+
+  /** The runs in which the controller's states were traced. */
+  Stream<RunFindings> traced() {
+    return runs().filter(run -> run.evidence().traces().trained().size() > 0);
+  }
+
+  boolean hasTrained() {
+    return !strategies.stream().allMatch(ReportedStrategy::isRandom);
   }
 
   /** The strategies that train a policy network. */
-  List<Group> controllers() {
-    return groups.stream().filter(group -> group.first().evidence().hasPolicy()).toList();
+  List<ReportedStrategy> controllers() {
+    return strategies.stream().filter(strategy -> strategy.first().evidence().hasPolicy()).toList();
   }
 
   boolean hasRandom() {
-    return groups.stream().anyMatch(Group::isRandom);
+    return strategies.stream().anyMatch(ReportedStrategy::isRandom);
   }
 
   boolean hasSeveralSeeds() {
-    return groups.stream().anyMatch(group -> group.seeds().size() > 1);
+    return strategies.stream().anyMatch(strategy -> strategy.seeds().size() > 1);
   }
 
   /** Returns the caption text that explains the bands; empty if each strategy has one seed. */
@@ -104,20 +84,20 @@ record Study(List<Group> groups, StudyFindings findings) {
   }
 
   /**
-   * Returns the run whose best cell has the lowest validation perplexity after full training from
-   * scratch. If no run has a fully trained cell, returns the first run in the order of {@link
-   * RunEvidence#BEST_FIRST}. The test split is not used.
+   * Returns the run with the best validation value after full training from scratch. If no run has
+   * one, returns the first run in the order of {@link RunEvidence#BEST_FIRST}. The test split is
+   * not used.
    */
-  RunFindings best() {
+  RunEvidence best() {
     return runs()
+        .map(RunFindings::evidence)
         .min(
-            Comparator.comparingDouble(
-                    (RunFindings run) ->
-                        run.evidence()
-                            .best()
-                            .map(TrainedBest::validPerplexity)
-                            .orElse(Double.POSITIVE_INFINITY))
-                .thenComparing(RunFindings::evidence, RunEvidence.BEST_FIRST))
+            comparingDouble((RunEvidence run) -> terms().cost(fullTraining(run).validation()))
+                .thenComparing(RunEvidence.BEST_FIRST))
         .orElseThrow();
+  }
+
+  static FullTraining fullTraining(RunEvidence run) {
+    return run.additions().fullTraining().orElse(FullTraining.NOT_YET);
   }
 }

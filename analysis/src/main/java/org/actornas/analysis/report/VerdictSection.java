@@ -5,10 +5,15 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.actornas.analysis.evidence.TrainedBest;
+import java.util.Optional;
+import java.util.function.Function;
+import org.actornas.analysis.evidence.ReportAdditions.Passage;
 import org.actornas.analysis.measure.Answers;
 import org.actornas.analysis.measure.Answers.Answer;
+import org.actornas.analysis.measure.BestSoFar;
 import org.actornas.analysis.measure.Distribution;
+import org.actornas.analysis.measure.RunFindings;
+import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.Section.Absent;
 import org.actornas.analysis.report.Section.Markup;
 import org.actornas.analysis.report.Section.Part;
@@ -19,28 +24,40 @@ final class VerdictSection {
   private VerdictSection() {}
 
   static Section of(Study study) {
+    StudyFindings findings = study.findings();
     List<Part> parts = new ArrayList<>();
     parts.add(
-        new Markup(
-            "<p class=\"summary\">%s</p>\n"
-                .formatted(Markup.escape(study.findings().answers().summary()))));
-    if (!study.trained().isEmpty()) {
-      parts.add(answers(study.findings().answers()));
-    }
+        new Markup("<p class=\"summary\">%s</p>\n".formatted(Markup.escape(findings.summary()))));
+    findings
+        .answers()
+        .filter(answers -> study.hasTrained())
+        .map(VerdictSection::answers)
+        .ifPresent(parts::add);
     parts.add(
         new Markup(
-            study.findings().verdict().stream()
+            findings.verdict().stream()
                 .map(sentence -> "<li>" + Markup.escape(sentence) + "</li>\n")
                 .collect(joining("", "<ul class=\"verdict\">\n", "</ul>\n"))));
+    findings.answers().ifPresent(answers -> parts.addAll(candidates(study)));
+    findings.bestSoFar().ifPresent(best -> parts.add(table(study, best)));
+    return new Section("verdict", "Verdict", parts);
+  }
+
+  /** Says what the comparison of the candidates lacks, and lists their main numbers. */
+  private static List<Part> candidates(Study study) {
+    List<Part> parts = new ArrayList<>();
     if (!study.hasRandom()) {
       parts.add(
           new Absent(
-              "There is no random run to compare with, so the report cannot show that the controller learned anything. Run `nas study`, or `nas compare` with a run of strategy `random` on the same corpus and budget."));
+              study.say(
+                  "There is no random run to compare with, so the report cannot show that the controller learned anything. Run `nas study`, or `nas compare` with a run of strategy `random` on the same %s and budget.",
+                  study.first().text(Passage.DATA_NOUN, "problem"))));
     }
-    if (study.trained().isEmpty()) {
+    if (!study.hasTrained()) {
       parts.add(
           new Absent(
-              "All runs draw their cells at random, so there is no trained controller to judge. Run `nas study`, or `nas compare` with a run of strategy `enas` or `enas-memory`."));
+              study.say(
+                  "All runs draw their {nouns} at random, so there is no trained controller to judge. Run `nas study`, or `nas compare` with a run of strategy `enas` or `enas-memory`.")));
     }
     if (!study.hasSeveralSeeds()) {
       parts.add(
@@ -48,7 +65,7 @@ final class VerdictSection {
               "Each strategy has one seed, so the report cannot show how much results vary from run to run. Run `nas study --seeds 1,2,3`."));
     }
     parts.add(table(study));
-    return new Section("verdict", "Verdict", parts);
+    return parts;
   }
 
   private static Table answers(Answers answers) {
@@ -77,23 +94,61 @@ final class VerdictSection {
     return answer.name().toLowerCase(Locale.ROOT);
   }
 
-  private static Table table(Study study) {
+  private static Table table(Study study, BestSoFar best) {
+    List<String> head = new ArrayList<>(List.of("Strategy", "Seeds"));
+    best.budgets().forEach(budget -> head.add("Best of " + budget));
+    head.addAll(List.of("p against random", "Effect size"));
     return new Table(
         "summary",
-        "Perplexity is per word; lower is better. Cells: sampled at the end of the search and scored on the validation split under the run's own shared weights. Retrained: some of these cells, trained from scratch on a short equal budget. Test: the best cell, trained from scratch for the number of epochs in brackets and scored on the test split. Compare it only with numbers of the same budget."
-            + (study.hasSeveralSeeds() ? " Mean ± standard deviation over seeds." : ""),
-        List.of("Strategy", "Seeds", "Cells, mean", "Cells, best", "Retrained, median", "Test"),
-        study.groups().stream().map(VerdictSection::row).toList());
+        study.say(
+            "The {best} {objective} after equal numbers of evaluations, mean over seeds and standard deviation. {Better} is better. p: Wilcoxon signed-rank test of the last column of {objectives}, paired by seed, corrected for the number of strategies by Holm's method. Effect size: matched-pairs rank-biserial correlation, 1 if all seeds are better than random search."),
+        head,
+        study.strategies().stream().map(group -> row(study, group, best)).toList());
   }
 
-  /**
-   * Formats the number of training epochs of the best cells, which can differ between strategies.
-   */
-  private static String trainingEpochs(Study.Group group) {
+  private static List<String> row(Study study, ReportedStrategy group, BestSoFar best) {
+    List<String> row =
+        new ArrayList<>(List.of(group.label(), Integer.toString(group.seeds().size())));
+    for (int budget : best.budgets()) {
+      row.add(group.mean(run -> BestSoFar.bestOf(run.evidence(), budget), study::text));
+    }
+    BestSoFar.Comparison random = best.comparisons().get(group.label());
+    row.add(random == null ? PageNumbers.NONE : PageNumbers.probability(random.pValue()));
+    row.add(random == null ? PageNumbers.NONE : PageNumbers.correlation(random.effect()));
+    return row;
+  }
+
+  private static Table table(Study study) {
+    boolean hasTest = study.first().additions().fullTraining().isPresent();
+    int columns = hasTest ? 6 : 5;
+    return new Table(
+        "summary",
+        study.first().text(Passage.SCALE, study.say("A {better} {objective} is better."))
+            + study.say(
+                " {Nouns}: sampled at the end of the search and scored on the validation split under the run's own shared weights. Retrained: some of these {nouns}, trained from scratch on a short equal budget.")
+            + (hasTest
+                ? study.say(
+                    " Test: the best {noun}, trained from scratch for the number of epochs in brackets and scored on the test split. Compare it only with numbers of the same budget.")
+                : "")
+            + (study.hasSeveralSeeds() ? " Mean ± standard deviation over seeds." : ""),
+        List.of(
+                "Strategy",
+                "Seeds",
+                study.say("{Nouns}, mean"),
+                study.say("{Nouns}, best"),
+                "Retrained, median",
+                "Test")
+            .subList(0, columns),
+        study.strategies().stream().map(group -> row(study, group).subList(0, columns)).toList());
+  }
+
+  /** Formats the numbers of epochs of the full trainings, which can differ between seeds. */
+  private static String trainingEpochs(ReportedStrategy group) {
     String epochs =
         group.seeds().stream()
-            .flatMap(run -> run.evidence().best().stream())
-            .map(best -> Integer.toString(best.epochs()))
+            .map(run -> Study.fullTraining(run.evidence()))
+            .filter(training -> !Double.isNaN(training.test()))
+            .map(training -> Integer.toString(training.epochs()))
             .distinct()
             .collect(joining(", "));
     return epochs.isEmpty()
@@ -101,27 +156,20 @@ final class VerdictSection {
         : " (%s %s)".formatted(epochs, epochs.equals("1") ? "epoch" : "epochs");
   }
 
-  private static List<String> row(Study.Group group) {
+  private static List<String> row(Study study, ReportedStrategy group) {
+    Function<Function<RunFindings, Optional<Double>>, String> mean =
+        value -> group.mean(run -> value.apply(run).orElse(Double.NaN), study::text);
     return List.of(
         group.label(),
         Integer.toString(group.seeds().size()),
-        group.mean(
-                run -> run.sampled().map(Distribution::mean).orElse(Double.NaN),
-                PageNumbers::perplexity)
-            + leftOut(group),
-        group.mean(
-            run -> run.sampled().map(Distribution::min).orElse(Double.NaN),
-            PageNumbers::perplexity),
-        group.mean(
-            run -> run.retrained().map(Distribution::medianOfAll).orElse(Double.NaN),
-            PageNumbers::perplexity),
-        group.mean(
-                run -> run.evidence().best().map(TrainedBest::testPerplexity).orElse(Double.NaN),
-                PageNumbers::perplexity)
+        mean.apply(run -> run.sampled().map(Distribution::mean)) + leftOut(group),
+        mean.apply(run -> run.sampled().map(values -> values.best(study.terms()))),
+        mean.apply(run -> run.retrained().map(Distribution::medianOfAll)),
+        group.mean(run -> Study.fullTraining(run.evidence()).test(), study::text)
             + trainingEpochs(group));
   }
 
-  private static String leftOut(Study.Group group) {
+  private static String leftOut(ReportedStrategy group) {
     int infinite =
         group.seeds().stream()
             .flatMap(run -> run.sampled().stream())

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.RandomCells;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.RecurrentCell;

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.actornas.analysis.evidence.RandomCells;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.junit.jupiter.api.Test;

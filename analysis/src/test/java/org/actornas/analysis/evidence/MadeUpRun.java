@@ -1,5 +1,6 @@
 package org.actornas.analysis.evidence;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -7,29 +8,33 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import org.actornas.protocol.architecture.Activation;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.CellOutput;
-import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /** Builds a run with known properties: 20 cells, of which 4 were trained from scratch. */
 public final class MadeUpRun {
   public static final int CELLS = 20;
 
+  /** The words of a search for cells of five nodes. */
+  public static final SearchTerms TERMS = new SearchTerms(space(5), Objectives.PERPLEXITY, "cell");
+
   private final String strategy;
   private final long seed;
   private Optional<String> reconstruction = Optional.empty();
-  private int nodes = 5;
+  private SearchTerms terms = TERMS;
   private IntToDoubleFunction perplexity = i -> 100 + i;
   private double memory = 0.01;
-  private CorpusEvidence corpus =
-      new CorpusEvidence(10_000, 700, new UnknownWords(0.05, 0.05, 0.05));
+  private ReportAdditions additions = new ReportAdditions() {};
   private int times = 1;
   private double entropy = 2;
   private int epochs = 2;
   private int candidates = CELLS;
   private int retrained = 4;
-  private Optional<TrainedBest> best = Optional.empty();
 
   public MadeUpRun(String strategy, long seed) {
     this.strategy = strategy;
@@ -59,8 +64,11 @@ public final class MadeUpRun {
     return this;
   }
 
-  public MadeUpRun nodes(int count) {
-    nodes = count;
+  /** Makes it a search for architectures with another objective. */
+  public MadeUpRun objective(Objective objective) {
+    terms =
+        new SearchTerms(
+            TERMS.space(), new Objectives(objective, Objectives.Span.STAGE), "architecture");
     return this;
   }
 
@@ -76,15 +84,15 @@ public final class MadeUpRun {
 
   /**
    * Sets the scale of the controller's final hidden states. A state has one neuron for each pair of
-   * cell node and activation.
+   * decision and choice.
    */
   public MadeUpRun memory(double scale) {
     memory = scale;
     return this;
   }
 
-  public MadeUpRun corpus(CorpusEvidence text) {
-    corpus = text;
+  public MadeUpRun additions(ReportAdditions own) {
+    additions = own;
     return this;
   }
 
@@ -116,62 +124,76 @@ public final class MadeUpRun {
     return this;
   }
 
-  public MadeUpRun best(TrainedBest result) {
-    best = Optional.of(result);
-    return this;
+  /** Four choices for each node, and one of the earlier nodes for each but the first. */
+  public static SearchSpace space(int nodes) {
+    return new SearchSpace(
+        IntStream.range(0, 2 * nodes - 1)
+            .mapToObj(
+                step ->
+                    new SearchSpace.Decision(
+                        "d" + step,
+                        IntStream.range(0, step % 2 == 0 ? 4 : (step + 1) / 2)
+                            .<Object>mapToObj(i -> i)
+                            .toList()))
+            .toList());
+  }
+
+  /** A trial with shared weights. */
+  public static Trial trial(
+      Objective objective, Trial.Position position, Architecture cell, double value) {
+    return new Trial(position, cell, objective.report(value, 0), new Trial.Origin(0, "", 0, 0));
+  }
+
+  private Trial trial(Phase stage, int step, Architecture cell, double value) {
+    return trial(terms.objective(), new Trial.Position(stage, epochs, step), cell, value);
   }
 
   public RunEvidence build() {
-    List<Architecture> cells = RandomCells.architectures(nodes, CELLS, seed);
-    List<Candidate> scored =
-        IntStream.range(0, candidates)
-            .mapToObj(i -> new Candidate(cells.get(i), perplexity.applyAsDouble(i), times))
-            .toList();
+    Random random = new Random(seed);
+    List<Architecture> cells =
+        Stream.generate(() -> terms.space().draw(random)).limit(CELLS).toList();
+    List<Trial> trials = new ArrayList<>();
+    for (int i = 0; i < candidates * times; i++) {
+      trials.add(
+          trial(
+              Phase.DERIVATION,
+              i,
+              cells.get(i % candidates),
+              perplexity.applyAsDouble(i % candidates)));
+    }
+    for (int i = 0; i < Math.min(retrained, candidates); i++) {
+      trials.add(trial(Phase.RETRAINING, i, cells.get(i), perplexity.applyAsDouble(i) / 2));
+    }
     return run(
-        scored,
-        trace(cells, 0.01, 0.0001),
-        trace(cells, memory, memory / 10),
+        trials,
+        new RunEvidence.Traces(trace(cells, 0.01, 0.0001), trace(cells, memory, memory / 10)),
         new Provenance(
             "made up: 1,000 / 100 / 100 tokens",
             Map.of("machine", "Linux <x86_64> & \"friends\""),
-            "# <b>markup</b> & more\n"));
+            "# <b>markup</b> & more\n",
+            Map.of()));
   }
 
   /** Returns a run with a name but no data. */
   public RunEvidence empty() {
     epochs = 0;
-    retrained = 0;
-    ControllerTrace none = new ControllerTrace(List.of(), new double[0][], new double[0][]);
-    return run(List.of(), none, none, new Provenance("", Map.of(), ""));
+    return run(List.of(), RunEvidence.Traces.NONE, new Provenance("", Map.of(), "", Map.of()));
   }
 
-  private RunEvidence run(
-      List<Candidate> scored,
-      ControllerTrace untrained,
-      ControllerTrace trained,
-      Provenance provenance) {
+  private RunEvidence run(List<Trial> trials, RunEvidence.Traces traces, Provenance provenance) {
     return new RunEvidence(
-        new SearchEvidence.Run(
-            strategy + "-" + seed,
-            strategy,
-            reconstruction,
-            seed,
-            IntStream.rangeClosed(1, epochs).mapToObj(this::epoch).toList(),
-            provenance),
-        corpus,
-        CellOutput.LEAVES,
-        scored,
-        new RunEvidence.Traces(untrained, trained),
-        scored.stream()
-            .limit(retrained)
-            .map(c -> new Retrained(c.architecture(), c.perplexity(), c.perplexity() / 2))
-            .toList(),
-        best);
+        new RunEvidence.Search(strategy + "-" + seed, strategy, reconstruction, seed, provenance),
+        terms,
+        trials,
+        IntStream.rangeClosed(1, epochs).mapToObj(this::epoch).toList(),
+        List.of(),
+        traces,
+        additions);
   }
 
   private ControllerTrace trace(List<Architecture> cells, double scale, double noise) {
     Random random = new Random(seed);
-    double[][] probabilities = new double[cells.size()][2 * nodes - 1];
+    double[][] probabilities = new double[cells.size()][terms.space().size()];
     for (double[] row : probabilities) {
       Arrays.setAll(row, step -> 0.5 + noise * random.nextGaussian());
     }
@@ -181,10 +203,10 @@ public final class MadeUpRun {
         probabilities);
   }
 
-  private double[] state(Architecture cell, double scale) {
-    double[] state = new double[nodes * Activation.COUNT];
-    for (int node = 0; node < nodes; node++) {
-      state[node * Activation.COUNT + cell.decision(2 * node)] = scale;
+  private static double[] state(Architecture cell, double scale) {
+    double[] state = new double[4 * cell.size()];
+    for (int step = 0; step < cell.size(); step++) {
+      state[4 * step + cell.decision(step)] = scale;
     }
     return state;
   }

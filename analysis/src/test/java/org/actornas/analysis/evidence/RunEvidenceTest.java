@@ -2,9 +2,13 @@ package org.actornas.analysis.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.Test;
 
 class RunEvidenceTest {
@@ -37,20 +41,30 @@ class RunEvidenceTest {
     return Collections.min(List.of(runs), RunEvidence.BEST_FIRST).id();
   }
 
-  private static RunEvidence run(String id, double perplexity, Retrained... retrained) {
-    RunEvidence run = new MadeUpRun("enas", 1).build();
+  private static RunEvidence run(String id, double perplexity, Trial... retrained) {
+    RunEvidence run = new MadeUpRun("enas", 1).build().named(id);
+    List<Trial> trials =
+        new ArrayList<>(
+            List.of(
+                trial(Phase.DERIVATION, BAD, perplexity + 1),
+                trial(Phase.DERIVATION, GOOD, perplexity)));
+    trials.addAll(List.of(retrained));
     return new RunEvidence(
-        new SearchEvidence.Run(
-            id, run.strategy(), run.reconstruction(), run.seed(), run.epochs(), run.provenance()),
-        run.corpus(),
-        run.output(),
-        List.of(new Candidate(BAD, perplexity + 1), new Candidate(GOOD, perplexity)),
+        run.search(),
+        run.terms(),
+        trials,
+        run.epochs(),
+        run.decisions(),
         run.traces(),
-        List.of(retrained),
-        run.best());
+        run.additions());
   }
 
-  private static Retrained row(Architecture cell, double perplexity) {
-    return new Retrained(cell, 50, perplexity);
+  private static Trial row(Architecture cell, double perplexity) {
+    return trial(Phase.RETRAINING, cell, perplexity);
+  }
+
+  private static Trial trial(Phase stage, Architecture cell, double perplexity) {
+    Trial.Position position = new Trial.Position(stage, 2, cell.equals(BAD) ? 0 : 1);
+    return MadeUpRun.trial(Objective.PERPLEXITY, position, cell, perplexity);
   }
 }

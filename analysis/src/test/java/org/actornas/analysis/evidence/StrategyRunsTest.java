@@ -9,7 +9,7 @@ class StrategyRunsTest {
 
   @Test
   void runs_are_grouped_by_strategy_and_reconstruction_random_first_and_by_seed() {
-    List<StrategyRuns<RunEvidence>> strategies =
+    List<StrategyRuns> strategies =
         StrategyRuns.of(
             List.of(
                 new MadeUpRun("enas-memory", 1).reconstruction("nll x 1").build(),
@@ -29,8 +29,7 @@ class StrategyRunsTest {
   void only_the_first_run_of_a_seed_counts() {
     RunEvidence first = new MadeUpRun("enas", 1).build();
 
-    StrategyRuns<RunEvidence> strategy =
-        StrategyRuns.of(List.of(first, first.named("again"))).get(0);
+    StrategyRuns strategy = StrategyRuns.of(List.of(first, first.named("again"))).get(0);
 
     assertThat(strategy.runs()).hasSize(2);
     assertThat(strategy.seeds()).containsExactly(first);

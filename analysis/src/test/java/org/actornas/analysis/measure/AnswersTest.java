@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class AnswersTest {
   private static Answers answers(RunEvidence... runs) {
-    return StudyFindings.of(List.of(runs), new MeasureSettings(19, 1)).answers();
+    return StudyFindings.of(List.of(runs), new MeasureSettings(19, 1)).answers().orElseThrow();
   }
 
   @Test

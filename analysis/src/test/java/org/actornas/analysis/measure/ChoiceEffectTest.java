@@ -13,14 +13,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.Candidate;
+import org.actornas.analysis.evidence.MadeUpRun;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChoiceEffectTest {
   private final Random random = new Random(1);
 
-  private static final SearchSpace SPACE = RecurrentCell.space(4);
+  private static final SearchSpace SPACE = MadeUpRun.space(4);
+
+  private record Candidate(Architecture architecture, double value) {}
+
+  private static List<ChoiceEffect> ofEpochs(Objective objective, List<List<Candidate>> epochs) {
+    List<Trial> history = new ArrayList<>();
+    for (int epoch = 0; epoch < epochs.size(); epoch++) {
+      for (Candidate cell : epochs.get(epoch)) {
+        Trial.Position position = new Trial.Position(Phase.CONTROLLER, epoch + 1, history.size());
+        history.add(MadeUpRun.trial(objective, position, cell.architecture(), cell.value()));
+      }
+    }
+    return ChoiceEffect.of(SPACE, new Objectives(objective, Objectives.Span.STAGE), history);
+  }
+
+  @Test
+  void values_that_are_not_all_positive_have_absolute_effects() {
+    Objective likelihood = new Objective("likelihood", Objective.Goal.MAX, 2);
+
+    ChoiceEffect best = ofEpochs(likelihood, List.of(epoch(-100), epoch(-100))).get(0);
+
+    assertThat(best).extracting("decision", "choice").containsExactly(0, 0);
+    assertThat(best.effect()).isCloseTo(7.5, within(1.0));
+  }
 
   /**
    * Returns four-node cells with perplexities near {@code level}. Cells that start with tanh are 10
@@ -59,7 +82,7 @@ class ChoiceEffectTest {
   @Test
   void the_choice_that_lowers_the_perplexity_comes_first() {
     // the overall improvement in the second epoch must not affect the result
-    List<ChoiceEffect> effects = ChoiceEffect.of(SPACE, List.of(epoch(100), epoch(50)));
+    List<ChoiceEffect> effects = ofEpochs(Objective.PERPLEXITY, List.of(epoch(100), epoch(50)));
 
     ChoiceEffect best = effects.get(0);
     assertThat(best.decision()).isZero();
@@ -73,7 +96,7 @@ class ChoiceEffectTest {
   @Test
   void intervals_of_choices_without_an_effect_mostly_contain_zero() {
     List<ChoiceEffect> others =
-        ChoiceEffect.of(SPACE, List.of(epoch(100), epoch(50))).stream()
+        ofEpochs(Objective.PERPLEXITY, List.of(epoch(100), epoch(50))).stream()
             .filter(effect -> effect.decision() > 0)
             .toList();
 
@@ -97,7 +120,7 @@ class ChoiceEffectTest {
       rewards.put(Architecture.of(1, 1, seed), 0.9);
     }
 
-    List<ChoiceEffect> effects = ChoiceEffect.onRewards(space, complete(rewards));
+    List<ChoiceEffect> effects = ChoiceEffect.of(space, Objectives.REWARD, complete(rewards));
 
     // architectures without layers have no choice of units, so their low rewards do not count for
     // that decision
@@ -120,16 +143,16 @@ class ChoiceEffectTest {
       rewards.put(Architecture.of(1, seed), 0.7);
     }
 
-    assertThat(ChoiceEffect.onRewards(space, complete(rewards)))
+    assertThat(ChoiceEffect.of(space, Objectives.REWARD, complete(rewards)))
         .extracting(
             ChoiceEffect::choice, effect -> effect.effect() > 0, effect -> effect.high() < 1)
         .containsExactly(tuple(1, true, true), tuple(0, false, true));
   }
 
-  private static List<Ranking.Entry> complete(Map<Architecture, Double> rewards) {
-    Ranking ranking = new Ranking(Objectives.REWARD);
-    rewards.forEach((cell, reward) -> ranking.add(Trial.of(0, cell, Report.of(reward, List.of()))));
-    return ranking.all();
+  private static List<Trial> complete(Map<Architecture, Double> rewards) {
+    List<Trial> trials = new ArrayList<>();
+    rewards.forEach((cell, reward) -> trials.add(Trial.of(0, cell, Report.of(reward, List.of()))));
+    return trials;
   }
 
   @Test
@@ -142,7 +165,7 @@ class ChoiceEffectTest {
       epochs.add(cells);
     }
 
-    List<ChoiceEffect> effects = ChoiceEffect.of(SPACE, epochs);
+    List<ChoiceEffect> effects = ofEpochs(Objective.PERPLEXITY, epochs);
 
     for (int step = 0; step < SPACE.size(); step++) {
       int decision = step;
@@ -171,7 +194,7 @@ class ChoiceEffectTest {
       rewards.put(Architecture.of(0, 1, seed), seed == 0 ? 8.0 : 0.0);
     }
 
-    List<ChoiceEffect> effects = ChoiceEffect.onRewards(space, complete(rewards));
+    List<ChoiceEffect> effects = ChoiceEffect.of(space, Objectives.REWARD, complete(rewards));
 
     assertThat(effects.get(0)).extracting("decision", "choice").containsExactly(0, 2);
     assertThat(effects.get(0).high()).isNegative();
@@ -186,7 +209,7 @@ class ChoiceEffectTest {
       rewards.put(Architecture.of(1, seed), 1e9 + seed + 4);
     }
 
-    ChoiceEffect effect = ChoiceEffect.onRewards(space(2, 5), complete(rewards)).get(0);
+    ChoiceEffect effect = ChoiceEffect.of(space(2, 5), Objectives.REWARD, complete(rewards)).get(0);
 
     // the means differ by 4 with a standard error of 1, and t(0.975, 8) is 2.306
     assertThat(effect.effect()).isEqualTo(2);
@@ -196,16 +219,16 @@ class ChoiceEffectTest {
   @ParameterizedTest
   @ValueSource(doubles = {-1000, 0.6, 1000})
   void a_stopped_architecture_counts_as_the_worst_complete_one(double early) {
-    Ranking ranking = new Ranking(Objectives.REWARD);
+    List<Trial> trials = new ArrayList<>();
     for (int seed = 0; seed < 6; seed++) {
-      ranking.add(
+      trials.add(
           Trial.of(0, Architecture.of(0, seed), Report.of(seed % 2 == 0 ? 0.5 : 0.9, List.of())));
-      ranking.add(Trial.of(0, Architecture.of(0, seed), Report.of(early, List.of()).asLast()));
-      ranking.add(Trial.of(0, Architecture.of(1, seed), Report.of(early, List.of()).asLast()));
-      ranking.add(Trial.of(0, Architecture.of(2, seed), Report.failed("no")));
+      trials.add(Trial.of(0, Architecture.of(0, seed), Report.of(early, List.of()).asLast()));
+      trials.add(Trial.of(0, Architecture.of(1, seed), Report.of(early, List.of()).asLast()));
+      trials.add(Trial.of(0, Architecture.of(2, seed), Report.failed("no")));
     }
 
-    assertThat(ChoiceEffect.onRewards(space(3, 6), ranking.all()))
+    assertThat(ChoiceEffect.of(space(3, 6), Objectives.REWARD, trials))
         .extracting(ChoiceEffect::choice, effect -> Math.round(1000 * effect.effect()))
         .containsExactly(tuple(0, 100L), tuple(1, -100L));
   }
@@ -229,7 +252,7 @@ class ChoiceEffectTest {
             new Candidate(Architecture.of(1, 0, 1, 0, 1, 0, 1), 5),
             new Candidate(Architecture.of(2, 0, 2, 0, 1, 0, 1), 6));
 
-    assertThat(ChoiceEffect.of(SPACE, List.of(cells))).isEmpty();
-    assertThat(ChoiceEffect.of(SPACE, List.of())).isEmpty();
+    assertThat(ofEpochs(Objective.PERPLEXITY, List.of(cells))).isEmpty();
+    assertThat(ofEpochs(Objective.PERPLEXITY, List.of())).isEmpty();
   }
 }

@@ -8,8 +8,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ControllerTrace;
-import org.actornas.analysis.evidence.RandomCells;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
+import org.actornas.protocol.architecture.Architecture;
 import org.junit.jupiter.api.Test;
 
 class ControllerStateTest {
@@ -83,6 +83,16 @@ class ControllerStateTest {
   }
 
   @Test
+  void a_decision_counts_only_where_it_is_active() {
+    double[][] probabilities = {{0.5, Double.NaN}, {0.5, 0.25}, {0.5, 0.25}};
+
+    ControllerState state = measured(same(3, 0), probabilities);
+
+    assertThat(state.dependence()).isZero();
+    assertThat(state.probabilities()).containsExactly(0.5, 0.25);
+  }
+
+  @Test
   void figure_1_is_the_mean_per_step() {
     ControllerTrace trace = trace(same(2, 0), new double[][] {{0.25, 0.5}, {0.75, 1}});
 
@@ -96,7 +106,9 @@ class ControllerStateTest {
 
   private static ControllerTrace trace(double[][] states, double[][] probabilities) {
     return new ControllerTrace(
-        RandomCells.architectures(2, states.length, 1), states, probabilities);
+        IntStream.range(0, states.length).mapToObj(i -> Architecture.of(i)).toList(),
+        states,
+        probabilities);
   }
 
   /** Returns an n x 3 matrix filled with {@code value}. */

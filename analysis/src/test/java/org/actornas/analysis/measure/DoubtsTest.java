@@ -3,15 +3,15 @@ package org.actornas.analysis.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.actornas.analysis.evidence.CorpusEvidence;
+import java.util.Map;
+import java.util.Optional;
 import org.actornas.analysis.evidence.MadeUpRun;
+import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.protocol.status.UnknownWords;
 import org.junit.jupiter.api.Test;
 
 class DoubtsTest {
   private static final MeasureSettings QUICK = new MeasureSettings(9, 1);
-  private static final UnknownWords FEW = new UnknownWords(0.05, 0.05, 0.05);
 
   @Test
   void a_good_run_raises_no_doubt() {
@@ -46,25 +46,6 @@ class DoubtsTest {
   }
 
   @Test
-  void a_best_cell_that_is_worse_than_word_frequencies_is_named() {
-    assertThat(verdict(new MadeUpRun("random", 2).lowest(701)))
-        .first()
-        .asString()
-        .startsWith(
-            "random, seed 2: the best cell (perplexity 701.00) is worse than word frequencies");
-  }
-
-  @Test
-  void a_best_cell_that_is_no_better_than_guessing_shows_that_the_search_diverged() {
-    assertThat(verdict(new MadeUpRun("enas", 1).lowest(1.5e39)))
-        .first()
-        .asString()
-        .contains(
-            "perplexity 1.50e+39) is no better than guessing, so the search diverged",
-            "Lower nas.search.learning-rate.initial");
-  }
-
-  @Test
   void a_nearly_untrained_controller_gets_no_credit() {
     // the maximum entropy for 5 nodes is 10.1 nats
     List<String> verdict = verdict(new MadeUpRun("enas", 1).memory(0.5).entropy(10));
@@ -77,19 +58,27 @@ class DoubtsTest {
   }
 
   @Test
-  void many_unknown_words_are_named_once_for_all_runs() {
-    CorpusEvidence text = new CorpusEvidence(10_000, 700, new UnknownWords(0.1, 1, 0.9));
+  void a_problem_doubts_its_data_once_and_the_best_candidate_of_each_run() {
+    ReportAdditions doubting =
+        new ReportAdditions() {
+          @Override
+          public Map<Passage, String> texts() {
+            return Map.of(Passage.DATA_DOUBT, "The data is odd.");
+          }
 
-    assertThat(
-            StudyFindings.of(
-                    List.of(
-                        new MadeUpRun("random", 1).corpus(text).build(),
-                        new MadeUpRun("enas", 1).corpus(text).build()),
-                    QUICK)
-                .verdict())
-        .filteredOn(sentence -> sentence.contains("10.0 % / 100.0 % / 90.0 %"))
-        .hasSize(1);
-    assertThat(new CorpusEvidence(10_000, 700, FEW).unknownWords().warning()).isEmpty();
+          @Override
+          public Optional<String> doubt(double best) {
+            return Optional.of(best + " is poor.");
+          }
+        };
+    List<RunEvidence> runs =
+        List.of(
+            new MadeUpRun("random", 1).lowest(7).additions(doubting).build(),
+            new MadeUpRun("enas", 1).lowest(5).additions(doubting).build());
+
+    assertThat(StudyFindings.of(runs, QUICK).verdict())
+        .startsWith(
+            "The data is odd.", "random, seed 1: 7.0 is poor.", "enas, seed 1: 5.0 is poor.");
   }
 
   private static List<String> verdict(MadeUpRun run) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.actornas.analysis.evidence.MadeUpRun;
 import org.actornas.analysis.measure.Histogram.Series;
 import org.junit.jupiter.api.Test;
 
@@ -49,13 +50,14 @@ class HistogramTest {
   void equal_values_have_a_bin_and_no_values_have_no_histogram() {
     assertThat(histogram(new double[] {5, 5}, new double[] {}).series().get(0).counts().get(0))
         .isEqualTo(2);
-    assertThat(Histogram.of(Map.of("broken", new double[] {Double.NaN}))).isEmpty();
+    assertThat(Histogram.of(MadeUpRun.TERMS, Map.of("broken", new double[] {Double.NaN})))
+        .isEmpty();
   }
 
   private static Histogram histogram(double[] random, double[] trained) {
     Map<String, double[]> values = new LinkedHashMap<>();
     values.put("random", random);
     values.put("trained", trained);
-    return Histogram.of(values).orElseThrow();
+    return Histogram.of(MadeUpRun.TERMS, values).orElseThrow();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.stream.IntStream;
+import org.actornas.analysis.evidence.MadeUpRun;
 import org.actornas.analysis.measure.RankTests.MannWhitney;
 import org.junit.jupiter.api.Test;
 
@@ -77,18 +78,23 @@ class RankTestsTest {
   @Test
   void kendalls_tau_without_ties_has_an_exact_p() {
     Correlation ranking =
-        RankTests.kendall(new double[] {1, 2, 3, 4, 5, 6}, new double[] {2, 1, 4, 3, 6, 5});
+        RankTests.kendall(
+            MadeUpRun.TERMS, new double[] {1, 2, 3, 4, 5, 6}, new double[] {2, 1, 4, 3, 6, 5});
 
     assertThat(ranking.coefficient()).isCloseTo(0.6, within(1e-12));
     assertThat(ranking.pValue()).isCloseTo(0.1361111111111111, within(1e-12));
     double[] four = {1, 2, 3, 4};
-    assertThat(RankTests.kendall(four, four).pValue()).isCloseTo(2.0 / 24, within(1e-12));
+    assertThat(RankTests.kendall(MadeUpRun.TERMS, four, four).pValue())
+        .isCloseTo(2.0 / 24, within(1e-12));
   }
 
   @Test
   void kendalls_tau_b_with_ties_uses_the_normal_approximation() {
     Correlation ranking =
-        RankTests.kendall(new double[] {1, 2, 2, 4, 5, 6, 7}, new double[] {2, 1, 4, 4, 3, 6, 5});
+        RankTests.kendall(
+            MadeUpRun.TERMS,
+            new double[] {1, 2, 2, 4, 5, 6, 7},
+            new double[] {2, 1, 4, 4, 3, 6, 5});
 
     assertThat(ranking.coefficient()).isCloseTo(0.55, within(1e-12));
     assertThat(ranking.pValue()).isCloseTo(0.09108705741631495, within(1e-9));
@@ -100,11 +106,11 @@ class RankTestsTest {
     double[] ones = {1, 1, 1};
     double[] three = {1, 2, 3};
 
-    assertThat(RankTests.kendall(none, none).undefined())
+    assertThat(RankTests.kendall(MadeUpRun.TERMS, none, none).undefined())
         .contains("no cell was trained from scratch");
-    assertThat(RankTests.kendall(ones, three).undefined())
+    assertThat(RankTests.kendall(MadeUpRun.TERMS, ones, three).undefined())
         .contains("all cells have the same perplexity");
-    assertThat(RankTests.kendall(ones, three).coefficient()).isNaN();
+    assertThat(RankTests.kendall(MadeUpRun.TERMS, ones, three).coefficient()).isNaN();
   }
 
   @Test

@@ -1,34 +1,27 @@
 package org.actornas.analysis.measure;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.ControllerTrace;
 import org.actornas.analysis.evidence.MadeUpRun;
-import org.actornas.analysis.evidence.RandomCells;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
-import org.actornas.protocol.architecture.CellOutput;
 import org.junit.jupiter.api.Test;
 
 class StudyFindingsTest {
   private static final MeasureSettings QUICK = new MeasureSettings(99, 1);
 
   @Test
-  void states_made_of_the_activations_correlate_with_common_activations() {
+  void states_made_of_the_choices_correlate_with_common_choices() {
     RunFindings run = measure(new MadeUpRun("enas", 1).memory(0.5).build());
-    Correlation activations = run.table1(PairMeasure.COMMON_ACTIVATIONS);
+    Correlation common = run.table1("common choices");
 
-    assertThat(activations.coefficient()).isCloseTo(-1, within(1e-9));
-    assertThat(activations.pValue()).isEqualTo(0.01);
-    assertThat(activations.n()).isEqualTo(190);
-    assertThat(run.table1(PairMeasure.EDIT_DISTANCE).coefficient()).isPositive();
+    assertThat(common.coefficient()).isCloseTo(-1, within(1e-9));
+    assertThat(common.pValue()).isEqualTo(0.01);
+    assertThat(common.n()).isEqualTo(190);
   }
 
   @Test
@@ -36,7 +29,7 @@ class StudyFindingsTest {
     RunFindings run = measure(new MadeUpRun("enas", 1).memory(0).build());
 
     assertThat(run.table1().values())
-        .hasSize(PairMeasure.values().length)
+        .hasSize(2)
         .allSatisfy(
             correlation ->
                 assertThat(correlation.undefined())
@@ -48,23 +41,15 @@ class StudyFindingsTest {
   void a_cell_without_a_perplexity_is_missing_only_in_the_performance_column() {
     RunFindings run = measure(new MadeUpRun("enas", 1).candidates(15).build());
 
-    assertThat(run.table1(PairMeasure.PERFORMANCE).n()).isEqualTo(105);
-    assertThat(run.table1(PairMeasure.EDIT_DISTANCE).n()).isEqualTo(190);
+    assertThat(run.table1("performance").n()).isEqualTo(105);
+    assertThat(run.table1("common choices").n()).isEqualTo(190);
   }
 
   @Test
-  void cells_that_are_too_large_for_edit_distances_have_the_other_columns() {
-    double[][] states = {{1, 2}, {3, 5}, {4, 4}, {9, 7}};
-    ControllerTrace trace =
-        new ControllerTrace(RandomCells.architectures(17, 4, 1), states, states);
+  void the_performance_column_needs_three_values() {
+    RunFindings run = measure(new MadeUpRun("enas", 1).candidates(2).build());
 
-    Map<PairMeasure, Correlation> row =
-        new StateDistances(trace, CellOutput.LEAVES, QUICK).correlations(List.of());
-
-    assertThat(undefined(row, PairMeasure.EDIT_DISTANCE))
-        .contains("edit distances are computed for up to 16 nodes, and the cells have 17");
-    assertThat(undefined(row, PairMeasure.COMMON_ACTIVATIONS)).isEmpty();
-    assertThat(undefined(row, PairMeasure.PERFORMANCE))
+    assertThat(run.table1("performance").undefined())
         .contains("fewer than three architectures have a finite perplexity");
   }
 
@@ -74,7 +59,7 @@ class StudyFindingsTest {
     StudyFindings findings = StudyFindings.of(List.of(nothing), QUICK);
 
     assertThat(findings.figure2()).isEmpty();
-    assertThat(undefined(measure(nothing).table1(), PairMeasure.PERFORMANCE))
+    assertThat(measure(nothing).table1("performance").undefined())
         .contains("fewer than three distinct cells");
     assertThat(findings.verdict())
         .anyMatch(sentence -> sentence.contains("too few distinct cells or finite numbers"));
@@ -120,11 +105,6 @@ class StudyFindingsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> StudyFindings.of(List.of(run, run), QUICK))
         .withMessage("Two runs have the id enas-1. Each run needs its own.");
-  }
-
-  private static Optional<String> undefined(
-      Map<PairMeasure, Correlation> row, PairMeasure measure) {
-    return requireNonNull(row.get(measure)).undefined();
   }
 
   private static RunFindings measure(RunEvidence run) {

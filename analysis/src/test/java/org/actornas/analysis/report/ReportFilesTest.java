@@ -10,15 +10,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.actornas.analysis.evidence.MadeUpRun;
+import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,11 +81,10 @@ class ReportFilesTest {
 
     assertThat(names)
         .contains(
-            "figure1-activations",
-            "figure1-parents",
+            "figure1-decisions",
             "figure2-random",
             "figure3-enas",
-            "figure4-enas-parents",
+            "figure4-enas-decisions",
             "ranking",
             "health-reconstruction-loss")
         .doesNotHaveDuplicates();
@@ -129,19 +132,40 @@ class ReportFilesTest {
   }
 
   @Test
-  void table_1_includes_the_numbers_of_the_paper() throws IOException {
-    List<String> lines = Files.readAllLines(study.resolve("figures/table1.csv"));
-
-    assertThat(lines).hasSize(1 + 3 + 3);
-    assertThat(lines.get(4)).startsWith("\"paper, PTB: random\",-0.090,,-0.130");
-    assertThat(lines.get(5)).startsWith("\"paper, PTB: supervised\",-0.404,,?");
-    assertThat(lines.get(6)).startsWith("\"paper, PTB: unsupervised\",?,,?");
-    assertThat(page).contains("−0.315, −0.160, −0.072 in an order that is not known");
+  void the_page_shows_what_the_problem_adds() throws IOException {
+    assertThat(page)
+        .contains(
+            "Trained to the end. Under the shared weights of its search, it was 100.00.",
+            "<figure>drawn</figure>");
+    assertThat(Files.readAllLines(study.resolve("figures/summary.csv")).get(3))
+        .endsWith("30.88, 1 of 2 seeds (24 epochs)\"");
   }
 
   @Test
-  void the_page_shows_the_best_cell_and_its_test_perplexity() {
-    assertThat(page).contains("test perplexity of 30.88", "Recurrent cell of 5 nodes");
+  void another_problem_gets_the_whole_report_in_its_own_words(@TempDir Path folder)
+      throws Exception {
+    Objective accuracy = new Objective("accuracy", Objective.Goal.MAX, 1);
+    List<RunEvidence> runs =
+        List.of(
+            new MadeUpRun("random", 1).objective(accuracy).lowest(30).build(),
+            new MadeUpRun("enas", 1).objective(accuracy).lowest(70).build());
+
+    Document document = document(Files.readString(ReportFiles.write(folder, findings(runs))));
+
+    assertThat(texts(document, "h2")).hasSize(9);
+    assertThat(texts(document, "main").get(0))
+        .contains(
+            "Architectures of enas are better than random ones.",
+            "architectures of enas have a higher accuracy than random architectures under",
+            "The validation accuracy is 89.0 under the shared weights",
+            "Each point is an architecture.",
+            "the two accuracies")
+        .doesNotContainIgnoringCase("cell")
+        .doesNotContainIgnoringCase("perplexit")
+        .doesNotContainIgnoringCase("program")
+        .doesNotContain("node", "corpus", "lower is better", "PTB");
+    assertThat(Files.readAllLines(folder.resolve("figures/summary.csv")))
+        .contains("enas,1,79.5,89.0,35.8");
   }
 
   @Test
@@ -172,28 +196,12 @@ class ReportFilesTest {
   }
 
   @Test
-  void runs_with_different_numbers_of_nodes_have_a_common_report(@TempDir Path folder)
-      throws Exception {
-    List<RunEvidence> runs =
-        List.of(new MadeUpRun("random", 1).build(), new MadeUpRun("enas", 1).nodes(7).build());
-
-    String mixed = Files.readString(ReportFiles.write(folder, findings(runs)));
-
-    assertThat(Files.readAllLines(folder.resolve("figures/figure1-parents.csv")))
-        .anyMatch(line -> line.startsWith("enas,6,"));
-    assertThat(mixed)
-        .contains("of 5 nodes has 10.1 nats. A uniform controller of 7 nodes has 16.3 nats.");
-  }
-
-  @Test
   void one_run_says_what_is_missing_and_how_to_get_it(@TempDir Path folder) throws Exception {
     List<RunEvidence> one = List.of(new MadeUpRun("enas", 2).build());
 
     assertThat(absent(Files.readString(ReportFiles.write(folder, findings(one)))))
         .anySatisfy(text -> assertThat(text).contains("no random run", "nas study"))
         .anySatisfy(text -> assertThat(text).contains("one seed", "--seeds 1,2,3"))
-        .anySatisfy(
-            text -> assertThat(text).contains("not fully trained from scratch", "nas train"))
         .anySatisfy(text -> assertThat(text).contains("reconstruction loss", "enas-memory"));
   }
 
@@ -210,14 +218,39 @@ class ReportFilesTest {
         .anySatisfy(text -> assertThat(text).contains("No run has a finished epoch"));
   }
 
+  private static class Trainable implements ReportAdditions {
+    @Override
+    public Optional<FullTraining> fullTraining() {
+      return Optional.of(FullTraining.NOT_YET);
+    }
+  }
+
+  private static final class Trained implements ReportAdditions {
+    @Override
+    public Optional<FullTraining> fullTraining() {
+      return Optional.of(new FullTraining(31.204, 30.877, 24));
+    }
+
+    @Override
+    public Map<Passage, String> texts() {
+      return Map.of(Passage.TRAINED, "Trained to the end.");
+    }
+
+    @Override
+    public Optional<String> figure(Architecture architecture) {
+      return Optional.of("<figure>drawn</figure>");
+    }
+  }
+
   private static List<RunEvidence> runs() {
     List<RunEvidence> runs = new ArrayList<>(MadeUpRun.study(1, 2));
+    runs.set(0, new MadeUpRun("random", 1).lowest(150).additions(new Trainable()).build());
     runs.set(
         2,
         new MadeUpRun("enas-memory", 1)
             .reconstruction("nll x 1")
             .memory(0.5)
-            .best(new TrainedBest(31.204, 30.877, 24, false))
+            .additions(new Trained())
             .build());
     return runs;
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.analysis.measure.MeasureSettings;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.evidence.IncomparableRunsException;
 import org.actornas.deploy.evidence.RunReport;
 import org.actornas.deploy.folder.UnreadableRunException;
@@ -62,6 +63,7 @@ final class ReportCommand implements Callable<Integer> {
           RunReport.write(
               directory,
               runs,
+              Runs.PLANS,
               new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed()),
               warning -> {
                 err.println("nas: " + warning);

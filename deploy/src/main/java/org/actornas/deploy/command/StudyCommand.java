@@ -272,7 +272,7 @@ final class StudyCommand implements Callable<Integer> {
 
   private RunEvidence read(Path directory) throws CommandException {
     try {
-      return new EvidenceReader(err::println).read(Run.in(directory));
+      return new EvidenceReader(err::println).results(Run.in(directory));
     } catch (UnreadableRunException e) {
       throw new CommandException(ExitCode.UNREADABLE_RUN, e);
     }

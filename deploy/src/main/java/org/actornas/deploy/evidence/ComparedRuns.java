@@ -6,18 +6,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.analysis.evidence.SearchEvidence;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Plan;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.UnreadableRunException;
@@ -47,88 +43,25 @@ final class ComparedRuns {
   }
 
   /**
-   * Whether the runs used an evaluation program.
+   * Reads runs, and gives each a name of its own.
    *
-   * @throws IncomparableRunsException if only some of the runs used a program
+   * @throws IncomparableRunsException if they differ in one of their {@link Provenance#conditions}
    */
-  static boolean areByProgram(List<Path> runs)
-      throws UnreadableRunException, IncomparableRunsException {
-    List<String> evaluations = new ArrayList<>();
-    for (Path run : runs) {
-      evaluations.add(config(run).evaluation().isByProgram() ? "a program" : "shared weights");
-    }
-    requireSame("evaluations", runs, evaluations);
-    return evaluations.contains("a program");
-  }
-
-  /**
-   * Reads runs in which a program evaluated the architectures.
-   *
-   * @throws IncomparableRunsException if they have different programs, search spaces, corpora or
-   *     training settings
-   */
-  static List<ProgramEvidence> programs(List<Path> runs, EvidenceReader reader)
-      throws UnreadableRunException, IncomparableRunsException {
-    List<ProgramEvidence> evidence = new ArrayList<>();
-    for (Path run : runs) {
-      evidence.add(reader.readByProgram(Run.in(run)));
-    }
-    requireSame("programs", runs, texts(evidence, run -> run.provenance().corpus()));
-    requireSame("search spaces", runs, texts(evidence, run -> run.space().decisions().toString()));
-    requireSameCorpus(runs);
-    List<SearchConfig> configs = new ArrayList<>();
-    for (Path run : runs) {
-      configs.add(config(run));
-    }
-    for (String key : configs.get(0).problem().identity().keySet()) {
-      requireSame(
-          "values of " + key,
-          runs,
-          texts(configs, config -> config.values().getOrDefault(key, "")));
-    }
-    return named(runs, evidence, ProgramEvidence::named);
-  }
-
-  /**
-   * Reads runs that searched for recurrent cells.
-   *
-   * @throws IncomparableRunsException if they have different corpora or numbers of cell nodes
-   */
-  static List<RunEvidence> cells(List<Path> runs, EvidenceReader reader)
+  static List<RunEvidence> read(List<Path> runs, Plan.Reader plans, EvidenceReader reader)
       throws UnreadableRunException, IncomparableRunsException {
     List<RunEvidence> evidence = new ArrayList<>();
     for (Path run : runs) {
-      evidence.add(reader.read(Run.in(run)));
+      evidence.add(reader.read(new Run(run, plans)));
     }
-    requireSameCorpus(runs);
-    requireSame(
-        "numbers of nodes",
-        runs,
-        texts(
-            evidence,
-            run -> Integer.toString(run.cell(run.candidates().get(0).architecture()).nodes())));
-    return named(runs, evidence, RunEvidence::named);
-  }
-
-  private static void requireSameCorpus(List<Path> runs)
-      throws UnreadableRunException, IncomparableRunsException {
-    List<String> corpora = new ArrayList<>();
-    for (Path run : runs) {
-      corpora.add(facts(run).corpus().map(CorpusFacts::hash).orElse(""));
+    List<Map<String, String>> conditions =
+        evidence.stream().map(run -> run.search().provenance().conditions()).toList();
+    for (String what : conditions.get(0).keySet()) {
+      requireSame(what, runs, conditions.stream().map(run -> run.getOrDefault(what, "")).toList());
     }
-    requireSame("corpora", runs, corpora);
-  }
-
-  private static <R extends SearchEvidence> List<R> named(
-      List<Path> runs, List<R> evidence, BiFunction<R, String, R> naming) {
-    List<String> names = names(runs, texts(evidence, SearchEvidence::id));
+    List<String> names = names(runs, evidence.stream().map(RunEvidence::id).toList());
     return IntStream.range(0, runs.size())
-        .mapToObj(i -> naming.apply(evidence.get(i), names.get(i)))
+        .mapToObj(i -> evidence.get(i).named(names.get(i)))
         .toList();
-  }
-
-  private static <R> List<String> texts(List<R> runs, Function<R, String> text) {
-    return runs.stream().map(text).toList();
   }
 
   /**
@@ -151,10 +84,6 @@ final class ComparedRuns {
     } catch (IOException e) {
       throw new UnreadableRunException(folder, String.valueOf(e.getMessage()), e);
     }
-  }
-
-  private static SearchConfig config(Path run) throws UnreadableRunException {
-    return Run.in(run).finished((facts, config) -> config);
   }
 
   private static RunFacts facts(Path run) throws UnreadableRunException {

@@ -2,6 +2,8 @@ package org.actornas.deploy.evidence;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,44 +12,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.actornas.analysis.evidence.Candidate;
 import org.actornas.analysis.evidence.ControllerTrace;
-import org.actornas.analysis.evidence.CorpusEvidence;
 import org.actornas.analysis.evidence.EpochPoint;
-import org.actornas.analysis.evidence.ProgramEvidence;
-import org.actornas.analysis.evidence.ProgramEvidence.EpochDecisions;
-import org.actornas.analysis.evidence.ProgramEvidence.Evaluation;
 import org.actornas.analysis.evidence.Provenance;
-import org.actornas.analysis.evidence.Retrained;
+import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.ReportAdditions.Passage;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.analysis.evidence.SearchEvidence;
+import org.actornas.analysis.evidence.RunEvidence.EpochDecisions;
+import org.actornas.analysis.evidence.RunEvidence.Traces;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SampledDecisions;
-import org.actornas.controller.strategy.StrategyName;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.folder.CorpusFacts;
+import org.actornas.deploy.folder.Plan;
+import org.actornas.deploy.folder.Problem;
 import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.SessionSettings;
 
 /**
- * Turns a finished {@link Run} into evidence for the analysis. If the run searched for cells, the
- * reader also restores the policy network. It replays each candidate through the network to obtain
- * the hidden states and the probabilities of the choices.
+ * Turns a finished {@link Run} into evidence for the analysis. The reader also restores the policy
+ * network. It replays architectures through the network to obtain the hidden states and the
+ * probabilities of the choices.
  */
 public final class EvidenceReader {
+  /** The most architectures that are replayed if a search has no candidates. */
+  private static final int TRACED = 100;
+
   private final Consumer<String> warnings;
 
   /**
@@ -59,174 +61,148 @@ public final class EvidenceReader {
   }
 
   /**
-   * Reads a run that searched for recurrent cells.
+   * Reads a run with the traces of its policy.
    *
    * @throws UnreadableRunException if the run did not finish, or a file is missing or damaged
    */
   public RunEvidence read(Run run) throws UnreadableRunException {
+    return read(run, true);
+  }
+
+  /** Reads a run like {@link #read}, but without traces, so it does not start TensorFlow. */
+  public RunEvidence results(Run run) throws UnreadableRunException {
+    return read(run, false);
+  }
+
+  private RunEvidence read(Run run, boolean traced) throws UnreadableRunException {
     return run.finished(
-        (facts, config) ->
-            cells(
-                run,
-                facts,
-                config,
-                facts
-                    .corpus()
-                    .filter(text -> !config.evaluation().isByProgram())
-                    .orElseThrow(
-                        () ->
-                            new UnreadableRunException(
-                                run.folder(), "a program has evaluated its architectures"))));
+        facts -> {
+          Plan plan = run.plan();
+          Problem problem = plan.problem();
+          List<Trial> trials = trials(run, facts, problem.schedule().candidates().count());
+          Traces traces = traced ? traces(run, plan, trials) : Traces.NONE;
+          ReportAdditions additions = problem.presentation().report(run);
+          return new RunEvidence(
+              new RunEvidence.Search(
+                  facts.id(),
+                  facts.strategy(),
+                  reconstruction(plan),
+                  facts.seed(),
+                  provenance(run, facts, problem, additions)),
+              new SearchTerms(problem.space(), problem.objectives(), problem.presentation().noun()),
+              trials,
+              run.epochs(warnings).stream().map(EvidenceReader::point).toList(),
+              decisions(problem.space(), trials),
+              traces,
+              additions);
+        });
+  }
+
+  /** Reads the {@link RunEvidence#trials} of a search that should have this many candidates. */
+  private List<Trial> trials(Run run, RunFacts facts, int expected)
+      throws IOException, UnreadableRunException {
+    List<Trial> history = run.history(warnings);
+    if (expected == 0) {
+      return history;
+    }
+    List<Trial> end =
+        history.stream()
+            .filter(trial -> trial.epoch() == facts.epochs() && trial.stage() != Phase.CONTROLLER)
+            .sorted(Comparator.comparingLong(Trial::step))
+            .toList();
+    long sampled = end.stream().filter(trial -> trial.stage() == Phase.DERIVATION).count();
+    if (sampled == 0) {
+      throw new UnreadableRunException(run.folder(), "history.jsonl has no candidates");
+    }
+    if (sampled < expected) {
+      warnings.accept(
+          "%s: its history.jsonl has %d of %d candidates"
+              .formatted(run.folder(), sampled, expected));
+    }
+    return end;
+  }
+
+  private static List<EpochDecisions> decisions(SearchSpace space, List<Trial> trials) {
+    List<EpochDecisions> decisions = new ArrayList<>();
+    SampledDecisions.byEpoch(space, trials)
+        .forEach(
+            (epoch, one) ->
+                decisions.add(new EpochDecisions(epoch, one.entropies(), one.shares())));
+    return decisions;
   }
 
   /**
-   * Reads a run in which a program evaluated the architectures.
-   *
-   * @throws UnreadableRunException if the run did not finish, or a file is missing or damaged
+   * Traces the policy on the candidates. The paper measures the candidates of random search with an
+   * untrained network. Without candidates, the last architectures of the search take their place,
+   * and the report can do without traces.
    */
-  public ProgramEvidence readByProgram(Run run) throws UnreadableRunException {
-    return run.finished((facts, config) -> byProgram(run, facts, config));
+  private Traces traces(Run run, Plan plan, List<Trial> trials) throws IOException {
+    int candidates = plan.problem().schedule().candidates().count();
+    List<Architecture> all = trials.stream().map(Trial::architecture).distinct().toList();
+    if (candidates > 0) {
+      return replay(run, plan, candidates, all);
+    }
+    try {
+      List<Architecture> last = all.subList(Math.max(0, all.size() - TRACED), all.size());
+      return plan.strategy().hasPolicy() ? replay(run, plan, TRACED, last) : Traces.NONE;
+    } catch (NoSuchFileException e) {
+      warnings.accept(e.getMessage() + " is missing, so the controller cannot be measured");
+      return Traces.NONE;
+    }
   }
 
-  private ProgramEvidence byProgram(Run run, RunFacts facts, SearchConfig config)
+  private static Traces replay(Run run, Plan plan, int samples, List<Architecture> architectures)
       throws IOException {
-    List<Trial> history = run.history(config, warnings);
-    String evaluatedBy =
-        facts
-            .corpus()
-            .map(text -> "training from scratch on " + corpusText(text))
-            .orElse("program " + config.problem().presentation().program().orElse(""));
-    return new ProgramEvidence(
-        search(run, facts, config, evaluatedBy, Map.of()),
-        config.space(),
-        history.stream()
-            .flatMap(
-                line ->
-                    line.report().stream()
-                        .map(report -> new Evaluation(line.step(), line.architecture(), report)))
-            .toList(),
-        SampledDecisions.byEpoch(config.space(), history).entrySet().stream()
-            .map(
-                epoch ->
-                    new EpochDecisions(
-                        epoch.getKey(), epoch.getValue().entropies(), epoch.getValue().shares()))
-            .toList());
-  }
-
-  private RunEvidence cells(Run run, RunFacts facts, SearchConfig config, CorpusFacts corpus)
-      throws IOException, UnreadableRunException {
-    List<Trial> end =
-        run.history(config, warnings).stream()
-            .filter(line -> line.epoch() == facts.epochs() && line.stage() != Phase.CONTROLLER)
-            .sorted(Comparator.comparingLong(Trial::step))
-            .toList();
-    List<Candidate> candidates = candidates(run, config, end);
-    List<Architecture> cells = candidates.stream().map(Candidate::architecture).toList();
-    ControllerTrace untrained;
-    ControllerTrace trained;
-    StrategyName strategy = config.run().strategy();
+    SearchSpace space = plan.problem().space();
     try (PolicyNetwork policy =
         PolicyNetwork.open(
-            config.policy(),
-            config.space(),
-            new CounterRandom(config.run().seed()),
-            config.session(Device.CPU),
-            strategy.auxiliaryTask())) {
-      untrained = trace(policy.sample(0, config.search().candidates().count()));
-      if (strategy.hasPolicy()) { // strategies without a policy leave the network untrained
+            plan.policy(),
+            space,
+            new CounterRandom(plan.seed()),
+            SessionSettings.singleThreaded(),
+            plan.strategy().auxiliaryTask())) {
+      ControllerTrace untrained = trace(space, policy.sample(0, samples));
+      if (plan.strategy().hasPolicy()) {
         policy.restore(run.policy());
       }
-      trained = trace(policy.trace(cells));
+      return new Traces(untrained, trace(space, policy.trace(architectures)));
     }
-    return new RunEvidence(
-        search(run, facts, config, corpusText(corpus), cellFacts(corpus, config)),
-        new CorpusEvidence(corpus.vocabulary(), corpus.unigramPerplexity(), corpus.unknownWords()),
-        config.model().cells().output(),
-        candidates,
-        new RunEvidence.Traces(untrained, trained),
-        retrained(end),
-        run.trained());
   }
 
-  /** The candidates that were trained from scratch. */
-  private static List<Retrained> retrained(List<Trial> end) {
-    Map<Long, Double> shared =
-        end.stream()
-            .filter(line -> line.stage() == Phase.DERIVATION)
-            .collect(Collectors.toMap(Trial::step, Trial::perplexity, (a, b) -> b));
-    return end.stream()
-        .filter(line -> line.stage() == Phase.RETRAINING)
-        .map(
-            line ->
-                new Retrained(
-                    line.architecture(),
-                    shared.getOrDefault(line.step(), Double.NaN),
-                    line.perplexity()))
-        .toList();
-  }
-
-  private List<Candidate> candidates(Run run, SearchConfig config, List<Trial> end)
-      throws UnreadableRunException {
-    List<Trial> sampled = end.stream().filter(line -> line.stage() == Phase.DERIVATION).toList();
-    int expected = config.search().candidates().count();
-    if (sampled.isEmpty()) {
-      throw new UnreadableRunException(run.folder(), "history.jsonl has no candidates");
-    }
-    if (sampled.size() < expected) {
-      warnings.accept(
-          "%s: its history.jsonl has %d of %d candidates"
-              .formatted(run.folder(), sampled.size(), expected));
-    }
-    return distinct(sampled);
-  }
-
-  /** Merges duplicate cells into one candidate, because their evaluations are not independent. */
-  private static List<Candidate> distinct(List<Trial> sampled) {
-    Map<Architecture, Candidate> candidates = new LinkedHashMap<>();
-    for (Trial line : sampled) {
-      candidates.merge(
-          line.architecture(),
-          new Candidate(line.architecture(), line.perplexity()),
-          (known, again) ->
-              new Candidate(known.architecture(), known.perplexity(), known.times() + 1));
-    }
-    return List.copyOf(candidates.values());
-  }
-
-  /** Collects the policy's states and probabilities for each distinct cell. */
-  private static ControllerTrace trace(List<SampledArchitecture> all) {
+  /** Collects the policy's states and probabilities for each distinct architecture. */
+  private static ControllerTrace trace(SearchSpace space, List<SampledArchitecture> all) {
     Set<Architecture> seen = new HashSet<>();
     List<SampledArchitecture> samples =
         all.stream().filter(sample -> seen.add(sample.architecture())).toList();
     return new ControllerTrace(
         samples.stream().map(SampledArchitecture::architecture).toList(),
-        doubles(samples, SampledArchitecture::finalHidden),
-        doubles(samples, SampledArchitecture::argmaxProbabilities));
+        samples.stream().map(sample -> doubles(sample.finalHidden())).toArray(double[][]::new),
+        samples.stream().map(sample -> probabilities(space, sample)).toArray(double[][]::new));
   }
 
-  private static double[][] doubles(
-      List<SampledArchitecture> samples, Function<SampledArchitecture, float[]> floats) {
-    return samples.stream()
-        .map(floats)
-        .map(row -> IntStream.range(0, row.length).mapToDouble(i -> row[i]).toArray())
-        .toArray(double[][]::new);
+  private static double[] probabilities(SearchSpace space, SampledArchitecture sample) {
+    boolean[] active = space.active(sample.architecture().decisions());
+    return IntStream.range(0, active.length)
+        .mapToDouble(step -> active[step] ? sample.argmaxProbabilities()[step] : Double.NaN)
+        .toArray();
   }
 
-  private static Optional<String> reconstruction(SearchConfig config) {
-    return config.run().strategy().usesMemory()
-        ? Optional.of(
-            "%s x %s"
-                .formatted(
-                    config.policy().reconstruction().form().label(),
-                    config.policy().reconstruction().weight()))
+  private static double[] doubles(float[] row) {
+    return IntStream.range(0, row.length).mapToDouble(i -> row[i]).toArray();
+  }
+
+  private static Optional<String> reconstruction(Plan plan) {
+    var loss = plan.policy().reconstruction();
+    return plan.strategy().usesMemory()
+        ? Optional.of("%s x %s".formatted(loss.form().label(), loss.weight()))
         : Optional.empty();
   }
 
   private static EpochPoint point(EpochsFile.Epoch epoch) {
     return new EpochPoint(
         epoch.epoch(),
-        epoch.value(Metric.TRAIN_PERPLEXITY),
-        epoch.value(Metric.MEAN_PERPLEXITY),
+        epoch.value(Metric.TRAINING),
+        epoch.value(Metric.MEAN_VALUE),
         epoch.value(Metric.MEAN_REWARD),
         epoch.value(Metric.BASELINE),
         epoch.value(Metric.MEAN_ENTROPY),
@@ -234,22 +210,14 @@ public final class EvidenceReader {
             epoch.value(Metric.POLICY_LOSS), epoch.value(Metric.RECONSTRUCTION_LOSS)));
   }
 
-  /**
-   * Collects a run's settings, epochs and provenance.
-   *
-   * @param evaluatedBy the corpus on which the cells were evaluated, or the program that evaluated
-   *     the architectures
-   * @param more additional facts to show, by name
-   */
-  private SearchEvidence.Run search(
-      Run run, RunFacts facts, SearchConfig config, String evaluatedBy, Map<String, String> more)
-      throws IOException {
+  private static Provenance provenance(
+      Run run, RunFacts facts, Problem problem, ReportAdditions additions) throws IOException {
     Map<String, String> shown = new LinkedHashMap<>();
     shown.put("run", facts.id());
     shown.put("strategy", facts.strategy());
     shown.put("seed", Long.toString(facts.seed()));
     shown.put("code", facts.code());
-    shown.putAll(more);
+    shown.putAll(additions.facts());
     shown.put("machine", facts.machine().system() + ", " + facts.machine().cores() + " cores");
     shown.put("Java", facts.machine().java());
     shown.put("TensorFlow", facts.machine().tensorflow());
@@ -260,30 +228,19 @@ public final class EvidenceReader {
         facts.seconds().entrySet().stream()
             .map(phase -> phase.getKey() + " " + Math.round(phase.getValue()))
             .collect(Collectors.joining(", ")));
-    return new SearchEvidence.Run(
-        facts.id(),
-        facts.strategy(),
-        reconstruction(config),
-        facts.seed(),
-        run.epochs(warnings).stream().map(EvidenceReader::point).toList(),
-        new Provenance(evaluatedBy, shown, Files.readString(RunFile.CONFIG.in(run.folder()))));
-  }
 
-  private static Map<String, String> cellFacts(CorpusFacts corpus, SearchConfig config) {
-    Map<String, String> facts = new LinkedHashMap<>();
-    facts.put("corpus", corpus.name());
-    facts.put("corpus SHA-256", corpus.hash());
-    facts.putAll(corpus.shown());
-    if (config.search().candidates().areEstimated()) {
-      facts.put(
-          "perplexity of the sampled cells",
-          "estimated for cells that could not win; with search.race-size = 1, all are measured");
-    }
-    return facts;
-  }
-
-  private static String corpusText(CorpusFacts corpus) {
-    return "%s: %s tokens to train, validate and test, %s"
-        .formatted(corpus.name(), corpus.tokensText(), corpus.vocabularyText());
+    Optional<String> program = problem.presentation().program().map(name -> "program " + name);
+    String evaluation =
+        additions.texts().getOrDefault(Passage.DATA, program.orElse("Shared weights"));
+    // the first difference is reported, so the plainest reasons come first
+    Map<String, String> conditions = new LinkedHashMap<>();
+    conditions.put("evaluations", program.isPresent() ? "a program" : "shared weights");
+    program.ifPresent(name -> conditions.put("programs", evaluation));
+    conditions.put("objectives", problem.objectives().main().name());
+    conditions.putAll(additions.conditions());
+    conditions.put("search spaces", problem.space().decisions().toString());
+    problem.identity().forEach((key, value) -> conditions.put("values of " + key, value));
+    return new Provenance(
+        evaluation, shown, Files.readString(RunFile.CONFIG.in(run.folder())), conditions);
   }
 }

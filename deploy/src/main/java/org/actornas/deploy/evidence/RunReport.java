@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import org.actornas.analysis.evidence.ProgramEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
-import org.actornas.analysis.measure.ProgramFindings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.ReportFiles;
+import org.actornas.deploy.folder.Plan;
 import org.actornas.deploy.folder.UnreadableRunException;
 
 /**
@@ -29,18 +28,16 @@ public record RunReport(Path page, String summary, List<String> verdict) {
    * @throws IOException if a file of the report can't be written
    */
   public static RunReport write(
-      Path directory, List<Path> given, MeasureSettings settings, Consumer<String> warnings)
+      Path directory,
+      List<Path> given,
+      Plan.Reader plans,
+      MeasureSettings settings,
+      Consumer<String> warnings)
       throws IOException, UnreadableRunException, IncomparableRunsException {
     List<Path> runs = ComparedRuns.folders(given);
-    EvidenceReader reader = new EvidenceReader(warnings);
-    if (ComparedRuns.areByProgram(runs)) {
-      List<ProgramEvidence> evidence = ComparedRuns.programs(runs, reader);
-      ProgramFindings findings = ProgramFindings.of(evidence);
-      return new RunReport(
-          ReportFiles.write(directory, evidence, findings), findings.summary(), findings.verdict());
-    }
-    StudyFindings findings = StudyFindings.of(ComparedRuns.cells(runs, reader), settings);
+    StudyFindings findings =
+        StudyFindings.of(ComparedRuns.read(runs, plans, new EvidenceReader(warnings)), settings);
     return new RunReport(
-        ReportFiles.write(directory, findings), findings.answers().summary(), findings.verdict());
+        ReportFiles.write(directory, findings), findings.summary(), findings.verdict());
   }
 }

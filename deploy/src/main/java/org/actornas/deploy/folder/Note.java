@@ -3,7 +3,7 @@ package org.actornas.deploy.folder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.actornas.analysis.evidence.Candidate;
+import org.actornas.analysis.measure.Doubts;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SearchHealth;
@@ -74,7 +74,7 @@ public record Note(String kind, String text) {
     List<Note> notes = new ArrayList<>();
     Summary.Samples samples = Summary.Samples.of(record);
     String noun = record.presentation().noun();
-    Candidate.repetition(samples.scored(), samples.distinct())
+    Doubts.repetition(samples.scored(), samples.distinct(), noun)
         .ifPresent(text -> notes.add(bad(text)));
     if (samples.failed() > 0) {
       notes.add(

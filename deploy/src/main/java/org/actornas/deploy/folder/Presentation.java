@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.controller.search.Effort;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
@@ -111,6 +112,11 @@ public interface Presentation {
   default Map<String, List<String>> nextCommands(Path run) {
     return Map.of(
         "compare all results", List.of("web", String.valueOf(run.toAbsolutePath().getParent())));
+  }
+
+  /** Reads what the problem adds to the report on a finished run. */
+  default ReportAdditions report(Run run) throws IOException {
+    return new ReportAdditions() {};
   }
 
   /** Draws an architecture for TensorBoard. */

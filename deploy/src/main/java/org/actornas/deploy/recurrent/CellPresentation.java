@@ -3,21 +3,21 @@ package org.actornas.deploy.recurrent;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.drawing.CellDot;
 import org.actornas.analysis.drawing.CellImage;
 import org.actornas.analysis.drawing.CellSvg;
+import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.Presentation;
+import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.RunSnapshot;
+import org.actornas.deploy.recurrent.report.CellReport;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.ArchitectureForm;
 import org.actornas.protocol.architecture.RecurrentCell;
@@ -60,6 +60,11 @@ public class CellPresentation implements Presentation {
     Map<String, List<String>> commands = new LinkedHashMap<>(Presentation.super.nextCommands(run));
     commands.put("train the best cell", List.of("train", "--run", run.toString()));
     return commands;
+  }
+
+  @Override
+  public ReportAdditions report(Run run) throws IOException {
+    return new CellReport(cells.nodes(), cells.output(), run.corpus());
   }
 
   @Override

@@ -1,22 +1,27 @@
 package org.actornas.deploy.recurrent;
 
-import java.util.HashMap;
 import static org.actornas.deploy.recurrent.RecurrentProblem.PERPLEXITY;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.controller.search.Effort;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.Note;
+import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.folder.ValueTable;
+import org.actornas.deploy.recurrent.report.LanguageModelReport;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.slf4j.Logger;
@@ -28,6 +33,18 @@ final class LanguageModelPresentation extends CellPresentation {
   LanguageModelPresentation(LanguageModelSettings model) {
     super(model.cells(), Optional.empty());
     this.model = model;
+  }
+
+  @Override
+  public ReportAdditions report(Run run) throws IOException {
+    return new LanguageModelReport(
+        model.cells().nodes(),
+        model.cells().output(),
+        RunFacts.read(run.folder())
+            .corpus()
+            .orElseThrow(() -> new IOException("run.json has no corpus")),
+        run.plan().problem().schedule().candidates().areEstimated(),
+        TrainedResult.read(run.folder()));
   }
 
   @Override

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows how much the policy network's hidden state retains of its earlier choices, before and after
- * training. Both components are null for unfinished searches, searches without a policy network,
- * and searches with an evaluation program.
+ * training. Both components are null for unfinished searches and searches without a policy network.
  */
 record MemoryView(@Nullable State untrained, @Nullable State trained) {
 
@@ -25,9 +24,7 @@ record MemoryView(@Nullable State untrained, @Nullable State trained) {
 
   static MemoryView of(Run run) throws UnreadableRunException {
     RunSnapshot record = run.read();
-    if (record.state() != RunState.FINISHED
-        || record.isByProgram()
-        || !record.config().run().strategy().hasPolicy()) {
+    if (record.state() != RunState.FINISHED || !record.plan().strategy().hasPolicy()) {
       return new MemoryView(null, null);
     }
     RunEvidence evidence = new EvidenceReader(warning -> {}).read(run);

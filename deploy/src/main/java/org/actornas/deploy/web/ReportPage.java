@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.checkpoint.Disk;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.evidence.IncomparableRunsException;
 import org.actornas.deploy.evidence.RunReport;
 import org.actornas.deploy.folder.UnreadableRunException;
@@ -19,7 +20,7 @@ final class ReportPage {
     Path folder = Files.createTempDirectory("nas-report-");
     try {
       return Files.readString(
-          RunReport.write(folder, runs, MeasureSettings.DEFAULT, warning -> {}).page());
+          RunReport.write(folder, runs, Runs.PLANS, MeasureSettings.DEFAULT, warning -> {}).page());
     } finally {
       Disk.deleteAll(folder);
     }

@@ -2,6 +2,7 @@ package org.actornas.deploy.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,14 +10,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import org.actornas.analysis.evidence.Candidate;
-import org.actornas.analysis.evidence.Retrained;
+import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.deploy.command.SmallSearch;
-import org.actornas.deploy.folder.Run;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.folder.UnreadableRunException;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,15 +52,15 @@ class EvidenceReaderTest {
     assertThat(evidence.epochs()).hasSize(2);
     assertThat(evidence.candidates()).hasSize(SmallSearch.CANDIDATES);
     assertThat(evidence.traces().trained().architectures())
-        .isEqualTo(evidence.candidates().stream().map(Candidate::architecture).toList());
+        .isEqualTo(evidence.candidates().stream().map(Trial::architecture).toList());
     assertThat(evidence.traces().untrained().size()).isEqualTo(SmallSearch.CANDIDATES);
     assertThat(evidence.traces().trained().finalHidden()[0]).hasSize(SmallSearch.HIDDEN);
     assertThat(evidence.traces().trained().argmaxProbabilities()[0]).hasSize(5);
     assertThat(evidence.traces().trained().finalHidden())
         .isNotEqualTo(evidence.traces().untrained().finalHidden());
     assertThat(evidence.retrained()).isEmpty();
-    assertThat(evidence.best()).isEmpty();
-    assertThat(evidence.provenance().facts()).containsEntry("seed", "1");
+    assertThat(evidence.additions().fullTraining()).contains(ReportAdditions.FullTraining.NOT_YET);
+    assertThat(evidence.search().provenance().facts()).containsEntry("seed", "1");
     assertThat(warnings).isEmpty();
     assertThat(StudyFindings.of(List.of(evidence), new MeasureSettings(9, 1)).runs()).hasSize(1);
   }
@@ -80,7 +82,7 @@ class EvidenceReaderTest {
     RunEvidence evidence = read();
 
     assertThat(evidence.candidates()).hasSize(1);
-    assertThat(evidence.candidates().get(0).times()).isEqualTo(SmallSearch.CANDIDATES);
+    assertThat(evidence.trials(Phase.DERIVATION)).hasSize(SmallSearch.CANDIDATES);
     assertThat(evidence.traces().trained().size()).isEqualTo(1);
     assertThat(StudyFindings.of(List.of(evidence), new MeasureSettings(9, 1)).verdict())
         .anyMatch(sentence -> sentence.contains("candidates are the same cell"));
@@ -94,7 +96,8 @@ class EvidenceReaderTest {
     assertThat(earlier).isNotEqualTo(text);
     Files.writeString(facts, earlier);
 
-    assertThat(read().corpus().unknownWords().text()).isEqualTo("- / - / -");
+    assertThat(read().search().provenance().facts())
+        .containsEntry("unknown words (train / valid / test)", "- / - / -");
   }
 
   @Test
@@ -111,9 +114,11 @@ class EvidenceReaderTest {
             .replaceFirst("\"perplexity\":[^,]*", "\"perplexity\":12.5");
     Files.writeString(history, retrained + "\n", StandardOpenOption.APPEND);
 
-    Candidate candidate = read().candidates().get(0);
-    assertThat(read().retrained())
-        .containsExactly(new Retrained(candidate.architecture(), candidate.perplexity(), 12.5));
+    RunEvidence evidence = read();
+    Trial candidate = evidence.candidates().get(0);
+    assertThat(evidence.retrained())
+        .extracting(Trial::architecture, evidence::sharedValue, evidence::value)
+        .containsExactly(tuple(candidate.architecture(), evidence.value(candidate), 12.5));
   }
 
   @Test
@@ -165,6 +170,6 @@ class EvidenceReaderTest {
   }
 
   private RunEvidence read() throws UnreadableRunException {
-    return new EvidenceReader(warnings::add).read(Run.in(run));
+    return new EvidenceReader(warnings::add).read(Runs.at(run));
   }
 }

@@ -40,7 +40,7 @@ public record Look(String colour, boolean dashed, double width, double opacity, 
     return new Look(colour, true, width, opacity, marker);
   }
 
-  /** Returns a thin, translucent line style, for figures with a line for each cell. */
+  /** Returns a thin, translucent line style, for figures with a line for each architecture. */
   public Look oneOfMany() {
     return new Look(colour, dashed, 1, 0.3, marker);
   }

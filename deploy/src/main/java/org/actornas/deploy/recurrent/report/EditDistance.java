@@ -1,4 +1,4 @@
-package org.actornas.analysis.measure;
+package org.actornas.deploy.recurrent.report;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;

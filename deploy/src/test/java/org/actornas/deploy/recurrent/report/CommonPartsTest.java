@@ -1,4 +1,4 @@
-package org.actornas.analysis.measure;
+package org.actornas.deploy.recurrent.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

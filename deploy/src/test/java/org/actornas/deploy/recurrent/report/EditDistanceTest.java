@@ -1,12 +1,13 @@
-package org.actornas.analysis.measure;
+package org.actornas.deploy.recurrent.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.actornas.analysis.evidence.RandomCells;
-import org.actornas.analysis.measure.EditDistance.Labels;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.actornas.deploy.recurrent.report.EditDistance.Labels;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EditDistanceTest {
+
+  private static List<RecurrentCell> cells(int nodes, int count, long seed) {
+    Random random = new Random(seed);
+    return Stream.generate(
+            () -> new RecurrentCell(RecurrentCell.space(nodes).draw(random), CellOutput.LEAVES))
+        .limit(count)
+        .toList();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "1,1,LEAVES", "2,2,ALL", "3,3,LEAVES", "4,4,ALL", "5,5,LEAVES",
@@ -22,9 +32,9 @@ class EditDistanceTest {
   void the_distance_is_the_least_cost_over_all_pairings_of_nodes(
       int nodes, int others, CellOutput output) {
     int count = nodes == 6 ? 6 : 12;
-    List<RecurrentCell> some = new ArrayList<>(RandomCells.of(nodes, count, 1));
+    List<RecurrentCell> some = new ArrayList<>(cells(nodes, count, 1));
     some.replaceAll(cell -> new RecurrentCell(cell.architecture(), output));
-    List<RecurrentCell> more = new ArrayList<>(RandomCells.of(others, count, 2));
+    List<RecurrentCell> more = new ArrayList<>(cells(others, count, 2));
     more.replaceAll(cell -> new RecurrentCell(cell.architecture(), output));
 
     for (Labels labels : Labels.values()) {
@@ -78,8 +88,8 @@ class EditDistanceTest {
   @Test
   void an_instance_gives_the_same_distance_after_other_pairs() {
     EditDistance used = new EditDistance(Labels.COUNTED);
-    List<RecurrentCell> large = RandomCells.of(12, 5, 4);
-    List<RecurrentCell> small = RandomCells.of(7, 5, 5);
+    List<RecurrentCell> large = cells(12, 5, 4);
+    List<RecurrentCell> small = cells(7, 5, 5);
 
     for (RecurrentCell a : large) {
       for (RecurrentCell b : small) {
@@ -93,7 +103,7 @@ class EditDistanceTest {
 
   @Test
   void a_few_edits_of_a_large_cell_give_a_small_distance() {
-    for (RecurrentCell cell : RandomCells.of(EditDistance.MAX_NODES, 2, 6)) {
+    for (RecurrentCell cell : cells(EditDistance.MAX_NODES, 2, 6)) {
       int[] decisions = cell.architecture().decisions();
       decisions[0] = (decisions[0] + 1) % 4;
       decisions[10] = (decisions[10] + 1) % 4;
@@ -105,7 +115,7 @@ class EditDistanceTest {
 
   @Test
   void a_cell_with_too_many_nodes_is_rejected() {
-    RecurrentCell large = RandomCells.of(EditDistance.MAX_NODES + 1, 1, 7).get(0);
+    RecurrentCell large = cells(EditDistance.MAX_NODES + 1, 1, 7).get(0);
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new EditDistance(Labels.COUNTED).between(RecurrentCell.of(0), large))

@@ -1,4 +1,4 @@
-package org.actornas.analysis.measure;
+package org.actornas.deploy.recurrent.report;
 
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.RecurrentCell;

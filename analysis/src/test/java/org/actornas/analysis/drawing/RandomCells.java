@@ -1,9 +1,8 @@
-package org.actornas.analysis.evidence;
+package org.actornas.analysis.drawing;
 
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.CellOutput;
 import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -11,10 +10,6 @@ import org.actornas.protocol.architecture.SearchSpace;
 /** Uniformly drawn cells that depend only on the seed. */
 public final class RandomCells {
   private RandomCells() {}
-
-  public static List<Architecture> architectures(int nodes, int count, long seed) {
-    return of(nodes, count, seed).stream().map(RecurrentCell::architecture).toList();
-  }
 
   public static List<RecurrentCell> of(int nodes, int count, long seed) {
     SearchSpace space = RecurrentCell.space(nodes);

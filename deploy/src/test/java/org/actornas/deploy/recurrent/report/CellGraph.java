@@ -1,8 +1,8 @@
-package org.actornas.analysis.measure;
+package org.actornas.deploy.recurrent.report;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.actornas.analysis.measure.EditDistance.Labels;
+import org.actornas.deploy.recurrent.report.EditDistance.Labels;
 import org.actornas.protocol.architecture.RecurrentCell;
 
 /**

@@ -1,0 +1,227 @@
+package org.actornas.analysis.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.analysis.evidence.EpochPoint;
+import org.actornas.analysis.evidence.RunEvidence.EpochDecisions;
+import org.actornas.analysis.measure.ChoiceEffect;
+import org.actornas.analysis.report.Section.Absent;
+import org.actornas.analysis.report.Section.Gallery;
+import org.actornas.analysis.report.Section.Markup;
+import org.actornas.analysis.report.Section.Part;
+import org.actornas.analysis.report.Section.Table;
+import org.actornas.analysis.report.figure.Axis;
+import org.actornas.analysis.report.figure.Figure;
+import org.actornas.analysis.report.figure.Look;
+import org.actornas.analysis.report.figure.Series;
+import org.actornas.analysis.report.figure.Series.Point;
+import org.actornas.analysis.report.figure.XyFigure;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Ranking;
+
+/** Builds the report sections that compare all trials of the searches. */
+final class TrialSections {
+  /**
+   * The maximum number of bands in a figure. With more bands, the overlap makes the figure
+   * unreadable.
+   */
+  private static final int MOST_BANDS = 3;
+
+  private static final int LISTED = 10;
+
+  private final Study study;
+  private final SearchSpace space;
+
+  private TrialSections(Study study) {
+    this.study = study;
+    this.space = study.terms().space();
+  }
+
+  static List<Section> of(Study study) {
+    TrialSections sections = new TrialSections(study);
+    return List.of(
+        sections.bestSoFar(), sections.best(), sections.effects(), sections.controller());
+  }
+
+  private Section bestSoFar() {
+    List<Series> lines =
+        study.strategies().stream()
+            .map(TrialSections::bestSoFar)
+            .filter(line -> !line.points().isEmpty())
+            .map(line -> study.strategies().size() > MOST_BANDS ? line.withoutBand() : line)
+            .toList();
+    List<Figure> figures =
+        lines.isEmpty()
+            ? List.of()
+            : List.of(
+                new XyFigure(
+                    "best-so-far",
+                    study.say("Best {objective} so far"),
+                    study.say(
+                        "The {best} {objective} so far after each evaluation, a line for each strategy."),
+                    Axis.linear("evaluations"),
+                    Axis.linear(study.say("{best} {objective}")),
+                    lines));
+    return new Section(
+        "best-so-far",
+        "How fast the search improved",
+        List.of(
+            Gallery.of(
+                "",
+                study.say(
+                    "The {best} {objective} so far. The figure leaves out the first tenth of the evaluations, in which {objectives} differ most. With several seeds, lines are means. Bands reach from the lowest to the highest seed, if there are at most %d strategies.",
+                    MOST_BANDS),
+                figures,
+                "No evaluation has succeeded.")));
+  }
+
+  private static Series bestSoFar(ReportedStrategy group) {
+    return Series.mean(
+        group.label(),
+        group.look(),
+        group.seeds().stream()
+            .map(run -> run.evidence().bestSoFar())
+            .flatMap(
+                best ->
+                    IntStream.range(best.length / 10, best.length)
+                        .mapToObj(i -> Point.at(i + 1.0, best[i]))));
+  }
+
+  private Section best() {
+    List<String> head = new ArrayList<>(List.of(study.say("{Objective}")));
+    head.addAll(space.names());
+    head.add("Evaluations");
+    head.add("Stopped early");
+    List<Ranking.Entry> best = study.terms().objectives().rank(study.trials()).best(LISTED);
+    List<Part> parts = new ArrayList<>();
+    parts.add(
+        new Table(
+            "best-architectures",
+            study.say(
+                "The mean {objective} of each {noun}, and how often it was evaluated. One that was always stopped early has only an early {objective}, and comes last. A dash: the decision is inactive."),
+            head,
+            best.stream().map(this::row).toList()));
+    best.stream()
+        .findFirst()
+        .flatMap(first -> study.first().additions().figure(first.architecture()))
+        .ifPresent(figure -> parts.add(new Markup(figure)));
+    return new Section("best", study.say("The best {nouns}"), parts);
+  }
+
+  private List<String> row(Ranking.Entry best) {
+    Map<String, Object> choices = space.choicesOf(best.architecture());
+    return Stream.of(
+            Stream.of(study.text(study.first().value(best.trial()))),
+            space.names().stream()
+                .map(name -> choices.getOrDefault(name, PageNumbers.NONE).toString()),
+            Stream.of(Integer.toString(best.evaluations()), best.report().stopped() ? "yes" : "no"))
+        .flatMap(cells -> cells)
+        .toList();
+  }
+
+  private Section effects() {
+    List<List<String>> rows =
+        ChoiceEffect.of(space, study.terms().objectives(), study.trials()).stream()
+            .map(
+                effect ->
+                    List.of(
+                        space.label(effect.decision()),
+                        space.choice(effect.decision(), effect.choice()),
+                        study.text(effect.effect()),
+                        study.text(effect.low()),
+                        study.text(effect.high()),
+                        Integer.toString(effect.cells())))
+            .toList();
+    Part part =
+        rows.isEmpty()
+            ? new Absent(study.say("Too few {nouns} have been evaluated to tell."))
+            : new Table(
+                "effects",
+                study.say(
+                    "Mean {objective} of the {nouns} with this choice, minus the mean of all in which the decision is active, with a 95 %% interval. The strongest evidence comes first. {A noun} that was stopped early counts as the worst complete one. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones."),
+                List.of("Decision", "Choice", "Effect", "Low", "High", study.say("{Nouns}")),
+                rows);
+    return new Section(
+        "effects", study.say("Which choices go with {good} {objectives}?"), List.of(part));
+  }
+
+  private Section controller() {
+    List<Part> parts = new ArrayList<>();
+    parts.add(
+        Gallery.of(
+            "",
+            study.say(
+                "Entropy: how undecided the policy was. Random choices have at most %s nats. Reward: the mean over the {nouns} of an epoch.",
+                PageNumbers.small(space.maxEntropy())),
+            Stream.concat(
+                    EpochSections.entropy(study),
+                    EpochSections.figure(
+                        "health-reward",
+                        "Reward",
+                        "Mean reward per epoch, a line for each strategy.",
+                        Axis.linear("mean reward"),
+                        EpochSections.lines(study.strategies(), EpochPoint::meanReward)))
+                .toList(),
+            "No run has a finished epoch."));
+    for (ReportedStrategy group : study.strategies()) {
+      List<Figure> figures =
+          Stream.concat(
+                  decisions(
+                      group,
+                      "decided-" + group.key(),
+                      "Share of the most frequent choice",
+                      "share",
+                      EpochDecisions::shares),
+                  decisions(
+                      group,
+                      "entropy-" + group.key(),
+                      "Entropy of each decision",
+                      "nats",
+                      EpochDecisions::entropies))
+              .toList();
+      if (!figures.isEmpty()) {
+        parts.add(
+            new Gallery(
+                "Decisions of " + group.label(),
+                study.say(
+                    "Estimated from the {nouns} of each epoch. A share of 1 and an entropy of 0 mean that the controller always makes the same choice."),
+                figures));
+      }
+    }
+    return new Section("controller", "How the controller decides", parts);
+  }
+
+  private static Look look(int decision) {
+    Look look = ReportedStrategy.further(decision);
+    return decision / 4 % 2 == 0 ? look : look.dashes();
+  }
+
+  /** A figure with a line for each decision that has several choices. */
+  private Stream<Figure> decisions(
+      ReportedStrategy group,
+      String name,
+      String title,
+      String unit,
+      Function<EpochDecisions, List<Double>> values) {
+    return EpochSections.figure(
+        name,
+        title,
+        "%s over the epochs, a line for each decision: %s.".formatted(title, group.label()),
+        Axis.linear(unit).covering(0, 1),
+        IntStream.range(0, space.size())
+            .filter(step -> space.choices(step) > 1)
+            .mapToObj(
+                step ->
+                    Series.mean(
+                        space.label(step),
+                        look(step),
+                        group.seeds().stream()
+                            .flatMap(run -> run.evidence().decisions().stream())
+                            .map(
+                                epoch -> Point.at(epoch.epoch(), values.apply(epoch).get(step))))));
+  }
+}

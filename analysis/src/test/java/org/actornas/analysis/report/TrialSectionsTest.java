@@ -1,0 +1,156 @@
+package org.actornas.analysis.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.data.Index.atIndex;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.actornas.analysis.evidence.ControllerTrace;
+import org.actornas.analysis.evidence.EpochPoint;
+import org.actornas.analysis.evidence.Provenance;
+import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.SearchTerms;
+import org.actornas.analysis.measure.MeasureSettings;
+import org.actornas.analysis.measure.StudyFindings;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.SearchSpace.Condition;
+import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TrialSectionsTest {
+  private static final SearchSpace SPACE =
+      new SearchSpace(
+          List.of(
+              new Decision("layers", List.of(0, 1)),
+              new Decision(
+                  "units", List.of(1, 2, 3, 4, 5, 6, 7, 8), List.of(new Condition(0, Set.of(1))))));
+
+  @TempDir private Path folder;
+
+  /** Creates a run whose first evaluation fails and whose rewards then rise to {@code highest}. */
+  private static RunEvidence run(String strategy, long seed, double highest) {
+    List<Trial> trials = new ArrayList<>();
+    trials.add(Trial.of(0, Architecture.of(0, 0), Report.failed("exit code 1")));
+    for (int units = 0; units < 8; units++) {
+      trials.add(
+          Trial.of(
+              trials.size(),
+              Architecture.of(1, units),
+              Report.of(highest * (units + 1) / 8, List.of())));
+    }
+    return new RunEvidence(
+        new RunEvidence.Search(
+            strategy + "-" + seed,
+            strategy,
+            Optional.empty(),
+            seed,
+            new Provenance("program sh train.sh", Map.of(), "nas {}", Map.of())),
+        new SearchTerms(SPACE, Objectives.REWARD, "architecture"),
+        trials,
+        List.of(new EpochPoint(1, 0, 0, highest / 2, 0, 2, new EpochPoint.Losses(0, Double.NaN))),
+        List.of(new RunEvidence.EpochDecisions(1, List.of(0.5, 1.5), List.of(0.6, 0.2))),
+        strategy.equals("enas") ? traces(trials) : RunEvidence.Traces.NONE,
+        new ReportAdditions() {});
+  }
+
+  /** The state tells the layers and the units apart, but no probability depends on it. */
+  private static RunEvidence.Traces traces(List<Trial> trials) {
+    List<Architecture> all = trials.stream().map(Trial::architecture).toList();
+    ControllerTrace trace =
+        new ControllerTrace(
+            all,
+            all.stream()
+                .map(one -> new double[] {100 * one.decision(0), one.decision(1)})
+                .toArray(double[][]::new),
+            all.stream()
+                .map(one -> new double[] {0.5, one.decision(0) == 0 ? Double.NaN : 0.125})
+                .toArray(double[][]::new));
+    return new RunEvidence.Traces(trace, trace);
+  }
+
+  private String report(List<RunEvidence> runs) throws IOException {
+    return Files.readString(
+        ReportFiles.write(folder, StudyFindings.of(runs, new MeasureSettings(19, 1))));
+  }
+
+  @Test
+  void the_controller_is_measured_in_a_space_with_conditions() throws IOException {
+    report(List.of(run("enas", 1, 8), run("random", 1, 4)));
+
+    assertThat(Files.readAllLines(folder.resolve("figures/collapse.csv")))
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith("enas,1,")
+        .endsWith(",0.0000 → 0.0000");
+    assertThat(Files.readAllLines(folder.resolve("figures/table1.csv")))
+        .hasSize(2)
+        .contains("Controller,common choices,performance")
+        .last()
+        .asString()
+        .startsWith("enas,-0.7")
+        .endsWith(",+1.000");
+    assertThat(folder.resolve("figures/figure4-enas-decisions.csv"))
+        .content()
+        .contains("architecture 1,layers,0.5", "architecture 2,units,0.125")
+        .doesNotContain("architecture 1,units");
+  }
+
+  @Test
+  void without_a_policy_the_report_has_no_measures_of_the_controller() throws IOException {
+    assertThat(report(List.of(run("random", 1, 0.5))))
+        .contains("The best architectures")
+        .doesNotContain("What the controller remembers", "Table 1");
+  }
+
+  @Test
+  void the_report_has_what_makes_sense_for_every_search_space() throws IOException {
+    String page = report(List.of(run("enas", 1, 0.9)));
+
+    assertThat(page)
+        .contains(
+            "Report on run enas-1",
+            "The best architecture has a reward of 0.9000. The strategy enas with seed 1 found it after 9 of 9 evaluations.",
+            "no random run has the same seed",
+            "The program failed in 1 of 9 evaluations.")
+        .doesNotContain("perplexit", "Figure 2");
+    assertThat(folder.resolve("figures/best-so-far.csv")).content().contains("enas,9,0.9");
+    assertThat(Files.readAllLines(folder.resolve("figures/best-architectures.csv")))
+        .hasSize(1 + 8)
+        .contains("0.9000,1,8,1,no", atIndex(1));
+    assertThat(folder.resolve("figures/decided-enas.csv")).content().contains("units,1,0.2");
+    assertThat(folder.resolve("figures/entropy-enas.csv")).content().contains("layers,1,0.5");
+  }
+
+  @Test
+  void strategies_are_compared_after_equal_numbers_of_evaluations() throws IOException {
+    List<RunEvidence> runs = new ArrayList<>();
+    for (long seed = 1; seed <= 3; seed++) {
+      runs.add(run("random", seed, 0.5));
+      runs.add(run("enas", seed, seed == 3 ? 0.4 : 0.8));
+    }
+
+    assertThat(report(runs))
+        .contains(
+            "After 9 evaluations, the best reward of enas was higher than that of random search in 2 of 3 seeds, equal in 0, and lower in 1 (Wilcoxon test p = 0.500).",
+            "With so few seeds");
+    assertThat(folder.resolve("figures/summary.csv"))
+        .content()
+        .contains(
+            "Strategy,Seeds,Best of 2,Best of 4,Best of 9,p against random,Effect size",
+            "random,3,",
+            "0.5000 ± 0");
+  }
+}
