@@ -9,10 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.controller.search.EpochStatistics;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.TrainingTally;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +107,36 @@ class EpochsFileTest {
     assertThatThrownBy(() -> read(HEADER + "2,0.5\n"))
         .isInstanceOf(DamagedFileException.class)
         .hasMessageContaining("line 2: has 2 cells, expected 25");
+  }
+
+  @Test
+  void the_columns_of_another_objective_have_its_name() throws IOException {
+    Objectives accuracy =
+        new Objectives(new Objective("accuracy", Objective.Goal.MAX, 3), Objectives.Span.STAGE);
+    EpochStatistics statistics =
+        new EpochStatistics(
+            -0.75,
+            -0.25,
+            Map.of(EpochStatistics.Sum.EVALUATIONS, 2.0, EpochStatistics.Sum.COST, -1.0));
+    EpochSummary epoch =
+        new EpochSummary(
+            1,
+            20,
+            new TrainingTally(4, 0, 8),
+            statistics,
+            new EpochSummary.Policy(0, 0, 0),
+            accuracy,
+            Optional.empty());
+    String header = EpochsFile.header(accuracy);
+
+    EpochsFile.Epoch row = read(header + "\n" + row(epoch)).lines().get(0);
+
+    assertThat(header)
+        .contains(",train_loss,", ",mean_accuracy,best_accuracy,worst_accuracy,")
+        .doesNotContain("perplexity");
+    assertThat(List.of(Metric.TRAINING, Metric.MEAN_VALUE, Metric.BEST_VALUE, Metric.WORST_VALUE))
+        .extracting(row::value)
+        .containsExactly(2.0, 0.5, 0.75, 0.25);
   }
 
   private RecordedLines<EpochsFile.Epoch> read(String text) throws IOException {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.deploy.client.CommandBody.Answer;
 import org.actornas.deploy.json.JsonText;
+import org.actornas.deploy.json.ObjectiveRow;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the web server of a node. */
@@ -71,17 +72,16 @@ public final class ClusterClient {
   }
 
   /**
-   * Returns the mean perplexity of each finished epoch of a run. If a program evaluates the
-   * architectures, returns the mean rewards instead. Only core nodes answer this request.
+   * The progress of a run.
+   *
+   * @param curve the mean value of the objective in each finished epoch; null if it is unknown
    */
-  public List<Double> curve(String run) throws ClusterException, InterruptedException {
+  public record Means(List<@Nullable Double> curve, @Nullable ObjectiveRow objective) {}
+
+  /** Returns the means of a run. Only core nodes answer this request. */
+  public Means means(String run) throws ClusterException, InterruptedException {
     String name = URLEncoder.encode(run, StandardCharsets.UTF_8);
-    record Run(List<@Nullable Double> curve) {}
-    return read(send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name))), Run.class)
-        .curve()
-        .stream()
-        .map(mean -> mean == null ? Double.NaN : mean)
-        .toList();
+    return read(send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name))), Means.class);
   }
 
   /**

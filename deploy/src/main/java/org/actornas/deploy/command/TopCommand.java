@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
             + " when no node answers, or when the named search is over.")
 final class TopCommand implements Callable<Integer> {
   private static final int MIN_INTERVAL = 1;
-  private static final String CURVE = "mean perplexity of each epoch";
 
   private final PrintStream out;
 
@@ -87,19 +86,22 @@ final class TopCommand implements Callable<Integer> {
     return !search.run().isEmpty() && QueueView.isOver(status.stage());
   }
 
-  /**
-   * Draws the mean perplexities of the last epochs as a curve, if there are at least two epochs.
-   */
+  /** Draws the means of the last epochs as a curve, if there are at least two epochs. */
   private static List<String> curve(ClusterClient client, String run, Style style)
       throws InterruptedException {
     try {
-      List<Double> means = client.curve(run);
-      int most = style.width() - CURVE.length() - 1;
+      ClusterClient.Means read = client.means(run);
+      List<Double> means =
+          read.curve().stream().map(mean -> mean == null ? Double.NaN : mean).toList();
+      String title =
+          "mean %s of each epoch"
+              .formatted(read.objective() == null ? "value" : read.objective().name());
+      int most = style.width() - title.length() - 1;
       return means.size() < 2 || most < 2
           ? List.of()
           : List.of(
               "",
-              CURVE
+              title
                   + " "
                   + Sparkline.of(
                       means.subList(Math.max(0, means.size() - most), means.size()), style));

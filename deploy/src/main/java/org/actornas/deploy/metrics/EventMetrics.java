@@ -9,8 +9,10 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.actornas.deploy.logging.RunLogging;
 import org.actornas.protocol.log.LogEvent;
 
@@ -28,8 +30,10 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private final Histogram transferBytes;
   private final Gauge checkpoint;
   private final Histogram checkpointSeconds;
-  private final Gauge perplexity;
-  private final Gauge reward;
+  private final PrometheusRegistry registry;
+
+  /** The result of the last search, by the name of the objective. */
+  private final Map<String, Gauge> results = new ConcurrentHashMap<>();
 
   EventMetrics(PrometheusRegistry registry) {
     events =
@@ -93,18 +97,17 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
             .classicOnly()
             .classicExponentialUpperBounds(0.01, 2, 14)
             .register(registry);
-    perplexity =
-        Gauge.builder()
-            .name("actornas_result_perplexity")
-            .help("Perplexity of the best cell of the last search that this node finished.")
-            .labelNames("architecture")
-            .register(registry);
-    reward =
-        Gauge.builder()
-            .name("actornas_result_reward")
-            .help("Highest reward of the last search that this node finished.")
-            .labelNames("architecture")
-            .register(registry);
+    this.registry = registry;
+    results.put("perplexity", result("perplexity", "Perplexity of the best cell"));
+    results.put("reward", result("reward", "Highest reward"));
+  }
+
+  private Gauge result(String objective, String meaning) {
+    return Gauge.builder()
+        .name(PrometheusNaming.sanitizeMetricName("actornas_result_" + objective))
+        .help(meaning + " of the last search that this node finished.")
+        .labelNames("architecture")
+        .register(registry);
   }
 
   /** The size of all weights that workers have pulled and pushed, in bytes. */
@@ -129,18 +132,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         checkpoint.labelValues(RunLogging.runOf(line)).set(line.getTimeStamp() / 1000.0);
         checkpointSeconds.observe(number(values(line), "seconds"));
       }
-      case SEARCH_FINISHED -> {
-        Map<String, Object> end = values(line);
-        String architecture = String.valueOf(end.get("architecture"));
-        perplexity.clear(); // removes the result of an earlier search
-        reward.clear();
-        // the event has either a reward or a perplexity
-        if (end.get("reward") instanceof Number best) {
-          reward.labelValues(architecture).set(best.doubleValue());
-        } else {
-          perplexity.labelValues(architecture).set(number(end, "perplexity"));
-        }
-      }
+      case SEARCH_FINISHED -> finished(values(line));
       default -> {
         // other events are only counted
       }
@@ -150,6 +142,19 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private static Map<String, Object> values(ILoggingEvent line) {
     return line.getKeyValuePairs().stream()
         .collect(toUnmodifiableMap(pair -> pair.key, pair -> pair.value));
+  }
+
+  private void finished(Map<String, Object> end) {
+    results.values().forEach(Gauge::clear); // removes the result of an earlier search
+    end.forEach(
+        (key, value) -> {
+          if (value instanceof Number best && !key.equals("seconds")) {
+            results
+                .computeIfAbsent(key, name -> result(name, "Best " + name))
+                .labelValues(String.valueOf(end.get("architecture")))
+                .set(best.doubleValue());
+          }
+        });
   }
 
   private void leaseDone(Map<String, Object> lease) {

@@ -9,7 +9,6 @@ import org.actornas.controller.search.Metric;
 import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.text.Style;
 import org.actornas.protocol.status.Standing;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +40,9 @@ public final class ProgressView {
 
   private ProgressView() {}
 
-  private static boolean sharesWeights(Progress progress) {
-    return progress.standing().objectives().span() == Objectives.Span.STAGE;
+  /** Whether the search is the paper's, which judges cells by how well they predict tokens. */
+  private static boolean isOfCells(Objectives objectives) {
+    return objectives.equals(Objectives.PERPLEXITY);
   }
 
   /**
@@ -71,7 +71,7 @@ public final class ProgressView {
     }
     FittedLine machine = named("machine", style);
     add(machine, "workers", part(now.busyWorkers(), now.workers()) + " busy");
-    if (sharesWeights(now)) {
+    if (isOfCells(objectives)) {
       add(machine, "tokens/s", Numbers.rough(now.tokensPerSecond()));
     }
     add(machine, "elapsed", Numbers.duration(now.elapsed()));
@@ -161,13 +161,15 @@ public final class ProgressView {
 
   /** Returns the table's legend. */
   static String caption(Progress end) {
-    Objective objective = end.standing().objectives().main();
-    String name = objective.name();
+    Objectives objectives = end.standing().objectives();
+    String name = objectives.main().name();
     return "%s of the %s of each epoch, %s"
         .formatted(
             name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1),
-            objective.equals(Objective.PERPLEXITY) ? "cells" : "architectures",
-            sharesWeights(end) ? "each on one validation minibatch" : "as the program reports it");
+            isOfCells(objectives) ? "cells" : "architectures",
+            objectives.span() == Objectives.Span.STAGE
+                ? "each on one validation minibatch"
+                : "as the program reports it");
   }
 
   /** The heading of {@link #row}. */

@@ -178,6 +178,13 @@ class NodeMetricsTest {
     assertThat(text(Optional.empty(), ""))
         .contains("actornas_result_reward{architecture=\"1 2\"} 0.75")
         .doesNotContain("1 0 1");
+
+    LogEvent.SEARCH_FINISHED.log(
+        log, new Report.NamedNumber("error", 0.125), "2 2", 60.0, Optional.empty(), "{}");
+
+    assertThat(text(Optional.empty(), ""))
+        .contains("actornas_result_error{architecture=\"2 2\"} 0.125")
+        .doesNotContain("actornas_result_reward", "perplexity");
   }
 
   @Test

@@ -2,10 +2,16 @@ package org.actornas.deploy.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.run.Progress;
 import org.actornas.deploy.text.Style;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +28,30 @@ class ProgressViewTest {
             "perplexity  mean 61.32         minibatch best 48.20     reward 1.304       baseline 1.281",
             "controller  entropy 28.40      recon 1.234        buffer 2,000/9,999",
             "machine     workers 2/3 busy   tokens/s 41.2k     elapsed 1m 20s");
+  }
+
+  @Test
+  void another_objective_is_shown_with_its_own_name_and_format() {
+    Objectives error =
+        new Objectives(new Objective("error", Objective.Goal.MIN, 3), Objectives.Span.STAGE);
+    List<Report.NamedNumber> metrics =
+        Report.NamedNumber.all(Map.of("mean_error", 0.25, "best_error", 0.125));
+    Progress now =
+        new Progress(
+            new Standing(1, 2, "controller", 1, 2, 4, 0, error, metrics),
+            Duration.ZERO,
+            null,
+            1,
+            1,
+            0);
+    List<String> block = ProgressView.block(now, null, new Style(96, false, false));
+
+    assertThat(block.get(1)).startsWith("error       mean 0.250         minibatch best 0.125");
+    assertThat(block.get(3)).doesNotContain("tokens");
+    assertThat(ProgressView.caption(now))
+        .startsWith("Error of the architectures of each epoch, each on one");
+    assertThat(ProgressView.heading(now, ProgressView.columns(now, 200)))
+        .startsWith("  epoch  mean error  best error");
   }
 
   @Test
