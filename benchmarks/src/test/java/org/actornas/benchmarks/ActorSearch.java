@@ -26,6 +26,7 @@ import org.actornas.protocol.BufferProtocol;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
@@ -70,7 +71,12 @@ final class ActorSearch implements AutoCloseable {
                 Optional.empty(),
                 List.of(),
                 new Controller.Partners(
-                    strategy, store, buffer, kit.spawn(recording(recorder.ref())), listener.ref()),
+                    strategy,
+                    store,
+                    buffer,
+                    kit.spawn(recording(recorder.ref())),
+                    listener.ref(),
+                    Optional.empty()),
                 System::nanoTime));
   }
 
@@ -151,7 +157,8 @@ final class ActorSearch implements AutoCloseable {
     for (RunRecorder.Command command : recorder.receiveSeveralMessages(messages)) {
       if (command instanceof RunRecorder.RecordHistory lines) {
         for (Trial line : lines.lines()) {
-          history.add(new SequentialSearch.Evaluated(line.architecture(), line.perplexity()));
+          history.add(
+              new SequentialSearch.Evaluated(line.architecture(), Objectives.PERPLEXITY.of(line)));
         }
       }
     }

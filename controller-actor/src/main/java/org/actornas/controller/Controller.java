@@ -55,7 +55,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    * The actors that the controller works with.
    *
    * @param strategy the search strategy, which the controller closes when it stops
-   * @param space the search space that names the choices in the log
+   * @param space the search space that names the choices in the log; empty to omit them
    */
   public record Partners(
       NativeCalls<SearchStrategy> strategy,
@@ -63,18 +63,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       ActorRef<BufferProtocol> buffer,
       ActorRef<RunRecorder.Command> recorder,
       ActorRef<News> listener,
-      Optional<SearchSpace> space) {
-
-    /** Partners of a controller whose log omits the choices of architectures. */
-    public Partners(
-        NativeCalls<SearchStrategy> strategy,
-        ActorRef<WeightsProtocol> store,
-        ActorRef<BufferProtocol> buffer,
-        ActorRef<RunRecorder.Command> recorder,
-        ActorRef<News> listener) {
-      this(strategy, store, buffer, recorder, listener, Optional.empty());
-    }
-  }
+      Optional<SearchSpace> space) {}
 
   /** An event that the controller reports to its listener. */
   public sealed interface News {}

@@ -248,7 +248,8 @@ class ControllerTest {
                 kit.spawn(store()),
                 kit.spawn(buffer()),
                 kit.spawn(recording()),
-                kit.spawn(sorting())),
+                kit.spawn(sorting()),
+                Optional.empty()),
             System::nanoTime));
   }
 }

@@ -176,11 +176,10 @@ final class ControllerSteps {
     return new Ready(
         new Results(
             firsts.stream().map(step.task.architectures()::get).toList(),
-            reports.stream().map(Report::reward).toList(),
+            reports,
             advantages,
             offPolicy,
-            firsts.stream().map(outcome::gradients).toList(),
-            reports),
+            firsts.stream().map(outcome::gradients).toList()),
         staleness,
         updated);
   }

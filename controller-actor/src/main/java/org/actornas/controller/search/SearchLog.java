@@ -29,16 +29,11 @@ public final class SearchLog {
   /**
    * @param logger a supplier of the logger. It is called for each line, because the logger of an
    *     actor adds the context of the current message
-   * @param space the search space that names the choices of a program; empty to omit them
+   * @param space the search space that names the choices; empty to omit them
    */
   public SearchLog(Supplier<Logger> logger, Optional<SearchSpace> space) {
     this.logger = logger;
     this.space = space;
-  }
-
-  /** Creates a log that omits the choices of architectures. */
-  public SearchLog(Supplier<Logger> logger) {
-    this(logger, Optional.empty());
   }
 
   private void log(LogEvent event, Object... values) {

@@ -9,7 +9,7 @@ import org.actornas.protocol.work.Report;
  * The evaluated architectures that a strategy learns from in one update.
  *
  * @param architectures the evaluated architectures; must not be empty
- * @param rewards the reward of each architecture, or NaN if its evaluation failed. Higher is better
+ * @param reports the report on each architecture
  * @param advantages the advantage of each architecture, used to train a policy network. It is the
  *     reward plus the entropy term, minus the baseline. Rewards reported by a program are first
  *     replaced with their ranks
@@ -18,15 +18,13 @@ import org.actornas.protocol.work.Report;
  * @param gradients the gradient of each architecture's loss with respect to the DARTS choice
  *     weights. Each gradient is empty unless the strategy {@linkplain
  *     StrategyName#learnsFromGradients learns from gradients}
- * @param reports the report on each architecture; may be empty if none was stopped early
  */
 public record Results(
     List<Architecture> architectures,
-    List<Double> rewards,
+    List<Report> reports,
     List<Double> advantages,
     Optional<OffPolicy> offPolicy,
-    List<List<Double>> gradients,
-    List<Report> reports) {
+    List<List<Double>> gradients) {
 
   /**
    * The probabilities of the architectures under the older policy that sampled them.
@@ -42,24 +40,26 @@ public record Results(
 
   public Results {
     architectures = List.copyOf(architectures);
-    rewards = List.copyOf(rewards);
     advantages = List.copyOf(advantages);
     gradients = List.copyOf(gradients);
     reports = List.copyOf(reports);
   }
 
-  /** Results without gradients and reports. */
+  /** Results of complete evaluations, without gradients. */
   public Results(
       List<Architecture> architectures,
       List<Double> rewards,
       List<Double> advantages,
       Optional<OffPolicy> offPolicy) {
-    this(architectures, rewards, advantages, offPolicy, List.of(), List.of());
+    this(
+        architectures,
+        rewards.stream().map(reward -> Report.of(reward, List.of())).toList(),
+        advantages,
+        offPolicy,
+        List.of());
   }
 
   Member member(int index) {
-    return reports.isEmpty()
-        ? Member.of(architectures.get(index), rewards.get(index))
-        : Member.of(architectures.get(index), reports.get(index));
+    return Member.of(architectures.get(index), reports.get(index));
   }
 }

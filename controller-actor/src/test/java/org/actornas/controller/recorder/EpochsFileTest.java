@@ -72,7 +72,7 @@ class EpochsFileTest {
     assertThat(read.lines().get(0).value(Metric.RECONSTRUCTION_LOSS)).isNaN();
     for (Metric metric : Metric.values()) {
       assertThat(read.lines().get(1).value(metric))
-          .as(metric.column())
+          .as(metric.column(Objectives.PERPLEXITY))
           .isCloseTo(metric.of(second).doubleValue(), withinPercentage(1e-4));
     }
   }

@@ -821,7 +821,7 @@ class ControllerCoreTest {
         ++term,
         saved,
         List.of(),
-        new SearchLog(() -> NOPLogger.NOP_LOGGER),
+        new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
         now);
   }
 

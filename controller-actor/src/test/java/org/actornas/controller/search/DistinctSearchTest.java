@@ -166,7 +166,9 @@ class DistinctSearchTest {
     search.learned.stream()
         .filter(results -> results.architectures().contains(lucky))
         .forEach(
-            results -> learned.add(results.rewards().get(results.architectures().indexOf(lucky))));
+            results ->
+                learned.add(
+                    results.reports().get(results.architectures().indexOf(lucky)).reward()));
     assertThat(learned).containsExactly(4.0);
   }
 

@@ -17,7 +17,7 @@ import org.slf4j.helpers.NOPLogger;
 
 class LeaseDeskTest {
   private static final long NOW = 5;
-  private static final SearchLog LOG = new SearchLog(() -> NOPLogger.NOP_LOGGER);
+  private static final SearchLog LOG = new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty());
 
   /** The desk's decisions, recorded as text. A worker's name serves as its address. */
   private final List<String> decisions = new ArrayList<>();

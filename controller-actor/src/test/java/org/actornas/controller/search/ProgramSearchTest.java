@@ -75,7 +75,7 @@ class ProgramSearchTest {
         1,
         saved,
         List.of(),
-        new SearchLog(() -> NOPLogger.NOP_LOGGER),
+        new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
         0);
   }
 

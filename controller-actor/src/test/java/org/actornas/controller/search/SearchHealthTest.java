@@ -22,7 +22,7 @@ class SearchHealthTest {
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
   private final Logger logger = new LoggerContext().getLogger("search");
   private final SearchHealth health =
-      new SearchHealth(new SearchLog(() -> logger), OptionalDouble.of(2000));
+      new SearchHealth(new SearchLog(() -> logger, Optional.empty()), OptionalDouble.of(2000));
 
   @BeforeEach
   void listen() {
@@ -55,7 +55,7 @@ class SearchHealthTest {
   void an_objective_to_maximize_is_judged_and_logged_by_its_own_name() {
     Objectives accuracy =
         new Objectives(new Objective("accuracy", Objective.Goal.MAX, 3), Objectives.Span.STAGE);
-    SearchLog log = new SearchLog(() -> logger);
+    SearchLog log = new SearchLog(() -> logger, Optional.empty());
     SearchHealth ofAccuracy = new SearchHealth(log, OptionalDouble.of(0.5));
     EpochSummary good = epoch(accuracy, 1, 3, 0.25, 0.75, Double.POSITIVE_INFINITY);
 

@@ -82,7 +82,12 @@ final class TableSearch {
 
   private ControllerCore<Integer> start() {
     return new ControllerCore<>(
-        settings(), 1, saved, history, new SearchLog(() -> NOPLogger.NOP_LOGGER), 0);
+        settings(),
+        1,
+        saved,
+        history,
+        new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
+        0);
   }
 
   private ControllerSettings settings() {

@@ -22,6 +22,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.work.Report;
 import org.actornas.tensorflow.SessionSettings;
 import org.hipparchus.stat.inference.MannWhitneyUTest;
 import org.junit.jupiter.api.Tag;
@@ -241,11 +242,10 @@ class SearchStrategyTest {
         strategy.learn(
             new Results(
                 proposed,
-                List.of(earned),
+                List.of(Report.of(earned, List.of())),
                 List.of(baseline.advantage(earned)),
                 Optional.empty(),
-                List.of(gradients(proposed.get(0))),
-                List.of()),
+                List.of(gradients(proposed.get(0)))),
             all.subList(Math.max(0, all.size() - 20), all.size()));
         all.addAll(proposed);
       }

@@ -231,11 +231,10 @@ public final class WarmStart {
             strategy.learn(
                 new Results(
                     some.stream().map(Ranking.Entry::architecture).toList(),
-                    reports.stream().map(Report::reward).toList(),
+                    reports,
                     reports.stream().map(advantages::get).toList(),
                     Optional.empty(),
-                    List.of(),
-                    reports),
+                    List.of()),
                 List.of());
       }
       return strategy.snapshot().restarted();

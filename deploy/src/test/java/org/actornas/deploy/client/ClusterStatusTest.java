@@ -105,7 +105,7 @@ class ClusterStatusTest {
                     + "'last_failure':'the worker is gone','failure_seconds':70.0,"
                     + "'checkpoint_seconds':12.0,'checkpoint_fails':true,"
                     + "'elapsed_seconds':60.0,'remaining_seconds':null,"
-                    + "'objective':{'name':'perplexity','goal':'min','decimals':2,'span':'stage'}},"
+                    + "'objective':{'name':'perplexity','label':'ppl','goal':'min','decimals':2,'span':'stage'}},"
                     + "'workers':[{'id':'w-1','device':'cpu','tasks_done':3,"
                     + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
                     + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"

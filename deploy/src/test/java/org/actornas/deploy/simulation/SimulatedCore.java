@@ -107,7 +107,7 @@ final class SimulatedCore {
             term,
             saved.map(Checkpoint::search),
             List.of(),
-            new SearchLog(() -> NOPLogger.NOP_LOGGER),
+            new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
             world.now());
     tick();
   }

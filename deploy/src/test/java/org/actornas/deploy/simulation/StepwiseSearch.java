@@ -136,7 +136,7 @@ final class StepwiseSearch implements AutoCloseable {
             storage.fence().term(),
             saved.map(SavedSearch::search),
             List.of(),
-            new SearchLog(() -> NOPLogger.NOP_LOGGER),
+            new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
             now);
   }
 
