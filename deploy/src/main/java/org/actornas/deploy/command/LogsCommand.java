@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.folder.Run;
-import org.actornas.deploy.folder.RunsFolder;
 import org.actornas.deploy.logging.ConsoleLine;
 import org.actornas.deploy.logging.RecordedLog;
 import org.actornas.deploy.terminal.TerminalProbe;
@@ -100,7 +100,7 @@ final class LogsCommand implements Callable<Integer> {
   }
 
   private static Path latest() throws CommandException, IOException {
-    List<Run> runs = new RunsFolder(Path.of("runs")).runs();
+    List<Run> runs = Runs.below(Path.of("runs")).runs();
     if (runs.isEmpty()) {
       throw new CommandException(
           ExitCode.USAGE, "the folder runs has no searches; name the folder of a run or a node");

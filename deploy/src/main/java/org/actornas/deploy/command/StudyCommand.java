@@ -21,9 +21,9 @@ import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
 import org.actornas.deploy.config.ResolvedConfig;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.evidence.EvidenceReader;
-import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.UnreadableRunException;
 import org.actornas.deploy.folder.Workload;
@@ -272,7 +272,7 @@ final class StudyCommand implements Callable<Integer> {
 
   private RunEvidence read(Path directory) throws CommandException {
     try {
-      return new EvidenceReader(err::println).results(Run.in(directory));
+      return new EvidenceReader(err::println).results(Runs.at(directory));
     } catch (UnreadableRunException e) {
       throw new CommandException(ExitCode.UNREADABLE_RUN, e);
     }

@@ -13,8 +13,6 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.worker.corpus.Corpus;
-import org.actornas.worker.corpus.Split;
 
 /**
  * Describes the corpus of a run. The search writes these facts to {@code corpus.json} when it
@@ -36,18 +34,6 @@ public record CorpusFacts(
     int vocabulary,
     double unigramPerplexity,
     UnknownWords unknownWords) {
-
-  public static CorpusFacts of(Corpus corpus) {
-    return new CorpusFacts(
-        corpus.name(),
-        corpus.hash(),
-        corpus.tokens(Split.TRAIN).length,
-        corpus.tokens(Split.VALID).length,
-        corpus.tokens(Split.TEST).length,
-        corpus.vocabulary().size(),
-        corpus.unigramPerplexity(Split.VALID),
-        corpus.unknownWords());
-  }
 
   /** The facts to show to users, by name. */
   public Map<String, String> shown() {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.EpochsFile;
@@ -20,11 +19,6 @@ import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.recorder.RecordedLines;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.InvalidConfigException;
-import org.actornas.deploy.config.ResolvedConfig;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.recurrent.TrainedResult;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
@@ -41,8 +35,6 @@ public final class Run {
   private final Plan.Reader plans;
   private @Nullable Plan plan;
   private FileTime planWritten = FileTime.fromMillis(0);
-  private @Nullable SearchConfig config;
-  private FileTime configWritten = FileTime.fromMillis(0);
 
   /**
    * A cache of the rows read from history.jsonl. The reference is soft because there can be many
@@ -59,10 +51,6 @@ public final class Run {
   /** The run in a folder, named after that folder. */
   public Run(Path folder, Plan.Reader plans) {
     this(String.valueOf(folder.getFileName()), folder, plans);
-  }
-
-  public static Run in(Path folder) {
-    return new Run(folder, org.actornas.deploy.config.Runs.PLANS);
   }
 
   /** Whether {@code nas train --architecture} made the folder, so that it has no search. */
@@ -117,7 +105,7 @@ public final class Run {
                 facts.objectives().isPresent()
                     ? facts.objectives().get()
                     : plans.objectives(RunFile.CONFIG.in(folder));
-            return RunOutline.finished(facts, objectives, epochs, results(objectives), changed());
+            return RunOutline.finished(facts, objectives, epochs, results(objectives));
           }
           Objectives objectives = plan().problem().objectives();
           // a history that counts as a whole is cached, and only its new lines are read
@@ -130,12 +118,11 @@ public final class Run {
   /** Computes something from the files of a finished search. */
   @FunctionalInterface
   public interface OfFinished<T> {
-    T of(RunFacts facts, SearchConfig config) throws IOException, UnreadableRunException;
+    T of(RunFacts facts) throws IOException, UnreadableRunException;
   }
 
   /**
-   * Checks that the search has finished, and passes its facts and its settings for this machine to
-   * a function.
+   * Checks that the search has finished, and passes its facts to a function.
    *
    * @throws UnreadableRunException if the run did not finish, or a file is missing or damaged
    */
@@ -158,24 +145,13 @@ public final class Run {
                   "the run was stopped after %d epochs. nas run --resume completes it"
                       .formatted(facts.epochs()));
             }
-            int cores = Runtime.getRuntime().availableProcessors();
-            return function.of(facts, stored().on(cores).settings());
+            return function.of(facts);
           });
     } catch (IllegalArgumentException e) {
-      // the policy or the cells do not match the configuration
+      // the policy or the trials do not match the configuration
       throw new UnreadableRunException(
           folder, "its files are of different runs: " + e.getMessage(), e);
     }
-  }
-
-  /** Computes something from the files of a finished search. */
-  @FunctionalInterface
-  public interface FromFacts<T> {
-    T of(RunFacts facts) throws IOException, UnreadableRunException;
-  }
-
-  public <T> T finished(FromFacts<T> function) throws UnreadableRunException {
-    return finished((facts, config) -> function.of(facts));
   }
 
   /** What the run was asked to do. */
@@ -204,22 +180,21 @@ public final class Run {
   }
 
   private RunSnapshot snapshot(RunState state, List<EpochsFile.Epoch> epochs, List<Trial> trials)
-      throws IOException, InvalidConfigException {
+      throws IOException {
     boolean hasFailed =
         !trials.isEmpty() && trials.stream().allMatch(trial -> trial.result().hasFailed());
-    return new RunSnapshot(
+    return RunSnapshot.of(
         state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state,
-        config(),
+        plan(),
         corpus(),
         epochs,
         trials,
-        time(RunFile.EPOCHS).toInstant(),
-        changed());
+        time(RunFile.EPOCHS).toInstant());
   }
 
   @FunctionalInterface
   private interface Reading<T> {
-    T read() throws IOException, InvalidConfigException, UnreadableRunException;
+    T read() throws IOException, UnreadableRunException;
   }
 
   private <T> T reading(Reading<T> reading) throws UnreadableRunException {
@@ -228,18 +203,6 @@ public final class Run {
       return reading.read();
     } catch (NoSuchFileException e) {
       throw new UnreadableRunException(folder, e.getMessage() + " is missing", e);
-    } catch (IOException | InvalidConfigException e) {
-      throw new UnreadableRunException(folder, String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  /**
-   * The perplexities of the best cell after training from scratch; empty if it has not been
-   * trained.
-   */
-  public Optional<TrainedBest> trained() throws UnreadableRunException {
-    try {
-      return TrainedResult.read(folder);
     } catch (IOException e) {
       throw new UnreadableRunException(folder, String.valueOf(e.getMessage()), e);
     }
@@ -275,30 +238,9 @@ public final class Run {
     }
   }
 
-  public synchronized SearchConfig config() throws InvalidConfigException {
-    FileTime written = time(RunFile.CONFIG);
-    if (config == null || !written.equals(configWritten)) {
-      config = stored().settings();
-      configWritten = written;
-    }
-    return config;
-  }
-
-  private ResolvedConfig stored() throws InvalidConfigException {
-    return new ConfigSources().run(RunFile.CONFIG.in(folder)).resolve();
-  }
-
   /** All evaluated architectures. An incomplete last line is left out, with a warning. */
-  public List<Trial> history(Consumer<String> warnings) throws IOException {
-    return history(plan().problem().space(), warnings);
-  }
-
-  public List<Trial> history(SearchConfig config, Consumer<String> warnings) throws IOException {
-    return history(config.space(), warnings);
-  }
-
-  private synchronized List<Trial> history(SearchSpace space, Consumer<String> warnings)
-      throws IOException {
+  public synchronized List<Trial> history(Consumer<String> warnings) throws IOException {
+    SearchSpace space = plan().problem().space();
     Path file = RunFile.HISTORY.in(folder);
     GrowingLines<Trial> lines =
         Optional.ofNullable(history.get()).orElseGet(() -> HistoryFile.growing(file, space));

@@ -82,12 +82,7 @@ public record RunFacts(
   public record MachineFacts(
       String system, int cores, String java, String tensorflow, int workers, String devices) {}
 
-  /** Writes the file into a run's folder atomically. */
-  public void write(Path directory) throws IOException {
-    write(directory, FileChanges.unfenced());
-  }
-
-  /** Writes the file, unless another leader has taken over the run. */
+  /** Writes the file atomically, unless another leader has taken over the run. */
   public void write(Path directory, FileChanges changes) throws IOException {
     String text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
     changes.write(RunFile.FACTS.in(directory), text.getBytes(StandardCharsets.UTF_8));

@@ -18,7 +18,6 @@ import org.actornas.protocol.trial.Trial;
  * @param best the value of the best architecture; NaN until there is a {@linkplain #isResult
  *     result}
  * @param remaining the estimated time until a running search ends
- * @param changed when the search wrote its last result
  */
 public record RunOutline(
     RunState state,
@@ -26,8 +25,7 @@ public record RunOutline(
     Objectives objectives,
     List<EpochsFile.Epoch> epochs,
     double best,
-    Optional<Duration> remaining,
-    Instant changed) {
+    Optional<Duration> remaining) {
 
   /**
    * What the search was asked to do.
@@ -45,8 +43,7 @@ public record RunOutline(
         record.objectives(),
         record.epochs(),
         best(record.objectives(), record.ranking()),
-        RemainingTime.of(record, now),
-        record.changed());
+        RemainingTime.of(record, now));
   }
 
   /**
@@ -56,19 +53,14 @@ public record RunOutline(
    * @param results the end of the history, with all its {@linkplain #isResult results}
    */
   static RunOutline finished(
-      RunFacts facts,
-      Objectives objectives,
-      List<EpochsFile.Epoch> epochs,
-      List<Trial> results,
-      Instant changed) {
+      RunFacts facts, Objectives objectives, List<EpochsFile.Epoch> epochs, List<Trial> results) {
     return new RunOutline(
         RunState.FINISHED,
         new Asked(facts.strategy(), facts.seed(), name(facts.corpus()), facts.epochs()),
         objectives,
         epochs,
         best(objectives, objectives.rank(objectives.deciding(results, epochs.size()))),
-        Optional.empty(),
-        changed);
+        Optional.empty());
   }
 
   /** Whether a trial's value still holds when the search has ended. */
@@ -87,10 +79,6 @@ public record RunOutline(
 
   private static String name(Optional<CorpusFacts> corpus) {
     return corpus.map(CorpusFacts::name).orElse("");
-  }
-
-  public boolean isByProgram() {
-    return objectives.span() == Objectives.Span.SEARCH;
   }
 
   /** The mean of the objective in each epoch. */

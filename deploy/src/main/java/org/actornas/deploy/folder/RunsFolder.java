@@ -25,10 +25,6 @@ public final class RunsFolder {
   private final Plan.Reader plans;
   private final ConcurrentMap<Path, Run> known = new ConcurrentHashMap<>();
 
-  public RunsFolder(Path folder) {
-    this(folder, org.actornas.deploy.config.Runs.PLANS);
-  }
-
   public RunsFolder(Path folder, Plan.Reader plans) {
     this.folder = folder;
     this.plans = plans;

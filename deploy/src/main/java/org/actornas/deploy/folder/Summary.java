@@ -40,19 +40,11 @@ public record Summary(
   /**
    * The identity and completion state of a run.
    *
-   * @param strategy the name of the strategy, as in the configuration
    * @param epochs the number of finished epochs
    * @param complete true if the search ran to its end; false if it was stopped
    * @param files the main output files, keyed by label, in display order
    */
-  public record Run(
-      String id,
-      String strategy,
-      long seed,
-      int epochs,
-      boolean complete,
-      Path folder,
-      Map<String, Path> files) {
+  public record Run(String id, int epochs, boolean complete, Path folder, Map<String, Path> files) {
     public Run {
       files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
     }

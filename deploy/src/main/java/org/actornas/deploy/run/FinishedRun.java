@@ -45,6 +45,8 @@ import org.tensorflow.TensorFlow;
 /** Writes a search's final output: the best/ folder and run.json. */
 public final class FinishedRun {
   private static final Logger LOG = LoggerFactory.getLogger(FinishedRun.class);
+  private static final Map<String, RunFile> DRAWINGS =
+      Map.of("svg", RunFile.BEST_SVG, "dot", RunFile.BEST_DOT);
 
   private final String id;
   private final String code;
@@ -129,13 +131,12 @@ public final class FinishedRun {
     boolean complete = ended.how() instanceof SearchEnd.Completed;
     List<String> doubts = new ArrayList<>();
     RunSnapshot result =
-        new RunSnapshot(
+        RunSnapshot.of(
             complete ? RunState.FINISHED : RunState.STOPPED,
-            parts.config(),
+            parts.config().plan(),
             parts.corpusFacts(),
             epochs(doubts),
             trials(ended.how()),
-            Instant.EPOCH,
             Instant.EPOCH);
     doubts.addAll(Note.doubts(result));
     Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
@@ -143,14 +144,7 @@ public final class FinishedRun {
       writeBest(best.get().architecture());
     }
     return new Summary(
-        new Summary.Run(
-            id,
-            result.plan().strategy().label(),
-            result.plan().seed(),
-            ended.epochs(),
-            complete,
-            fence.run(),
-            files(best)),
+        new Summary.Run(id, ended.epochs(), complete, fence.run(), files(best)),
         result,
         Summary.Samples.of(result),
         new Summary.Cost(presentation.amounts(ended.effort()), phases(ended, preparing)),
@@ -200,20 +194,17 @@ public final class FinishedRun {
     try {
       Files.createDirectories(RunFile.BEST.in(run));
       write(RunFile.BEST_ARCHITECTURE.in(run), problem.json(architecture) + "\n");
-      draw(RunFile.BEST_SVG, "svg", architecture);
-      draw(RunFile.BEST_DOT, "dot", architecture);
+      for (Presentation.Form form : presentation.forms()) {
+        RunFile file = DRAWINGS.get(form.name());
+        if (file != null) {
+          write(file.in(run), presentation.write(form.name(), architecture).orElseThrow());
+        }
+      }
     } catch (IOException e) {
       throw new SearchFailedException(
           Reason.SEARCH,
           "the best architecture (%s) can't be written: %s".formatted(architecture, e),
           e);
-    }
-  }
-
-  private void draw(RunFile file, String form, Architecture architecture) throws IOException {
-    Optional<String> drawing = presentation.write(form, architecture);
-    if (drawing.isPresent()) {
-      write(file.in(fence.run()), drawing.get());
     }
   }
 
@@ -232,8 +223,8 @@ public final class FinishedRun {
         new RunFacts(
             RunFacts.VERSION,
             id,
-            summary.run().strategy(),
-            summary.run().seed(),
+            summary.result().plan().strategy().label(),
+            summary.result().plan().seed(),
             code,
             summary.run().complete(),
             summary.run().epochs(),

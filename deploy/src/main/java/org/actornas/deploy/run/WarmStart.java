@@ -18,10 +18,11 @@ import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.deploy.config.ConfigSources;
 import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.deploy.config.Runs;
 import org.actornas.deploy.config.SearchConfig;
 import org.actornas.deploy.folder.CorpusFacts;
-import org.actornas.deploy.folder.Run;
 import org.actornas.deploy.folder.SearchFailedException;
 import org.actornas.deploy.folder.SearchFailedException.Reason;
 import org.actornas.protocol.architecture.Architecture;
@@ -187,7 +188,7 @@ public final class WarmStart {
 
   private static PolicySnapshot policyOf(Path run) throws IOException {
     try {
-      return Run.in(run).policy().restarted();
+      return Runs.at(run).policy().restarted();
     } catch (NoSuchFileException e) {
       throw new IOException("expected a finished search", e);
     }
@@ -257,7 +258,7 @@ public final class WarmStart {
 
   private static SearchConfig settings(Path run) throws IOException {
     try {
-      return Run.in(run).config();
+      return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings();
     } catch (InvalidConfigException e) {
       throw new IOException("expected the folder of a search: " + e.getMessage(), e);
     }

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.search.Metric;
+import org.actornas.deploy.folder.Plan;
 import org.actornas.deploy.folder.Summary;
 import org.actornas.deploy.json.JsonText;
 import org.actornas.deploy.run.Progress;
@@ -65,6 +66,7 @@ final class JsonView {
 
   static String summary(Summary summary) {
     Summary.Run run = summary.run();
+    Plan plan = summary.result().plan();
     Map<String, Double> phases = new LinkedHashMap<>();
     summary.cost().phases().forEach((phase, spent) -> phases.put(phase.key(), seconds(spent)));
     Map<String, String> files = new LinkedHashMap<>();
@@ -77,7 +79,8 @@ final class JsonView {
     return JsonText.write(
         new SummaryLine(
             "summary",
-            new Search(run.id(), run.strategy(), run.seed(), run.epochs(), run.complete()),
+            new Search(
+                run.id(), plan.strategy().label(), plan.seed(), run.epochs(), run.complete()),
             summary.presentation().json(summary).orElseGet(() -> found(summary)),
             seconds(summary.elapsed()),
             phases,

@@ -55,10 +55,10 @@ final class SummaryView {
             style.bold("Search " + end + Numbers.duration(summary.elapsed()))
                 + "   %s, %d %s, seed %d"
                     .formatted(
-                        run.strategy(),
+                        summary.result().plan().strategy().label(),
                         run.epochs(),
                         run.epochs() == 1 ? "epoch" : "epochs",
-                        run.seed()),
+                        summary.result().plan().seed()),
             style.width(),
             2));
   }

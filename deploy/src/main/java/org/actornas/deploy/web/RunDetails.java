@@ -156,7 +156,7 @@ record RunDetails(
 
   static RunDetails of(Run run, Instant now) throws UnreadableRunException {
     RunSnapshot record = run.read();
-    RunSummary summary = RunSummary.of(run.name(), RunOutline.of(record, now));
+    RunSummary summary = RunSummary.of(run, RunOutline.of(record, now));
     SearchSpace space = record.problem().space();
     Presentation presentation = record.presentation();
     String objective = record.objectives().main().name();

@@ -48,7 +48,7 @@ record RunSummary(
 
   static RunSummary of(Run run, Instant now) {
     try {
-      return of(run.name(), run.outline(now));
+      return of(run, run.outline(now));
     } catch (UnreadableRunException e) {
       double unknown = Double.NaN;
       return new RunSummary(
@@ -71,9 +71,9 @@ record RunSummary(
     }
   }
 
-  static RunSummary of(String name, RunOutline run) {
+  static RunSummary of(Run folder, RunOutline run) {
     return new RunSummary(
-        name,
+        folder.name(),
         run.state().label(),
         "",
         run.plan().strategy(),
@@ -83,7 +83,7 @@ record RunSummary(
         run.plan().epochs(),
         run.elapsed().toMillis() / 1000.0,
         run.remaining().map(Duration::toMillis).map(ms -> ms / 1000.0).orElse(Double.NaN),
-        run.changed().toString(),
+        folder.changed().toString(),
         run.curve(),
         ObjectiveRow.of(run.objectives()),
         run.mean(),

@@ -22,7 +22,6 @@ import org.actornas.deploy.run.RunningSearch;
 import org.actornas.deploy.run.SearchRequest;
 import org.actornas.deploy.run.SearchRunner;
 import org.actornas.protocol.status.Standing;
-import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +41,7 @@ class NasTest {
     @Override
     public Summary await() {
       return new Summary(
-          new Summary.Run("a", "enas", 1, 2, true, Path.of("runs/a"), Map.of()),
+          new Summary.Run("a", 2, true, Path.of("runs/a"), Map.of()),
           Snapshots.of(RunState.FINISHED, 2, List.of()),
           new Summary.Samples(100, 100, 100, 0, 100, new Summary.Values(44, 43, 41.27, 58)),
           new Summary.Cost(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.folder.CorpusFacts;
 import org.actornas.deploy.folder.RunFacts;
@@ -45,7 +46,7 @@ class ResumeOptionTest {
 
   @Test
   void a_run_continues_in_its_folder_with_its_own_configuration() throws IOException {
-    facts(false).write(run);
+    facts(false).write(run, FileChanges.unfenced());
 
     resume();
 
@@ -56,7 +57,7 @@ class ResumeOptionTest {
 
   @Test
   void a_complete_run_is_rejected() throws IOException {
-    facts(true).write(run);
+    facts(true).write(run, FileChanges.unfenced());
 
     assertThat(resume()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(console.err()).contains("the run in " + run + " is complete");
@@ -67,7 +68,7 @@ class ResumeOptionTest {
 
   @Test
   void a_complete_run_continues_with_more_epochs() throws IOException {
-    facts(true).write(run);
+    facts(true).write(run, FileChanges.unfenced());
 
     resume("--epochs=5");
 
@@ -78,7 +79,7 @@ class ResumeOptionTest {
 
   @Test
   void a_run_that_cannot_continue_keeps_its_configuration() throws IOException {
-    facts(true).write(run);
+    facts(true).write(run, FileChanges.unfenced());
     String config = Files.readString(run.resolve("config.conf"));
 
     assertThat(resume("--epochs=5")).isEqualTo(ExitCode.SEARCH_FAILED.code());
@@ -122,7 +123,7 @@ class ResumeOptionTest {
 
   @Test
   void a_run_that_another_command_is_using_is_rejected() throws Exception {
-    facts(false).write(run);
+    facts(false).write(run, FileChanges.unfenced());
     try (FolderLock lock = FolderLock.take(run)) {
       assertThat(resume()).isEqualTo(ExitCode.CONFIGURATION.code());
     }

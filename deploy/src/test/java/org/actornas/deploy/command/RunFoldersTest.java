@@ -2,11 +2,13 @@ package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.deploy.folder.RunFacts;
 import org.actornas.deploy.run.FolderLock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,25 @@ class RunFoldersTest {
     Files.writeString(other.resolve("config.conf"), "nas.search.epochs = many");
     assertThat(lines("ls", folder.toString()))
         .anyMatch(line -> line.startsWith("copies/copy  unreadable"));
+  }
+
+  @Test
+  void a_finished_search_is_listed_by_its_saved_objectives_or_else_by_its_kind()
+      throws IOException {
+    Path copy = Files.createDirectories(folder.resolve("finished/copy"));
+    for (String file : List.of("history.jsonl", "epochs.csv", "run.json")) {
+      Files.copy(run.resolve(file), copy.resolve(file));
+    }
+    String listed = "copy +finished +random +1 +2/2 +perplexity [0-9.]+ +perplexity [0-9.]+ .*";
+    assertThat(lines("ls", copy.toString())).anyMatch(line -> line.matches(listed));
+
+    ObjectNode facts = (ObjectNode) RunFacts.JSON.readTree(copy.resolve("run.json").toFile());
+    assertThat(facts.remove("objectives").at("/main/goal").asText()).isEqualTo("min");
+    Files.writeString(copy.resolve("run.json"), facts.toString());
+    for (String config : List.of(Files.readString(run.resolve("config.conf")), "nas {}")) {
+      Files.writeString(copy.resolve("config.conf"), config);
+      assertThat(lines("ls", copy.toString())).anyMatch(line -> line.matches(listed));
+    }
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 
 class RunSnapshotTest {
@@ -40,7 +41,7 @@ class RunSnapshotTest {
                             Metric.EVALUATIONS, 0.0),
                         SECONDS))
             .toList();
-    return new RunSnapshot(
+    return RunSnapshot.of(
         RunState.RUNNING,
         new ConfigSources()
             .assignment("search.epochs=4")
@@ -49,12 +50,12 @@ class RunSnapshotTest {
             .assignment("model.batch-size=10")
             .assignment("model.bptt-steps=10")
             .resolve()
-            .settings(),
+            .settings()
+            .plan(),
         Optional.of(
             new CorpusFacts("text", "hash", 9, 1000, 9, 200, 150, UnknownWords.NOT_RECORDED)),
         finished,
         history,
-        EPOCH_ENDED,
         EPOCH_ENDED);
   }
 
@@ -99,6 +100,20 @@ class RunSnapshotTest {
 
     history.add(cell(Phase.DERIVATION, 4, 60));
     assertThat(record(4, history).best().orElseThrow().perplexity()).isEqualTo(60);
+  }
+
+  @Test
+  void an_epoch_has_no_best_reward_until_a_trial_is_complete() {
+    Trial stopped = Trial.of(0, Architecture.of(0, 0, 1), Report.of(99, List.of()).asLast());
+    Trial complete = Trial.of(1, Architecture.of(1, 0, 1), Report.of(5, List.of()));
+
+    assertThat(bestRewardOfEpoch(List.of(stopped))).isNaN();
+    assertThat(bestRewardOfEpoch(List.of(stopped, complete))).isEqualTo(5);
+  }
+
+  private static double bestRewardOfEpoch(List<Trial> history) {
+    RunSnapshot run = Snapshots.of(RunState.RUNNING, 1, history, "evaluation.kind=scratch");
+    return run.rankedEpochs().get(0).value(Metric.BEST_REWARD);
   }
 
   @Test

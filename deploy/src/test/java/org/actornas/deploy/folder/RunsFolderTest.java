@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.actornas.deploy.config.Runs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +17,7 @@ class RunsFolderTest {
       Files.createFile(Files.createDirectories(root.resolve(run)).resolve("history.jsonl"));
     }
     Files.createSymbolicLink(root.resolve("runs/link"), root.resolve("other"));
-    RunsFolder folder = new RunsFolder(root.resolve("runs"));
+    RunsFolder folder = Runs.below(root.resolve("runs"));
 
     assertThat(folder.runs())
         .allSatisfy(run -> assertThat(folder.run(run.name())).containsSame(run))

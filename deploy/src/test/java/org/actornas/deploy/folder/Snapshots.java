@@ -28,13 +28,17 @@ public final class Snapshots {
       RunState state, int epochs, List<Trial> history, String... settings) {
     ConfigSources sources = new ConfigSources();
     List.of(settings).forEach(sources::assignment);
-    return new RunSnapshot(
+    return of(
+        state, epochs, history, assertDoesNotThrow(() -> sources.resolve().settings().plan()));
+  }
+
+  public static RunSnapshot of(RunState state, int epochs, List<Trial> history, Plan plan) {
+    return RunSnapshot.of(
         state,
-        assertDoesNotThrow(() -> sources.resolve().settings()),
+        plan,
         Optional.of(TEXT),
         Collections.nCopies(epochs, new EpochsFile.Epoch(1, Map.of(), 1)),
         history,
-        Instant.EPOCH,
         Instant.EPOCH);
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.deploy.folder.Note;
 import org.actornas.deploy.folder.RunSnapshot;
 import org.actornas.deploy.folder.RunState;
@@ -59,7 +60,7 @@ class SummaryViewTest {
   private static Summary summary(Optional<Trial> best, int samples) {
     RunSnapshot result = cells(best.stream().toList(), 100, false);
     return new Summary(
-        new Summary.Run("a", "enas-memory", 7, 15, samples == 100, RUN, FILES),
+        new Summary.Run("a", 15, samples == 100, RUN, FILES),
         result,
         samples == 0
             ? Summary.Samples.of(result)
@@ -110,11 +111,13 @@ class SummaryViewTest {
   void the_result_of_programs_is_the_best_architecture_with_its_numbers() {
     Summary summary =
         summary(
-            new Summary.Run("a", "enas", 7, 10, true, RUN, Map.of()),
+            new Summary.Run("a", 10, true, RUN, Map.of()),
             Snapshots.of(
                 RunState.FINISHED,
                 10,
                 List.of(reported(-0.25), reported(Double.NaN)),
+                "run.strategy=enas",
+                "run.seed=7",
                 "evaluation.kind=command",
                 "evaluation.command=[train]",
                 "search-space.decisions=[{name=layers,choices=[1,2]},{name=units,choices=[8,16]}]"),
@@ -164,7 +167,7 @@ class SummaryViewTest {
   void a_stopped_search_says_how_to_continue() {
     Summary stopped =
         summary(
-            new Summary.Run("b", "enas", 1, 3, false, Path.of("my runs/b"), FILES),
+            new Summary.Run("b", 3, false, Path.of("my runs/b"), FILES),
             cells(List.of(), 100, false),
             COST);
 
@@ -250,8 +253,8 @@ class SummaryViewTest {
   void no_word_is_cut(int width) {
     Summary summary =
         summary(
-            new Summary.Run("a", "enas-memory", 123_456_789, 150, true, RUN, FILES),
-            cells(Collections.nCopies(7, cell("0 0 1", 1e39)), 7, false),
+            new Summary.Run("a", 150, true, RUN, FILES),
+            cells(Collections.nCopies(7, cell("0 0 1", 1e39)), 7, false, "run.seed=123456789"),
             new Summary.Cost(Map.of("tokens", 12_345_678L), PHASES));
 
     assertThat(SummaryView.lines(summary, new Style(width, false, false)))
@@ -261,7 +264,7 @@ class SummaryViewTest {
   private static List<String> lines(List<Trial> cells, boolean estimated) {
     return SummaryView.lines(
         summary(
-            new Summary.Run("a", "enas", 7, 15, true, RUN, FILES),
+            new Summary.Run("a", 15, true, RUN, FILES),
             cells(cells, cells.size(), estimated),
             COST),
         new Style(80, false, false));
@@ -272,14 +275,21 @@ class SummaryViewTest {
   }
 
   /** A search for cells after 15 epochs. */
-  private static RunSnapshot cells(List<Trial> history, int planned, boolean estimated) {
+  private static RunSnapshot cells(
+      List<Trial> history, int planned, boolean estimated, String... settings) {
     return Snapshots.of(
         RunState.STOPPED,
         15,
         history,
-        CELLS,
-        "search.final-samples=" + planned,
-        "search.race-size=" + (estimated ? planned : 1));
+        Stream.concat(
+                Stream.of(
+                    CELLS,
+                    "run.strategy=enas-memory",
+                    "run.seed=7",
+                    "search.final-samples=" + planned,
+                    "search.race-size=" + (estimated ? planned : 1)),
+                Stream.of(settings))
+            .toArray(String[]::new));
   }
 
   private static Trial cell(String text, double perplexity) {
