@@ -26,6 +26,11 @@
     <module>worker-actor</module>
     <module>controller-actor</module>
     <module>analysis</module>
+    <module>run-folder</module>
+    <module>recurrent</module>
+    <module>search</module>
+    <module>web</module>
+    <module>cluster-node</module>
     <module>deploy</module>
     <module>benchmarks</module>
   </modules>
@@ -65,6 +70,7 @@
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <selenium.version>4.54.0</selenium.version>
     <archunit.version>1.5.0</archunit.version>
+    <jacoco.version>0.8.15</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -153,6 +159,31 @@
       <dependency>
         <groupId>org.actornas</groupId>
         <artifactId>analysis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>run-folder</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>recurrent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>web</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>cluster-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -511,6 +542,30 @@
 
     <plugins>
       <plugin>
+        <!-- Maven would keep the copy of a resource that has been deleted or has moved to another module -->
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>resources</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}</directory>
+                  <excludes>
+                    <exclude>**/*.class</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
@@ -573,7 +628,7 @@
       <plugin>
         <groupId>org.jacoco</groupId>
         <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.15</version>
+        <version>${jacoco.version}</version>
         <executions>
           <execution>
             <id>agent</id>

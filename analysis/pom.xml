@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>analysis</artifactId>
-  <description>What runs show: measures, drawings of cells, the report</description>
+  <description>What runs show: measures, figures, the report</description>
 
   <dependencies>
     <dependency>
@@ -28,10 +28,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.weisj</groupId>
-      <artifactId>jsvg</artifactId>
     </dependency>
     <dependency>
       <groupId>org.knowm.xchart</groupId>

@@ -10,11 +10,9 @@
   </parent>
 
   <artifactId>deploy</artifactId>
-  <description>What a person starts: the nas command and its configuration</description>
+  <description>What a person starts: the nas command, the Java API and the distribution</description>
 
   <properties>
-    <!-- stays empty if the build does not run in a git repository -->
-    <git.commit.id.describe/>
     <coverage.floor>0.80</coverage.floor>
     <!-- no other module builds beside this one, so its tests run in two JVMs -->
     <forkCount>2</forkCount>
@@ -23,119 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>checkpoint</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>tensorflow</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>buffer-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>weights-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>worker-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>controller-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>analysis</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-actor-typed_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-slf4j_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-cluster-typed_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-http_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.lightbend.akka.management</groupId>
-      <artifactId>akka-management_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.lightbend.akka.management</groupId>
-      <artifactId>akka-management-cluster-bootstrap_${scala.binary.version}</artifactId>
-    </dependency>
-    <!-- needed only at run time, because Akka loads its classes by name -->
-    <dependency>
-      <groupId>com.lightbend.akka.discovery</groupId>
-      <artifactId>akka-discovery-kubernetes-api_${scala.binary.version}</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-remote_${scala.binary.version}</artifactId>
-    </dependency>
-    <!-- reads keys and certificates from PEM files -->
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-pki_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
+      <artifactId>cluster-node</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.mvnpm</groupId>
-      <artifactId>htm</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -178,40 +68,7 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- Maven writes the version and the commit only into these files -->
-        <directory>src/main/filtered-resources</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
-      <plugin>
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
-        <version>9.2.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>revision</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <useNativeGit>true</useNativeGit>
-          <failOnNoGitDirectory>false</failOnNoGitDirectory>
-          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
-          <includeOnlyProperties>^git.commit.id.describe$</includeOnlyProperties>
-          <gitDescribe>
-            <always>true</always>
-            <abbrev>10</abbrev>
-            <dirty>-modified</dirty>
-          </gitDescribe>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -286,6 +143,74 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The tests that run the nas command are here, so these modules have one floor for their coverage. -->
+      <id>coverage-floor</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>floor</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.jacoco</groupId>
+                <artifactId>org.jacoco.ant</artifactId>
+                <version>${jacoco.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>floor</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.test.skip}</skip>
+                  <target>
+                    <taskdef resource="org/jacoco/ant/antlib.xml"/>
+                    <report>
+                      <executiondata>
+                        <fileset dir=".." includes="*/target/jacoco.exec"/>
+                      </executiondata>
+                      <structure name="the modules from run-folder to deploy">
+                        <classfiles>
+                          <fileset dir="../run-folder/target/classes"/>
+                          <fileset dir="../search/target/classes"/>
+                          <fileset dir="../web/target/classes"/>
+                          <fileset dir="../cluster-node/target/classes"/>
+                          <fileset dir="../deploy/target/classes"/>
+                        </classfiles>
+                      </structure>
+                      <csv destfile="${project.build.directory}/coverage.csv"/>
+                      <check>
+                        <rule>
+                          <limit counter="LINE" minimum="${coverage.floor}"/>
+                        </rule>
+                      </check>
+                    </report>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- builds the files of a release in target/release: an archive of the distribution, a list of its
            components (CycloneDX), and checksums. The distribution then also contains man pages -->

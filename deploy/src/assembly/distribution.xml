@@ -65,7 +65,7 @@
       <outputDirectory>.</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>src/main/resources</directory>
+      <directory>../search/src/main/resources</directory>
       <outputDirectory>conf</outputDirectory>
       <includes>
         <include>reference.conf</include>

@@ -13,11 +13,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.search.SearchParts;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 

@@ -17,9 +17,6 @@ import java.util.stream.Collectors;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.SearchCore;
-import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
@@ -32,6 +29,9 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.search.SearchCore;
+import org.actornas.search.SearchParts;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.weights.WeightsStore;
 
 /**

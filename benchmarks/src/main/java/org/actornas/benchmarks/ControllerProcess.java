@@ -5,9 +5,9 @@ import java.util.List;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.deploy.config.SearchConfig;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 
 /** Measures how fast the policy samples and learns, for two forms of the reconstruction loss. */

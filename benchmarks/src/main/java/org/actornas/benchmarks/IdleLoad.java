@@ -3,8 +3,8 @@ package org.actornas.benchmarks;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.SearchParts;
+import org.actornas.search.SearchParts;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 

@@ -5,13 +5,13 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.InvalidConfigException;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.run.ProblemKinds;
-import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.worker.corpus.GlossCorpus;
+import org.actornas.recurrent.corpus.GlossCorpus;
+import org.actornas.search.ProblemKinds;
+import org.actornas.search.SearchParts;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.SearchConfig;
 
 /** Builds a search configuration from a preset and overrides, as the nas command does. */
 final class ProductSettings {

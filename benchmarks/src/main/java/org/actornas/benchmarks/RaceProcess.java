@@ -11,19 +11,19 @@ import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.recurrent.CorpusWorkload;
-import org.actornas.deploy.recurrent.RecurrentProblem;
-import org.actornas.deploy.run.SearchParts;
-import org.actornas.protocol.architecture.RecurrentCell;
+import org.actornas.recurrent.CorpusWorkload;
+import org.actornas.recurrent.RecurrentProblem;
+import org.actornas.recurrent.cell.MinibatchScore;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.engine.Race;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.model.SharedModel;
+import org.actornas.search.SearchParts;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
-import org.actornas.worker.cell.MinibatchScore;
-import org.actornas.worker.corpus.Corpus;
-import org.actornas.worker.corpus.Minibatch;
-import org.actornas.worker.corpus.Split;
-import org.actornas.worker.engine.Race;
-import org.actornas.worker.model.ModelSettings;
-import org.actornas.worker.model.SharedModel;
 
 /**
  * Compares races with scoring all candidates on the whole validation split. After a short search,

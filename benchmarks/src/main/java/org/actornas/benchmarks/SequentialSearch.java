@@ -16,13 +16,13 @@ import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.search.SearchParts;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 

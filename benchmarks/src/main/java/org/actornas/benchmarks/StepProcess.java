@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.protocol.architecture.CellOutput;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.cell.TrainingStep;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.model.InitialWeights;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.model.SharedModel;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
-import org.actornas.worker.cell.TrainingStep;
-import org.actornas.worker.cell.WeightsShape;
-import org.actornas.worker.corpus.Minibatch;
-import org.actornas.worker.model.InitialWeights;
-import org.actornas.worker.model.ModelSettings;
-import org.actornas.worker.model.SharedModel;
 
 /**
  * Measures training and evaluation steps of the shared model. The baseline is a large matrix

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.benchmarks.Rounds.Timed;
-import org.actornas.deploy.security.CertificateFolder;
+import org.actornas.cluster.security.CertificateFolder;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;

@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.deploy.run.SearchParts;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
@@ -21,11 +20,12 @@ import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.search.SearchParts;
 import org.actornas.tensorflow.Device;
 import org.actornas.weights.block.BlockState;
 import org.actornas.weights.block.StalenessScaling;
 import org.actornas.worker.engine.Engine;
-import org.actornas.worker.model.RecurrentSupernet;
 
 /**
  * Measures the perplexity that results when several equally fast workers train the shared weights.

@@ -19,9 +19,9 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.ScriptedSearch;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -57,7 +57,7 @@ class RunRecorderTest {
     return RunStorage.open(
         folder,
         new Identity("a", Map.of()),
-        RecurrentCell.space(3),
+        CellSpace.of(3),
         Objectives.PERPLEXITY,
         Map.of(),
         "host",

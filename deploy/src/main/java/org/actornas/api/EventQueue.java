@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.run.Progress;
-import org.actornas.deploy.run.ProgressListener;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.search.Progress;
+import org.actornas.search.ProgressListener;
 
 /**
  * Holds the events of a search until the user's thread takes them, so that a slow listener does not

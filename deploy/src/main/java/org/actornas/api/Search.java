@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
-import org.actornas.deploy.folder.Summary;
-import org.actornas.deploy.run.FolderLock;
-import org.actornas.deploy.run.RunningSearch;
+import org.actornas.runs.Summary;
+import org.actornas.search.FolderLock;
+import org.actornas.search.RunningSearch;
 
 /**
  * A running search. The search writes its files when it ends. {@link #close} stops a search that

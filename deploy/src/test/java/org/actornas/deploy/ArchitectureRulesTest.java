@@ -30,7 +30,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 
 /** The allowed dependencies between modules, and what the pure core must not use. */
 @AnalyzeClasses(packages = "org.actornas", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -49,6 +48,9 @@ class ArchitectureRulesTest {
     "org.actornas.worker",
     "org.actornas.weights",
     "org.actornas.buffer",
+    "org.actornas.search",
+    "org.actornas.web",
+    "org.actornas.cluster..",
     "org.actornas.deploy.."
   };
 
@@ -61,6 +63,16 @@ class ArchitectureRulesTest {
           .consideringOnlyDependenciesInLayers()
           .layer("deploy")
           .definedBy("org.actornas.deploy..", API)
+          .layer("cluster")
+          .definedBy("org.actornas.cluster..")
+          .layer("web")
+          .definedBy("org.actornas.web..")
+          .layer("search")
+          .definedBy("org.actornas.search..")
+          .layer("recurrent")
+          .definedBy("org.actornas.recurrent..")
+          .layer("runs")
+          .definedBy("org.actornas.runs..")
           .layer("analysis")
           .definedBy("org.actornas.analysis..")
           .layer("controller")
@@ -77,6 +89,18 @@ class ArchitectureRulesTest {
           .definedBy("org.actornas.checkpoint..")
           .layer("protocol")
           .definedBy("org.actornas.protocol..")
+          .whereLayer("deploy")
+          .mayNotBeAccessedByAnyLayer()
+          .whereLayer("cluster")
+          .mayOnlyBeAccessedByLayers("deploy")
+          .whereLayer("web")
+          .mayOnlyBeAccessedByLayers("deploy", "cluster")
+          .whereLayer("search")
+          .mayOnlyBeAccessedByLayers("deploy", "cluster", "web")
+          .whereLayer("recurrent")
+          .mayOnlyBeAccessedByLayers("deploy", "search")
+          .whereLayer("runs")
+          .mayOnlyBeAccessedByLayers("deploy", "cluster", "web", "search", "recurrent")
           .whereLayer("analysis")
           .mayOnlyAccessLayers("checkpoint", "protocol")
           .whereLayer("controller")
@@ -95,30 +119,13 @@ class ArchitectureRulesTest {
           .mayNotAccessAnyLayer();
 
   @ArchTest
-  static final ArchRule the_reader_of_runs_needs_only_the_configuration =
+  static final ArchRule the_worker_builds_no_graph =
       noClasses()
           .that()
-          .resideInAnyPackage(deploy("folder", "evidence"))
-          .should()
-          .dependOnClassesThat(
-              resideInAPackage("org.actornas.deploy..")
-                  .and(
-                      resideOutsideOfPackages(
-                          deploy("folder", "evidence", "config", "json", "text"))))
-          .because("runs are read without a search or a cluster");
-
-  @ArchTest
-  static final ArchRule only_the_commands_and_their_client_use_the_terminal =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages(deploy("terminal", "command", "client"))
+          .resideInAPackage("org.actornas.worker..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(deploy("terminal"));
-
-  private static String[] deploy(String... packages) {
-    return Stream.of(packages).map(name -> "org.actornas.deploy." + name).toArray(String[]::new);
-  }
+          .resideInAPackage("org.tensorflow..");
 
   @ArchTest
   static final ArchRule the_core_has_no_akka =
@@ -163,7 +170,13 @@ class ArchitectureRulesTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              API, "org.actornas.deploy..", "org.actornas.benchmarks..", GENERATED)
+              API,
+              "org.actornas.deploy..",
+              "org.actornas.cluster..",
+              "org.actornas.web..",
+              "org.actornas.search..",
+              "org.actornas.benchmarks..",
+              GENERATED)
           .should()
           .callMethod(Math.class, "random")
           .orShould()

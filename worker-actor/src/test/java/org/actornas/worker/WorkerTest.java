@@ -37,7 +37,6 @@ import org.actornas.protocol.WorkerProtocol.LeaseGranted;
 import org.actornas.protocol.WorkerProtocol.SearchEnded;
 import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
@@ -47,7 +46,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.tensorflow.NativeCalls;
-import org.actornas.worker.cell.WeightsShape;
+import org.actornas.worker.engine.EdgeBlocks;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.lease.WorkerSettings;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +57,6 @@ import org.slf4j.LoggerFactory;
 /** Tests the actor's message handling. {@code WorkerCoreTest} tests its logic. */
 class WorkerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(9);
-  private static final WeightsShape SHAPE = new WeightsShape(5, 2, 2, 3, NodeForm.HIGHWAY);
   private static final Architecture CELL = Architecture.of(0, 0, 1, 1, 2);
   private static final WorkerDescription DESCRIPTION =
       new WorkerDescription("worker-1", "cpu", "corpus-1");
@@ -96,7 +94,7 @@ class WorkerTest {
                     store.ref(),
                     new NativeCalls<>(() -> engine, nativeThread::add),
                     new Worker.Meters(new AtomicLong(), busy),
-                    work -> SHAPE.touchedBy(work.architectures()),
+                    work -> EdgeBlocks.touchedBy(work.architectures()),
                     owner.ref(),
                     clock::get)));
     controller.expectMessage(new RequestWork(DESCRIPTION, Optional.empty(), worker));
@@ -275,7 +273,7 @@ class WorkerTest {
   private List<BlockValue> answerPull() {
     Pull pull = store.expectMessageClass(Pull.class);
     List<BlockValue> blocks =
-        SHAPE.blocks().entrySet().stream()
+        EdgeBlocks.blocks().entrySet().stream()
             .filter(block -> pull.known().getOrDefault(block.getKey(), 0L) < 0)
             .map(block -> new BlockValue(block.getKey(), 5, new float[block.getValue().size()]))
             .toList();

@@ -7,9 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.junit.jupiter.api.Test;
 
 class BufferStateTest {
@@ -91,7 +89,7 @@ class BufferStateTest {
   }
 
   private Architecture cell() {
-    return RecurrentCell.space(12).draw(RANDOM.at(Purpose.ARCHITECTURE, counter++));
+    return Architecture.of((int) counter % 100, (int) counter++ / 100);
   }
 
   private static int changed(List<Architecture> before, List<Architecture> after) {

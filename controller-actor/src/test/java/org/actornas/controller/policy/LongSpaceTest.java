@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -95,6 +95,6 @@ class LongSpaceTest {
 
   @Test
   void the_largest_cell_is_unrolled() {
-    assertThat(new DecisionLayout(RecurrentCell.space(RecurrentCell.MAX_NODES)).isLong()).isFalse();
+    assertThat(new DecisionLayout(CellSpace.of(CellSpace.MAX_NODES)).isLong()).isFalse();
   }
 }

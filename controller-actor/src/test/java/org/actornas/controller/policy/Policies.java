@@ -2,8 +2,8 @@ package org.actornas.controller.policy;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.tensorflow.SessionSettings;
@@ -36,7 +36,7 @@ final class Policies {
   static PolicyNetwork network(PolicySettings settings, int nodes, long seed) {
     return PolicyNetwork.open(
         settings,
-        RecurrentCell.space(nodes),
+        CellSpace.of(nodes),
         new CounterRandom(seed),
         SessionSettings.singleThreaded(),
         AuxiliaryTask.RECONSTRUCTION);
@@ -46,7 +46,7 @@ final class Policies {
       AuxiliaryTask auxiliary, PolicySettings settings, int nodes, long seed) {
     return PolicyNetwork.open(
         settings,
-        RecurrentCell.space(nodes),
+        CellSpace.of(nodes),
         new CounterRandom(seed),
         SessionSettings.singleThreaded(),
         auxiliary);
@@ -56,7 +56,7 @@ final class Policies {
   static List<Architecture> architectures(int nodes, int count, long seed) {
     CounterRandom random = new CounterRandom(seed);
     return IntStream.range(0, count)
-        .mapToObj(i -> RecurrentCell.space(nodes).draw(random.at(Purpose.ARCHITECTURE, i)))
+        .mapToObj(i -> CellSpace.of(nodes).draw(random.at(Purpose.ARCHITECTURE, i)))
         .toList();
   }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -113,7 +113,6 @@ class PolicyGradientTest {
   }
 
   private static ReferencePolicy reference(PolicyNetwork network, PolicySettings settings) {
-    return new ReferencePolicy(
-        RecurrentCell.space(NODES), settings, network.snapshot().variables());
+    return new ReferencePolicy(CellSpace.of(NODES), settings, network.snapshot().variables());
   }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.actornas.controller.policy.PolicyUpdate.Outcome;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.assertj.core.data.Offset;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class PolicyNetworkTest {
   void the_probabilities_of_a_sample_match_the_formula() {
     try (PolicyNetwork network = Policies.network(SETTINGS, 5, 1)) {
       ReferencePolicy reference =
-          new ReferencePolicy(RecurrentCell.space(5), SETTINGS, network.snapshot().variables());
+          new ReferencePolicy(CellSpace.of(5), SETTINGS, network.snapshot().variables());
 
       for (SampledArchitecture sample : network.sample(0, 20)) {
         ReferencePolicy.Trace trace = reference.trace(sample.architecture());
@@ -91,7 +91,7 @@ class PolicyNetworkTest {
     int count = 8_000;
     try (PolicyNetwork network = Policies.network(SETTINGS, 3, 3)) {
       ReferencePolicy reference =
-          new ReferencePolicy(RecurrentCell.space(3), SETTINGS, network.snapshot().variables());
+          new ReferencePolicy(CellSpace.of(3), SETTINGS, network.snapshot().variables());
       Map<String, Integer> observed = new TreeMap<>();
       for (SampledArchitecture sample : network.sample(0, count)) {
         observed.merge(sample.architecture().text(), 1, Integer::sum);
@@ -342,7 +342,7 @@ class PolicyNetworkTest {
 
   @Test
   void the_largest_cell_has_a_policy_too() {
-    try (PolicyNetwork network = Policies.network(SETTINGS, RecurrentCell.MAX_NODES, 1)) {
+    try (PolicyNetwork network = Policies.network(SETTINGS, CellSpace.MAX_NODES, 1)) {
       List<Architecture> sampled = architectures(network.sample(0, 3));
 
       assertThat(network.update(sampled, new float[] {1, 0, -1}, sampled).applied()).isTrue();

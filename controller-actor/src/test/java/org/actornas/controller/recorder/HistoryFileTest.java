@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -141,7 +141,7 @@ class HistoryFileTest {
   }
 
   private RecordedLines<Trial> read(String text) throws IOException {
-    return read(text, RecurrentCell.space(3));
+    return read(text, CellSpace.of(3));
   }
 
   private RecordedLines<Trial> read(String text, SearchSpace space) throws IOException {
@@ -149,7 +149,7 @@ class HistoryFileTest {
   }
 
   private static String line(Trial line) {
-    return line(line, RecurrentCell.space(3), Objectives.PERPLEXITY);
+    return line(line, CellSpace.of(3), Objectives.PERPLEXITY);
   }
 
   private static String line(Trial line, SearchSpace space) {

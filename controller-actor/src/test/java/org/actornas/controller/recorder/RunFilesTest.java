@@ -17,10 +17,10 @@ import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -199,7 +199,7 @@ class RunFilesTest {
   private RunFiles open(Map<String, Extent> kept) throws IOException {
     return RunFiles.open(
         folder,
-        RecurrentCell.space(3),
+        CellSpace.of(3),
         Objectives.PERPLEXITY,
         "host",
         clock(),

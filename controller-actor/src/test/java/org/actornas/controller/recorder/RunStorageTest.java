@@ -19,10 +19,10 @@ import org.actornas.checkpoint.FencedOffException;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.ScriptedSearch;
 import org.actornas.controller.search.SearchSnapshot;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -60,7 +60,7 @@ class RunStorageTest {
     return RunStorage.open(
         run,
         search,
-        RecurrentCell.space(3),
+        CellSpace.of(3),
         Objectives.PERPLEXITY,
         Map.of(),
         "host",

@@ -9,14 +9,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.junit.jupiter.api.Test;
 
 class SampledDecisionsTest {
-  private static final SearchSpace TWO_NODES = RecurrentCell.space(2);
+  private static final SearchSpace TWO_NODES = CellSpace.of(2);
 
   @Test
   void copies_of_one_cell_have_no_entropy() {

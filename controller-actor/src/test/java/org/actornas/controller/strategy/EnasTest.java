@@ -12,8 +12,8 @@ import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.policy.ReconstructionForm;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.tensorflow.SessionSettings;
@@ -82,7 +82,7 @@ class EnasTest {
    */
   @Test
   void weighted_cells_of_an_old_policy_have_the_mean_of_the_new_one() {
-    SearchSpace space = RecurrentCell.space(1); // this space has only four cells
+    SearchSpace space = CellSpace.of(1); // this space has only four cells
     try (Enas enas = enas(space)) {
       List<SampledArchitecture> then = enas.propose(0, 4_000);
       for (int i = 0; i < 20; i++) {
@@ -110,7 +110,7 @@ class EnasTest {
   }
 
   private static Enas enas() {
-    return enas(RecurrentCell.space(4));
+    return enas(CellSpace.of(4));
   }
 
   private static Enas enas(SearchSpace space) {

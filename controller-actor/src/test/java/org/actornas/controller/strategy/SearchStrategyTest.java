@@ -16,8 +16,8 @@ import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.policy.ReconstructionForm;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Small searches with a known best architecture, for every strategy. */
 class SearchStrategyTest {
-  private static final SearchSpace CELLS = RecurrentCell.space(4);
+  private static final SearchSpace CELLS = CellSpace.of(4);
   private static final Architecture BEST =
       CELLS.draw(new CounterRandom(99).at(CounterRandom.Purpose.ARCHITECTURE, 0));
   private static final int EVALUATIONS = 90;

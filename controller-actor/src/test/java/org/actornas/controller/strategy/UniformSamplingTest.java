@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.policy.PolicyUpdate.Outcome;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class UniformSamplingTest {
   @Test
   void every_decision_is_uniform() {
     int count = 20_000;
-    SearchSpace space = RecurrentCell.space(12);
+    SearchSpace space = CellSpace.of(12);
     List<Architecture> drawn = architectures(12, count, 1);
 
     double chiSquared = 0;
@@ -109,7 +109,7 @@ class UniformSamplingTest {
   }
 
   private static SearchStrategy random(int nodes, long seed) {
-    SearchSpace space = RecurrentCell.space(nodes);
+    SearchSpace space = CellSpace.of(nodes);
     return new PopulationStrategy(space, new CounterRandom(seed), new UniformSampling(space));
   }
 

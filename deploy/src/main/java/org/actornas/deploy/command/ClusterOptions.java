@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.actornas.deploy.client.ClusterClient;
-import org.actornas.deploy.client.Token;
-import org.actornas.deploy.node.HttpToken;
-import org.actornas.deploy.text.FailureText;
+import org.actornas.cluster.HttpToken;
+import org.actornas.cluster.client.ClusterClient;
+import org.actornas.cluster.client.Token;
+import org.actornas.search.text.FailureText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package org.actornas.deploy.command;
 
-import org.actornas.deploy.config.ConfigSources;
+import org.actornas.search.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -4,18 +4,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.InvalidConfigException;
-import org.actornas.deploy.config.ResolvedConfig;
-import org.actornas.deploy.folder.CorpusFacts;
-import org.actornas.deploy.folder.RunFacts;
-import org.actornas.deploy.folder.SearchFailedException;
-import org.actornas.deploy.folder.SearchFailedException.Reason;
-import org.actornas.deploy.recurrent.ConfiguredCorpus;
-import org.actornas.deploy.run.RunDirectory;
-import org.actornas.worker.corpus.Corpus;
-import org.actornas.worker.corpus.CorpusException;
-import org.actornas.worker.corpus.CorpusFolder;
+import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.CorpusException;
+import org.actornas.recurrent.corpus.CorpusFolder;
+import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.RunFacts;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.RunDirectory;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ResolvedConfig;
 
 /** Checks the corpus of a command before the command writes anything. */
 final class CorpusChecks {

@@ -1,11 +1,11 @@
 package org.actornas.deploy.command;
 
-import org.actornas.deploy.client.ClusterException;
-import org.actornas.deploy.config.InvalidConfigException;
-import org.actornas.deploy.evidence.IncomparableRunsException;
-import org.actornas.deploy.folder.SearchFailedException;
-import org.actornas.deploy.folder.UnreadableRunException;
-import org.actornas.deploy.run.OutOfMemoryEnd;
+import org.actornas.cluster.client.ClusterException;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.UnreadableRunException;
+import org.actornas.runs.evidence.IncomparableRunsException;
+import org.actornas.search.OutOfMemoryEnd;
+import org.actornas.search.config.InvalidConfigException;
 
 /** The exit codes of the process. Scripts rely on them. */
 public enum ExitCode {

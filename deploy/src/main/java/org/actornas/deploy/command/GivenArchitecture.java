@@ -6,14 +6,14 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.recurrent.LanguageModelSettings;
-import org.actornas.deploy.text.FailureText;
-import org.actornas.protocol.architecture.ArchitectureJson;
-import org.actornas.protocol.architecture.ArchitectureText;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
-import org.actornas.protocol.architecture.NodeForm;
-import org.actornas.protocol.architecture.RecurrentCell;
-import org.actornas.worker.corpus.TextFile;
+import org.actornas.recurrent.LanguageModelSettings;
+import org.actornas.recurrent.corpus.TextFile;
+import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.form.ArchitectureText;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.search.text.FailureText;
 
 /**
  * An architecture that the user names on the command line.

@@ -1,9 +1,9 @@
 package org.actornas.deploy.command;
 
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.recurrent.LanguageModelSettings;
 import org.actornas.protocol.weights.BlockSize;
-import org.actornas.worker.corpus.Corpus;
+import org.actornas.recurrent.LanguageModelSettings;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.search.config.SearchConfig;
 
 /**
  * Estimates the memory that a search needs on CPUs. The constants are fitted to the peak RSS of

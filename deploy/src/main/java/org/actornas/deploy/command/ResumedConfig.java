@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.InvalidConfigException;
-import org.actornas.deploy.config.ResolvedConfig;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.folder.SearchFailedException;
-import org.actornas.deploy.run.RunDirectory;
-import org.actornas.deploy.run.StartFolder;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.RunDirectory;
+import org.actornas.search.StartFolder;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
 
 /**
  * The configuration of a run that is resumed: its own, with the changes of the command line and the

@@ -3,7 +3,7 @@ package org.actornas.deploy.command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.actornas.deploy.config.ConfigSources;
+import org.actornas.search.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.deploy.folder.RunState;
-import org.actornas.deploy.recurrent.TrainedResult;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
-import org.actornas.worker.scratch.export.TrainingResult;
+import org.actornas.recurrent.TrainedResult;
+import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.runs.RunState;
 
 /** Reads what {@code nas train} has written to a folder. */
 final class TrainingRun {

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.controller.strategy.StrategyName;
-import org.actornas.deploy.config.SearchConfig;
+import org.actornas.search.config.SearchConfig;
 
 /**
  * One search of a study.

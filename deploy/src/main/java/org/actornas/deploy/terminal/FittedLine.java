@@ -1,7 +1,7 @@
 package org.actornas.deploy.terminal;
 
 import java.util.function.UnaryOperator;
-import org.actornas.deploy.text.Style;
+import org.actornas.search.text.Style;
 
 /**
  * A line that is never wider than the terminal. The line is cut before the first string that does

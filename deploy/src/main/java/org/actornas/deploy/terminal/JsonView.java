@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.folder.Plan;
-import org.actornas.deploy.folder.Summary;
-import org.actornas.deploy.json.JsonText;
-import org.actornas.deploy.run.Progress;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.Plan;
+import org.actornas.runs.Summary;
+import org.actornas.runs.json.JsonText;
+import org.actornas.search.Progress;
 
 /** Shows progress and summary as single-line JSON objects. */
 final class JsonView {

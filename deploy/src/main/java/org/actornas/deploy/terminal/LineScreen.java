@@ -3,9 +3,9 @@ package org.actornas.deploy.terminal;
 import java.io.PrintStream;
 import java.util.List;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.folder.Summary;
-import org.actornas.deploy.run.Progress;
-import org.actornas.deploy.text.Style;
+import org.actornas.runs.Summary;
+import org.actornas.search.Progress;
+import org.actornas.search.text.Style;
 
 /**
  * Writes lines to a file or a pipe. Epochs and the summary go to one stream, and the log goes to

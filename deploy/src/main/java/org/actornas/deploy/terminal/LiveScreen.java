@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.folder.Summary;
-import org.actornas.deploy.run.Progress;
-import org.actornas.deploy.text.Style;
+import org.actornas.runs.Summary;
+import org.actornas.search.Progress;
+import org.actornas.search.text.Style;
 import org.jspecify.annotations.Nullable;
 
 /**

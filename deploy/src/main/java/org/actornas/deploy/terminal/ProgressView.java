@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.actornas.controller.search.Metric;
-import org.actornas.deploy.run.Progress;
-import org.actornas.deploy.text.Style;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.search.Progress;
+import org.actornas.search.text.Style;
 import org.jspecify.annotations.Nullable;
 
 /** Shows progress as text. */

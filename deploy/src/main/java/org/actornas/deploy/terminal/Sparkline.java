@@ -1,7 +1,7 @@
 package org.actornas.deploy.terminal;
 
 import java.util.List;
-import org.actornas.deploy.text.Style;
+import org.actornas.search.text.Style;
 
 /** Draws a curve in one line of text. */
 public final class Sparkline {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
-import org.actornas.deploy.folder.ShownPhase;
-import org.actornas.deploy.folder.Summary;
-import org.actornas.deploy.folder.ValueTable;
-import org.actornas.deploy.text.Printable;
-import org.actornas.deploy.text.Style;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.ShownPhase;
+import org.actornas.runs.Summary;
+import org.actornas.runs.ValueTable;
+import org.actornas.search.text.Printable;
+import org.actornas.search.text.Style;
 
 /** Shows the result of a search as a page of text. */
 final class SummaryView {

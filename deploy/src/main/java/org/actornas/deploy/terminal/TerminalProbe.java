@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.actornas.deploy.text.Style;
+import org.actornas.search.text.Style;
 
 /**
  * Finds out whether standard output is a terminal, and what the terminal can show.

@@ -2,7 +2,7 @@ package org.actornas.deploy.terminal;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.deploy.text.Printable;
+import org.actornas.search.text.Printable;
 
 /** Formats rows as a table in which each column is as wide as its widest entry. */
 public final class TextTable {

@@ -4,9 +4,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.actornas.deploy.json.JsonText;
-import org.actornas.worker.scratch.TrainingListener;
-import org.actornas.worker.scratch.export.TrainingResult;
+import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.runs.json.JsonText;
 import org.jspecify.annotations.Nullable;
 
 /**

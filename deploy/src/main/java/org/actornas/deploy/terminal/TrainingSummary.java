@@ -8,14 +8,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.status.NumberText;
-import org.actornas.protocol.status.Quality;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.worker.scratch.EndReason;
-import org.actornas.worker.scratch.ScratchSettings.Limits;
-import org.actornas.worker.scratch.export.TrainingResult;
+import org.actornas.recurrent.Quality;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.EndReason;
+import org.actornas.recurrent.scratch.ScratchSettings.Limits;
+import org.actornas.recurrent.scratch.export.TrainingResult;
 
 /**
  * The result of a training run, as text.

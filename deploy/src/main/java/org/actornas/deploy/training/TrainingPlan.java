@@ -2,10 +2,10 @@ package org.actornas.deploy.training;
 
 import java.nio.file.Path;
 import org.actornas.checkpoint.Identity;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.protocol.architecture.NodeForm;
-import org.actornas.protocol.architecture.RecurrentCell;
-import org.actornas.worker.corpus.Corpus;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.search.config.SearchConfig;
 
 /**
  * A cell to train from scratch.

@@ -3,7 +3,7 @@ package org.actornas.deploy.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeUnit;
-import org.actornas.deploy.web.Browser;
+import org.actornas.web.Browser;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.openqa.selenium.Keys;
 /** Checks that a user can control a cluster's search from the web page of a core node. */
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@EnabledIf(value = "org.actornas.deploy.web.Browser#isInstalled", disabledReason = Browser.MISSING)
+@EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
 class ClusterPageTest {
   private static final String STATE = "section:first-of-type p .state";
 

@@ -12,9 +12,9 @@ import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RecordedLines;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.command.SmallSearch;
-import org.actornas.protocol.architecture.RecurrentCell;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.recurrent.form.RecurrentCell;
 
 /**
  * A small search that is long enough for a test to disturb it, with checks of its files.

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.actornas.deploy.security.Certificates;
+import org.actornas.cluster.security.Certificates;
 import org.bouncycastle.asn1.x509.GeneralName;
 
 /**

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.actornas.deploy.client.ClusterClient;
+import org.actornas.cluster.client.ClusterClient;
 
 /**
  * Simulates the pods of an example manifest and registers them with a {@link KubernetesApi}. Each

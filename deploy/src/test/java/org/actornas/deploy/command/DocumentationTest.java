@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.deploy.Manual;
 import org.actornas.deploy.TestMachine;
-import org.actornas.deploy.config.ConfigSources;
+import org.actornas.search.config.ConfigSources;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.actornas.deploy.config.ConfigSources;
+import org.actornas.search.config.ConfigSources;
 import org.actornas.tensorflow.Device;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;

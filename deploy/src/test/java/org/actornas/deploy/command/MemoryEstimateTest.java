@@ -3,8 +3,8 @@ package org.actornas.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.SearchConfig;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.SearchConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

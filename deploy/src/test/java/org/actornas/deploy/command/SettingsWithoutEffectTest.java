@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.actornas.deploy.command.SmallSearch.Ended;
-import org.actornas.deploy.run.StoredRuns;
+import org.actornas.search.StoredRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.actornas.deploy.run.LocalSearch;
+import org.actornas.search.LocalSearch;
 
 /** Runs real commands on a corpus of a few words, which takes seconds. */
 public final class SmallSearch {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.actornas.deploy.config.ConfigProblem;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.config.InvalidConfigException;
+import org.actornas.search.config.ConfigProblem;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
 
 /**
  * Finds presets, keys and the named values of keys by giving them to the reader of configurations.

@@ -30,15 +30,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.cluster.ClusterNode;
+import org.actornas.cluster.ExampleNode;
+import org.actornas.cluster.client.CommandBody;
+import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.TestMachine;
-import org.actornas.deploy.client.CommandBody;
 import org.actornas.deploy.command.SmallSearch;
-import org.actornas.deploy.config.ConfigSources;
-import org.actornas.deploy.json.JsonText;
-import org.actornas.deploy.metrics.NodeMetrics;
-import org.actornas.deploy.node.ClusterNode;
-import org.actornas.deploy.node.ExampleNode;
-import org.actornas.deploy.web.RunPages;
+import org.actornas.runs.json.JsonText;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.web.RunPages;
 
 /**
  * Finds routes, their parameters and the fields of their answers by sending requests. A real core

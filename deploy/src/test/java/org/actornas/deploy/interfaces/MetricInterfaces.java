@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.actornas.deploy.metrics.MetricCatalogue;
-import org.actornas.deploy.metrics.NodeMetrics;
+import org.actornas.cluster.metrics.MetricCatalogue;
+import org.actornas.cluster.metrics.NodeMetrics;
 
 /** Finds the metrics with their types and labels. */
 final class MetricInterfaces {

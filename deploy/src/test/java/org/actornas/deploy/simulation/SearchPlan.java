@@ -14,16 +14,16 @@ import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.controller.search.SearchState;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.Supernet;
-import org.actornas.worker.cell.Regularization;
-import org.actornas.worker.cell.WeightsShape;
-import org.actornas.worker.model.InitialWeights;
-import org.actornas.worker.model.ModelSettings;
-import org.actornas.worker.model.RecurrentSupernet;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.model.InitialWeights;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.model.RecurrentSupernet;
 
 /**
  * Defines a small simulated search: its settings, the cells that it samples and their perplexities.

@@ -35,9 +35,9 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.weights.block.SharedWeights;
 import org.actornas.weights.block.StalenessScaling;
-import org.actornas.worker.cell.CellBlocks;
 import org.actornas.worker.lease.WorkerAction;
 import org.slf4j.helpers.NOPLogger;
 

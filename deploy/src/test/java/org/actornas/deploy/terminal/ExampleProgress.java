@@ -4,10 +4,10 @@ import static java.lang.Double.NaN;
 
 import java.time.Duration;
 import java.util.Map;
-import org.actornas.deploy.run.Progress;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
+import org.actornas.search.Progress;
 
 /** Sample progress values for tests. */
 final class ExampleProgress {

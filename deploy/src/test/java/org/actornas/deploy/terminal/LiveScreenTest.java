@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import org.actornas.deploy.text.Style;
+import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 
 class LiveScreenTest {

@@ -3,7 +3,7 @@ package org.actornas.deploy.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.actornas.deploy.text.Style;
+import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 
 class SparklineTest {

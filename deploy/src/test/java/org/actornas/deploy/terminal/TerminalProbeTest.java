@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.actornas.deploy.text.Style;
+import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 
 class TerminalProbeTest {

@@ -6,8 +6,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import org.actornas.deploy.text.Style;
-import org.actornas.worker.scratch.TrainingListener;
+import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 
 class TrainingScreenTest {

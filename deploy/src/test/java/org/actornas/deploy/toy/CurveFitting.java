@@ -9,10 +9,6 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.actornas.controller.search.SearchSettings;
-import org.actornas.deploy.config.ProblemKind;
-import org.actornas.deploy.config.SearchConfig;
-import org.actornas.deploy.folder.Problem;
-import org.actornas.deploy.folder.Workload;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
@@ -25,6 +21,10 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.Problem;
+import org.actornas.runs.Workload;
+import org.actornas.search.config.ProblemKind;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.worker.engine.Engine;
 
 /**

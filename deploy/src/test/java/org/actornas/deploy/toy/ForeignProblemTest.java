@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.actornas.deploy.command.SmallSearch;
-import org.actornas.deploy.config.ProblemKind;
-import org.actornas.deploy.web.Browser;
+import org.actornas.search.config.ProblemKind;
+import org.actornas.web.Browser;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,9 +94,7 @@ class ForeignProblemTest {
   }
 
   @Test
-  @EnabledIf(
-      value = "org.actornas.deploy.web.Browser#isInstalled",
-      disabledReason = Browser.MISSING)
+  @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
   void the_page_ranks_by_the_objective() throws Exception {
     Path output = folder.resolve("web.txt");
     Process server = start(output, "web", "--port=0");

@@ -7,20 +7,19 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.worker.cell.CellBlocks;
 import org.junit.jupiter.api.Test;
 
 class ReplicaTest {
-  private static final BlockName EDGE = CellBlocks.edge(0, 1);
+  private static final BlockName EDGE = EdgeBlocks.edge(0, 1);
 
   private final Replica replica = new Replica();
 
   @Test
   void a_block_that_was_never_installed_is_asked_for_whatever_its_version() {
-    replica.install(List.of(block(CellBlocks.INPUT, 4, 1)));
+    replica.install(List.of(block(EdgeBlocks.INPUT, 4, 1)));
 
-    assertThat(replica.known(List.of(CellBlocks.INPUT, EDGE)))
-        .isEqualTo(Map.of(CellBlocks.INPUT, 4L, EDGE, -1L));
+    assertThat(replica.known(List.of(EdgeBlocks.INPUT, EDGE)))
+        .isEqualTo(Map.of(EdgeBlocks.INPUT, 4L, EDGE, -1L));
     assertThatThrownBy(() -> replica.values(List.of(EDGE)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("edge-0-1");
@@ -37,12 +36,12 @@ class ReplicaTest {
 
   @Test
   void a_delta_that_was_scaled_makes_the_replica_forget_the_block() {
-    replica.install(List.of(block(EDGE, 4, 1), block(CellBlocks.INPUT, 2, 1)));
+    replica.install(List.of(block(EDGE, 4, 1), block(EdgeBlocks.INPUT, 2, 1)));
 
     replica.advance(Map.of(EDGE, 5L), Map.of(EDGE, 0.5f), List.of(block(EDGE, 4, 1.5f)));
 
-    assertThat(replica.known(List.of(EDGE, CellBlocks.INPUT)))
-        .isEqualTo(Map.of(EDGE, -1L, CellBlocks.INPUT, 2L));
+    assertThat(replica.known(List.of(EDGE, EdgeBlocks.INPUT)))
+        .isEqualTo(Map.of(EDGE, -1L, EdgeBlocks.INPUT, 2L));
   }
 
   @Test
@@ -57,12 +56,12 @@ class ReplicaTest {
 
   @Test
   void a_push_that_the_store_ignored_makes_the_replica_forget_its_blocks() {
-    replica.install(List.of(block(EDGE, 4, 1), block(CellBlocks.INPUT, 2, 1)));
+    replica.install(List.of(block(EDGE, 4, 1), block(EdgeBlocks.INPUT, 2, 1)));
 
     replica.advance(Map.of(), Map.of(), List.of(block(EDGE, 4, 1.5f)));
 
-    assertThat(replica.known(List.of(EDGE, CellBlocks.INPUT)))
-        .isEqualTo(Map.of(EDGE, -1L, CellBlocks.INPUT, 2L));
+    assertThat(replica.known(List.of(EDGE, EdgeBlocks.INPUT)))
+        .isEqualTo(Map.of(EDGE, -1L, EdgeBlocks.INPUT, 2L));
   }
 
   @Test
@@ -76,12 +75,12 @@ class ReplicaTest {
 
   @Test
   void everything_can_be_forgotten() {
-    replica.install(List.of(block(EDGE, 4, 1), block(CellBlocks.INPUT, 2, 1)));
+    replica.install(List.of(block(EDGE, 4, 1), block(EdgeBlocks.INPUT, 2, 1)));
 
     replica.forget();
 
-    assertThat(replica.known(List.of(EDGE, CellBlocks.INPUT)))
-        .isEqualTo(Map.of(EDGE, -1L, CellBlocks.INPUT, -1L));
+    assertThat(replica.known(List.of(EDGE, EdgeBlocks.INPUT)))
+        .isEqualTo(Map.of(EDGE, -1L, EdgeBlocks.INPUT, -1L));
   }
 
   private static BlockValue block(BlockName name, long version, float value) {

@@ -25,7 +25,6 @@ import org.actornas.protocol.WorkerProtocol.SearchEnded;
 import org.actornas.protocol.WorkerProtocol.StopEvaluation;
 import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.NodeForm;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
@@ -34,8 +33,7 @@ import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
-import org.actornas.worker.cell.CellBlocks;
-import org.actornas.worker.cell.WeightsShape;
+import org.actornas.worker.engine.EdgeBlocks;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.lease.WorkerAction.Compute;
 import org.actornas.worker.lease.WorkerAction.End;
@@ -52,10 +50,9 @@ import org.slf4j.helpers.NOPLogger;
 
 class WorkerCoreTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(9);
-  private static final WeightsShape SHAPE = new WeightsShape(5, 2, 2, 3, NodeForm.HIGHWAY);
   private static final Architecture CHAIN = Architecture.of(0, 0, 1, 1, 2);
   private static final Architecture STAR = Architecture.of(3, 0, 0, 0, 1);
-  private static final List<BlockName> CHAIN_BLOCKS = SHAPE.touchedBy(List.of(CHAIN));
+  private static final List<BlockName> CHAIN_BLOCKS = EdgeBlocks.touchedBy(List.of(CHAIN));
   private static final Outcome.Evaluated EVALUATED =
       new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(50, 1.6)), 100, 9);
   private static final org.actornas.protocol.work.Report REPORT =
@@ -69,7 +66,7 @@ class WorkerCoreTest {
       new WorkerCore(
           "worker-1",
           new WorkerSettings(TIMEOUT, Duration.ofMillis(500), Duration.ofMillis(800)),
-          work -> SHAPE.touchedBy(work.architectures()),
+          work -> EdgeBlocks.touchedBy(work.architectures()),
           progress::get,
           () -> NOPLogger.NOP_LOGGER);
 
@@ -121,7 +118,7 @@ class WorkerCoreTest {
   @Test
   void a_worker_pulls_the_blocks_that_its_cells_read() {
     assertThat(grant(training(1, CHAIN))).containsExactly(new Pull(1, versions(CHAIN_BLOCKS, -1)));
-    assertThat(CHAIN_BLOCKS).doesNotContain(CellBlocks.edge(0, 2));
+    assertThat(CHAIN_BLOCKS).doesNotContain(EdgeBlocks.edge(0, 2));
   }
 
   @Test
@@ -136,8 +133,8 @@ class WorkerCoreTest {
   void a_worker_does_not_pull_what_it_trained_and_the_store_applied_in_full() {
     finish(begin(training(1, CHAIN)), 6, 1f);
 
-    Map<BlockName, Long> known = versions(SHAPE.touchedBy(List.of(STAR)), 6);
-    known.put(CellBlocks.edge(0, 2), -1L);
+    Map<BlockName, Long> known = versions(EdgeBlocks.touchedBy(List.of(STAR)), 6);
+    known.put(EdgeBlocks.edge(0, 2), -1L);
     assertThat(grant(training(2, STAR))).containsExactly(new Pull(3, known));
   }
 
@@ -568,7 +565,7 @@ class WorkerCoreTest {
   }
 
   private static float[] values(BlockName name, long value) {
-    float[] values = new float[Objects.requireNonNull(SHAPE.blocks().get(name)).size()];
+    float[] values = new float[Objects.requireNonNull(EdgeBlocks.blocks().get(name)).size()];
     Arrays.fill(values, (float) value);
     return values;
   }

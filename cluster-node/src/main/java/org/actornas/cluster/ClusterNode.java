@@ -1,0 +1,342 @@
+package org.actornas.cluster;
+
+import akka.Done;
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
+import akka.actor.typed.SpawnProtocol;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.ClusterSingleton;
+import akka.cluster.typed.ClusterSingletonSettings;
+import akka.cluster.typed.JoinSeedNodes;
+import akka.cluster.typed.Leave;
+import akka.cluster.typed.SingletonActor;
+import akka.http.javadsl.Http;
+import akka.http.javadsl.ServerBinding;
+import akka.http.javadsl.server.Route;
+import akka.management.cluster.bootstrap.ClusterBootstrap;
+import akka.management.javadsl.AkkaManagement;
+import com.typesafe.config.Config;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.actornas.cluster.metrics.NodeMetrics;
+import org.actornas.protocol.HostProtocol;
+import org.actornas.protocol.cluster.NodeDescription;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.config.ClusterConfig;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.web.KnownHosts;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a node of a cluster in this process. */
+public final class ClusterNode {
+  /**
+   * The time allowed for workers to give their leases back. A short time is enough, because workers
+   * abandon their computations.
+   */
+  private static final Duration END_PATIENCE = Duration.ofSeconds(5);
+
+  private static final Duration RESTART = Duration.ofSeconds(1);
+  private static final Duration LAST_RESTART = Duration.ofMinutes(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
+
+  /** Why a node has ended. */
+  public enum End {
+    /** The user drained or stopped the node. */
+    LEFT,
+    /** The cluster removed the node: it was unreachable or on the smaller side of a partition. */
+    REMOVED,
+    /**
+     * The cluster removed the node, but this process can restart it. Only non-core nodes can
+     * rejoin, and only after all their actors have stopped.
+     */
+    MAY_REJOIN
+  }
+
+  /** How long the actor system may take to end. */
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  private final CompletableFuture<Done> ending = new CompletableFuture<>();
+  private final SearchConfig settings;
+  private final String name;
+  private final ActorSystem<SpawnProtocol.Command> system;
+
+  private ClusterNode(
+      SearchConfig settings, String name, ActorSystem<SpawnProtocol.Command> system) {
+    this.settings = settings;
+    this.name = name;
+    this.system = system;
+  }
+
+  /**
+   * Starts a node. The node looks for a cluster until it finds one.
+   *
+   * @param name the name that users see
+   * @param akka the user's Akka settings
+   * @param code the version and commit of the program
+   * @param metrics the metrics of this process, for the web server
+   * @param pages a function that creates the routes that a core node serves in addition to {@link
+   *     HttpApi}
+   * @throws SearchFailedException if an address or a port cannot be used
+   */
+  public static ClusterNode start(
+      SearchConfig settings,
+      String name,
+      Config akka,
+      String code,
+      NodeMetrics metrics,
+      Function<ActorSystem<?>, Route> pages)
+      throws SearchFailedException, InterruptedException {
+    Config config = NodeAkka.of(settings.cluster(), name, akka);
+    ActorSystem<SpawnProtocol.Command> system;
+    try {
+      system = ActorSystem.create(SpawnProtocol.create(), NodeAkka.SYSTEM, config);
+    } catch (RuntimeException e) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "the node can't listen to nas.cluster.host and port, %s:%d: %s"
+              .formatted(
+                  settings.cluster().address().host(),
+                  settings.cluster().address().port(),
+                  ListenFailure.text(e)),
+          e);
+    }
+    ClusterNode node = new ClusterNode(settings, name, system);
+    try {
+      node.begin(code, metrics, pages);
+      return node;
+    } catch (SearchFailedException | RuntimeException | InterruptedException e) {
+      system.terminate();
+      throw e;
+    }
+  }
+
+  /**
+   * Checks that a node uses TLS, or that only trusted machines can reach it. Call this quick check
+   * before any slow startup step.
+   *
+   * @throws SearchFailedException if a check fails; the message names the configuration key at
+   *     fault
+   */
+  public static void requireProtection(SearchConfig settings) throws SearchFailedException {
+    NodeAkka.requireProtection(settings.cluster());
+  }
+
+  private void begin(String code, NodeMetrics metrics, Function<ActorSystem<?>, Route> pages)
+      throws SearchFailedException, InterruptedException {
+    ClusterConfig cluster = settings.cluster();
+    SubmittedRuns searches =
+        new SubmittedRuns(
+            settings,
+            name,
+            code,
+            Runtime.getRuntime().availableProcessors(),
+            Clock.system(ZoneId.systemDefault()));
+    ActorRef<HostProtocol> host =
+        ClusterSingleton.get(system)
+            .init(
+                SingletonActor.of(
+                        SearchHost.create(
+                            new SearchHost.Partners(
+                                searches,
+                                settings.cluster().searchesAtOnce(),
+                                () -> ClusterView.of(system),
+                                Clock.systemUTC(),
+                                System::nanoTime)),
+                        SearchHost.NAME)
+                    .withProps(DispatcherSelector.blocking())
+                    .withSettings(
+                        ClusterSingletonSettings.create(system)
+                            .withRole(ClusterConfig.Role.CORE.label())));
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
+            "tell that the node ends",
+            () -> {
+              ending.complete(Done.getInstance());
+              return CompletableFuture.completedFuture(Done.getInstance());
+            });
+    if (!cluster.isCore()) {
+      system.systemActorOf(CoreWatch.create(this::findAnotherCluster), "core-watch", Props.empty());
+    }
+    if (cluster.isWorker()) {
+      offerDevices(searches, host, metrics);
+    }
+    ServerBinding server = serve(host, metrics, pages);
+    LogEvent.NODE_STARTED.log(
+        LOG,
+        name,
+        cluster.roles().stream().map(ClusterConfig.Role::label).toList(),
+        self(),
+        server.localAddress().getHostString() + ":" + server.localAddress().getPort(),
+        cluster.isWorker() ? devices() : List.of());
+    join();
+  }
+
+  /**
+   * Joins the cluster. This is the last startup step, so that a node that cannot start never
+   * becomes a member.
+   */
+  private void join() {
+    ClusterConfig cluster = settings.cluster();
+    system.systemActorOf(JoinWatch.create(cluster, name), "join-watch", Props.empty());
+    if (cluster.joining().discovery() == ClusterConfig.Discovery.KUBERNETES) {
+      ClusterBootstrap.get(system).start();
+    } else {
+      Cluster.get(system).manager().tell(new JoinSeedNodes(NodeAkka.seeds(cluster)));
+    }
+  }
+
+  private String self() {
+    return ClusterView.text(Cluster.get(system).selfMember().address());
+  }
+
+  private List<String> devices() {
+    SearchConfig.Workers workers = settings.workers();
+    return IntStream.range(0, workers.count())
+        .mapToObj(number -> workers.device(number).text())
+        .toList();
+  }
+
+  private void offerDevices(
+      SubmittedRuns searches, ActorRef<HostProtocol> host, NodeMetrics metrics) {
+    Behavior<WorkerHost.Command> workerHost =
+        Behaviors.supervise(
+                WorkerHost.create(
+                    new WorkerHost.Partners(
+                        new NodeDescription(name, self(), devices()),
+                        search -> searches.crew(search, metrics::transferredBytes),
+                        host,
+                        this::leave)))
+            .onFailure(SupervisorStrategy.restartWithBackoff(RESTART, LAST_RESTART, 0.1));
+    ActorRef<WorkerHost.Command> workers =
+        AskPattern.<SpawnProtocol.Command, ActorRef<WorkerHost.Command>>ask(
+                system,
+                replyTo ->
+                    new SpawnProtocol.Spawn<>(workerHost, "worker-host", Props.empty(), replyTo),
+                END_PATIENCE,
+                system.scheduler())
+            .toCompletableFuture()
+            .join();
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseServiceRequestsDone(),
+            "hand back leases",
+            () ->
+                AskPattern.<WorkerHost.Command, WorkerHost.Ended>ask(
+                        workers, WorkerHost.End::new, END_PATIENCE, system.scheduler())
+                    .handle((ended, late) -> Done.getInstance()));
+  }
+
+  private void leave() {
+    Cluster cluster = Cluster.get(system);
+    cluster.manager().tell(Leave.create(cluster.selfMember().address()));
+  }
+
+  /**
+   * Ends the node as if the cluster had removed it. The command {@code nas node} then starts the
+   * node again.
+   */
+  private void findAnotherCluster() {
+    CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterDowningReason());
+  }
+
+  private ServerBinding serve(
+      ActorRef<HostProtocol> host, NodeMetrics metrics, Function<ActorSystem<?>, Route> pages)
+      throws SearchFailedException, InterruptedException {
+    ClusterConfig.Http http = settings.cluster().access().http();
+    try {
+      Route api = new HttpApi(system, host, token(), this::missing, metrics).route();
+      Route all =
+          (settings.cluster().isCore() ? api.orElse(pages.apply(system)) : api)
+              .orElse(AkkaManagement.get(system).getRoutes());
+      return Http.get(system)
+          .newServerAt(http.host(), http.port())
+          .bind(
+              new KnownHosts(http.host(), http.allowedHosts(), "nas.cluster.http.allowed-hosts")
+                  .only(all))
+          .toCompletableFuture()
+          .get()
+          .addToCoordinatedShutdown(Duration.ofSeconds(2), Adapter.toClassic(system));
+    } catch (ExecutionException | IOException e) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "the web server can't listen to nas.cluster.http.host and port, %s:%d: %s"
+              .formatted(http.host(), http.port(), ListenFailure.text(e)),
+          e);
+    }
+  }
+
+  /** Why this node is not a member of a cluster; empty if it is a member. */
+  private Optional<String> missing() {
+    return Membership.missing(settings.cluster(), Cluster.get(system).selfMember().status());
+  }
+
+  private Optional<HttpToken> token() throws IOException {
+    ClusterConfig cluster = settings.cluster();
+    if (!cluster.access().http().token().isEmpty()) {
+      return Optional.of(HttpToken.of(cluster.access().http().token()));
+    }
+    return cluster.isCore()
+        ? Optional.of(HttpToken.kept(cluster.storage().directory()))
+        : Optional.empty();
+  }
+
+  /** Makes the node leave the cluster and end. Returns at once. */
+  public void end() {
+    CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason());
+  }
+
+  /** Whether the user ended the node. */
+  private boolean left() {
+    return CoordinatedShutdown.get(system)
+        .getShutdownReason()
+        .filter(
+            why ->
+                why == CoordinatedShutdown.clusterLeavingReason()
+                    || why == CoordinatedShutdown.jvmExitReason())
+        .isPresent();
+  }
+
+  /**
+   * Waits until the node has ended. Times out if actors hang, so that the process can exit and be
+   * restarted by a supervisor.
+   */
+  public End await() throws InterruptedException {
+    boolean whole = true;
+    try {
+      ending.get();
+      system.getWhenTerminated().toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the actor system did not end", e);
+    } catch (TimeoutException e) {
+      LogEvent.NODE_STUCK.log(LOG, name, LIMIT.toSeconds());
+      whole = false;
+    }
+    if (left()) {
+      return End.LEFT;
+    }
+    return whole && !settings.cluster().isCore() ? End.MAY_REJOIN : End.REMOVED;
+  }
+}

@@ -1,0 +1,331 @@
+package org.actornas.cluster;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.http.javadsl.model.AttributeKeys;
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpHeader;
+import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.RemoteAddress;
+import akka.http.javadsl.model.StatusCode;
+import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.server.AllDirectives;
+import akka.http.javadsl.server.Route;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.actornas.cluster.client.ClusterStatus;
+import org.actornas.cluster.client.CommandBody;
+import org.actornas.cluster.metrics.NodeMetrics;
+import org.actornas.protocol.HostProtocol;
+import org.actornas.protocol.HostProtocol.Answered;
+import org.actornas.protocol.HostProtocol.Overview;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.runs.json.JsonText;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The web server of a node. Answers are JSON except for the health checks.
+ *
+ * <pre>
+ *  GET  /status?run=NAME                        status of the cluster and a search
+ *  POST /search {"config", "run", "priority", "weight"}   submits a search
+ *  POST /search/pause | resume | stop {"run"}
+ *  POST /search/priority {"run", "priority"}
+ *  POST /search/weight {"run", "weight"}
+ *  POST /nodes/NAME/drain
+ *  GET  /cluster/members                        the members, in the format of Akka Management
+ *  GET  /metrics                                for Prometheus
+ *  GET  /ready                                  200 for a member of a cluster, otherwise 503
+ *  GET  /alive                                  200
+ * </pre>
+ *
+ * {@code run} is optional. A command may omit it if exactly one search is open.
+ *
+ * <p>POST requests need the token: {@code Authorization: Bearer ...}. The status is 401 for a wrong
+ * token, 409 for a rejected command, and 503 if the node is not in a cluster or no node hosts the
+ * searches at the moment.
+ */
+final class HttpApi extends AllDirectives {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
+  private static final String BEARER = "Bearer ";
+
+  /**
+   * The timeout for a command. It leaves the host enough time to read a submitted search's corpus.
+   */
+  private static final Duration PATIENCE = Duration.ofSeconds(25);
+
+  private static final Duration STATUS_PATIENCE = Duration.ofSeconds(5);
+
+  private final ActorSystem<?> system;
+  private final ActorRef<HostProtocol> host;
+  private final Optional<HttpToken> token;
+  private final Supplier<Optional<String>> outside;
+  private final NodeMetrics metrics;
+
+  /**
+   * @param token the token that POST requests must present. If it is empty, they are all rejected
+   * @param outside a supplier of the reason why this node is not a member of a cluster; empty if it
+   *     is a member
+   */
+  HttpApi(
+      ActorSystem<?> system,
+      ActorRef<HostProtocol> host,
+      Optional<HttpToken> token,
+      Supplier<Optional<String>> outside,
+      NodeMetrics metrics) {
+    this.outside = outside;
+    this.metrics = metrics;
+    this.system = system;
+    this.host = host;
+    this.token = token;
+  }
+
+  Route route() {
+    return concat(
+        path("status", () -> get(this::status)),
+        pathPrefix(
+            "cluster",
+            () ->
+                path(
+                    "members",
+                    () -> get(() -> complete(json(StatusCodes.OK, MemberList.of(system)))))),
+        path("metrics", () -> get(this::metrics)),
+        path("ready", () -> get(() -> asMember(() -> complete("ready")))),
+        pathPrefix(
+            "search",
+            () ->
+                post(
+                    () ->
+                        allowed(
+                            () ->
+                                concat(
+                                    pathEndOrSingleSlash(() -> body(this::submit)),
+                                    search("pause", HostProtocol.Pause::new),
+                                    search("resume", HostProtocol.Continue::new),
+                                    search("stop", HttpApi::stop),
+                                    path("priority", () -> body(this::prioritize)),
+                                    path("weight", () -> body(this::weigh)))))),
+        pathPrefix(
+            "nodes",
+            () ->
+                path(
+                    akka.http.javadsl.server.PathMatchers.segment().slash("drain"),
+                    name ->
+                        post(
+                            () ->
+                                allowed(
+                                    () ->
+                                        command(
+                                            "drain " + name,
+                                            to -> new HostProtocol.DrainNode(name, to)))))));
+  }
+
+  /** Reads the request's body as a JSON object. A missing body counts as an empty object. */
+  private Route body(Function<CommandBody, Route> inner) {
+    return entity(
+        akka.http.javadsl.unmarshalling.Unmarshaller.entityToString(),
+        text -> {
+          try {
+            return inner.apply(JsonText.read(text.isBlank() ? "{}" : text, CommandBody.class));
+          } catch (JsonMappingException e) {
+            return badRequest(
+                "%s is invalid; expected an object in which run and config are strings, and priority and weight are whole numbers"
+                    .formatted(
+                        e.getPath().isEmpty() ? "the body" : e.getPath().get(0).getFieldName()));
+          } catch (JsonProcessingException e) {
+            return badRequest("no JSON: " + e.getOriginalMessage());
+          }
+        });
+  }
+
+  /** A command for an open search. The body may name the search. */
+  private Route search(
+      String name, BiFunction<String, ActorRef<Answered>, HostProtocol.SearchCommand> command) {
+    return path(name, () -> body(body -> command(name, to -> command.apply(body.run(), to))));
+  }
+
+  private Route allowed(Supplier<Route> inner) {
+    return optionalHeaderValueByName(
+        "Authorization",
+        header -> {
+          if (token.isEmpty()) {
+            return complete(
+                rejection(StatusCodes.FORBIDDEN, "this node takes no changes; ask a core node"));
+          }
+          boolean known =
+              header
+                  .filter(value -> value.startsWith(BEARER))
+                  .filter(value -> token.get().is(value.substring(BEARER.length())))
+                  .isPresent();
+          return known
+              ? inner.get()
+              : complete(
+                  rejection(
+                      StatusCodes.UNAUTHORIZED,
+                      header.isPresent()
+                          ? "the token is not this node's"
+                          : "this needs the token of the node"));
+        });
+  }
+
+  /** Runs a route only if this node is a member of a cluster. */
+  private Route asMember(Supplier<Route> inner) {
+    return outside
+        .get()
+        .map(reason -> complete(rejection(StatusCodes.SERVICE_UNAVAILABLE, reason)))
+        .orElseGet(inner);
+  }
+
+  private Route status() {
+    return asMember(this::overview);
+  }
+
+  private Route overview() {
+    return parameterOptional(
+        "run",
+        run ->
+            answer(
+                askOverview()
+                    .thenApply(
+                        all -> json(StatusCodes.OK, ClusterStatus.of(all, run.orElse(""))))));
+  }
+
+  private CompletionStage<Overview> askOverview() {
+    return AskPattern.ask(host, HostProtocol.GetOverview::new, STATUS_PATIENCE, system.scheduler());
+  }
+
+  /**
+   * Serves this node's metrics. The search metrics are the same on every node. To limit duplicates
+   * in Prometheus, only nodes that have an HTTP token (normally the core nodes) include them.
+   */
+  private Route metrics() {
+    CompletionStage<Optional<Overview>> overview =
+        token.isEmpty() || outside.get().isPresent()
+            ? CompletableFuture.completedFuture(Optional.empty())
+            : askOverview().thenApply(Optional::of).exceptionally(missing -> Optional.empty());
+    return optionalHeaderValueByName(
+        "Accept",
+        accept ->
+            completeWithFuture(
+                overview
+                    .thenApplyAsync(
+                        state -> metrics.page(state, accept.orElse("")),
+                        system.dispatchers().lookup(DispatcherSelector.blocking()))
+                    .thenApply(
+                        page ->
+                            HttpResponse.create()
+                                .withEntity(
+                                    HttpEntities.create(
+                                        ContentTypes.parse(page.contentType()),
+                                        page.content().getBytes(StandardCharsets.UTF_8))))));
+  }
+
+  private static HostProtocol.Stop stop(String run, ActorRef<Answered> to) {
+    return new HostProtocol.Stop(run, "a user stopped the search", to);
+  }
+
+  private Route submit(CommandBody body) {
+    String config = body.config();
+    if (config == null) {
+      return badRequest(
+          "config is missing; expected {\"run\": \"name or empty\", \"config\": \"HOCON\","
+              + " \"priority\": 0, \"weight\": 1}");
+    }
+    int priority = Objects.requireNonNullElse(body.priority(), 0);
+    int weight = Objects.requireNonNullElse(body.weight(), 1);
+    return weight < 1
+        ? wrongWeight(weight)
+        : command(
+            "submit", to -> new HostProtocol.Submit(body.run(), config, priority, weight, to));
+  }
+
+  private Route prioritize(CommandBody body) {
+    Integer priority = body.priority();
+    return priority == null
+        ? badRequest("expected {\"run\": \"name\", \"priority\": 0}")
+        : command("priority", to -> new HostProtocol.Prioritize(body.run(), priority, to));
+  }
+
+  private Route weigh(CommandBody body) {
+    Integer weight = body.weight();
+    return weight == null || weight < 1
+        ? wrongWeight(weight)
+        : command("weight", to -> new HostProtocol.Weigh(body.run(), weight, to));
+  }
+
+  private Route wrongWeight(@Nullable Integer weight) {
+    return badRequest(
+        "the weight is %s; it must be a whole number of at least 1"
+            .formatted(Objects.toString(weight, "missing")));
+  }
+
+  private Route badRequest(String reason) {
+    return complete(rejection(StatusCodes.BAD_REQUEST, reason));
+  }
+
+  private Route command(String name, Function<ActorRef<Answered>, HostProtocol> message) {
+    return asMember(() -> extractRequest(request -> askHost(name, sender(request), message)));
+  }
+
+  private Route askHost(
+      String name, String sender, Function<ActorRef<Answered>, HostProtocol> message) {
+    CompletionStage<Answered> answered =
+        AskPattern.ask(host, message::apply, PATIENCE, system.scheduler());
+    return answer(
+        answered.thenApply(
+            answer -> {
+              LogEvent.COMMAND_ANSWERED.log(LOG, name, sender, answer.done(), answer.message());
+              return answer.done()
+                  ? json(StatusCodes.OK, new CommandBody.Answer(answer.message()))
+                  : rejection(StatusCodes.CONFLICT, answer.message());
+            }));
+  }
+
+  /**
+   * Returns the client's program name and address. For the {@code nas} client, this includes the
+   * user name.
+   */
+  private static String sender(HttpRequest request) {
+    String program = request.getHeader("User-Agent").map(HttpHeader::value).orElse("a program");
+    return request
+        .getAttribute(AttributeKeys.remoteAddress)
+        .flatMap(RemoteAddress::getAddress)
+        .map(address -> program + " at " + address.getHostAddress())
+        .orElse(program);
+  }
+
+  private Route answer(CompletionStage<HttpResponse> response) {
+    return completeWithFuture(
+        response.exceptionally(
+            missing ->
+                rejection(
+                    StatusCodes.SERVICE_UNAVAILABLE,
+                    "the host of searches does not answer; it may be moving to another node")));
+  }
+
+  private static HttpResponse rejection(StatusCode status, String reason) {
+    return json(status, new CommandBody.Answer(reason));
+  }
+
+  private static HttpResponse json(StatusCode status, Record body) {
+    return HttpResponse.create()
+        .withStatus(status)
+        .withEntity(
+            HttpEntities.create(ContentTypes.APPLICATION_JSON, JsonText.write(body) + "\n"));
+  }
+}

@@ -1,0 +1,120 @@
+package org.actornas.cluster;
+
+import akka.actor.Address;
+import akka.actor.AddressFromURIString;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.actornas.cluster.security.ClusterTls;
+import org.actornas.cluster.security.NodeCertificates;
+import org.actornas.cluster.security.UnusableCertificateException;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.config.ClusterConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The Akka configuration of a node. */
+final class NodeAkka {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeAkka.class);
+
+  /** The name of the actor system, the same on all nodes. */
+  static final String SYSTEM = "actor-nas";
+
+  private static final String BOOTSTRAP = "akka.management.cluster.bootstrap.";
+
+  private NodeAkka() {}
+
+  /**
+   * Creates the Akka configuration from the configuration of the node.
+   *
+   * @param name the name of the node, which users see
+   * @param own the user's Akka configuration, which takes precedence
+   * @throws SearchFailedException if a certificate cannot be used
+   */
+  static Config of(ClusterConfig cluster, String name, Config own) throws SearchFailedException {
+    Map<String, Object> keys = new LinkedHashMap<>();
+    keys.put("akka.remote.artery.canonical.hostname", cluster.address().host());
+    keys.put("akka.remote.artery.canonical.port", cluster.address().port());
+    keys.put("akka.cluster.roles", ClusterView.roles(cluster, name));
+    // a minority of the core nodes must not form a cluster
+    keys.put("akka.cluster.role.core.min-nr-of-members", cluster.joining().coreNodes() / 2 + 1);
+    // other nodes probe this port when they look for the cluster
+    keys.put("akka.management.http.hostname", cluster.address().host());
+    keys.put("akka.management.http.port", cluster.access().http().port());
+    keys.put(
+        BOOTSTRAP + "contact-point-discovery.required-contact-point-nr",
+        cluster.joining().coreNodes());
+    return tls(cluster.access().tls())
+        .withFallback(own)
+        .withFallback(ConfigFactory.parseMap(keys))
+        .withFallback(ConfigFactory.parseResourcesAnySyntax("cluster-akka"))
+        .withFallback(ConfigFactory.defaultReference())
+        .resolve();
+  }
+
+  /**
+   * Returns Akka's settings for TLS. They take precedence over the user's Akka configuration, so
+   * that the user cannot turn off TLS by mistake.
+   */
+  private static Config tls(ClusterConfig.Tls tls) throws SearchFailedException {
+    if (!tls.enabled()) {
+      return ConfigFactory.empty();
+    }
+    ClusterTls checked = checked(tls);
+    checked.warnings().forEach(warning -> LogEvent.CERTIFICATE_DOUBTFUL.log(LOG, warning));
+    return checked.akka();
+  }
+
+  /**
+   * Checks the certificates if the node uses TLS. Otherwise, checks that only trusted machines can
+   * reach the node.
+   *
+   * @throws SearchFailedException if a check fails; the message names the configuration key at
+   *     fault
+   */
+  static void requireProtection(ClusterConfig cluster) throws SearchFailedException {
+    if (cluster.access().tls().enabled()) {
+      checked(cluster.access().tls());
+    } else if (!cluster.access().trustedNetwork() && !isLoopback(cluster.address().host())) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "other machines can reach nas.cluster.host, %s, but nas.cluster.tls.enabled is false, so each of them could join the cluster. Use certificates, which nas certs creates, or set nas.cluster.trusted-network = true if you trust all of these machines"
+              .formatted(cluster.address().host()));
+    }
+  }
+
+  /** Whether the host name resolves to a loopback address. False if it cannot be resolved. */
+  private static boolean isLoopback(String host) {
+    try {
+      return InetAddress.getByName(host).isLoopbackAddress();
+    } catch (UnknownHostException e) {
+      return false;
+    }
+  }
+
+  private static ClusterTls checked(ClusterConfig.Tls tls) throws SearchFailedException {
+    try {
+      return ClusterTls.check(NodeCertificates.of(tls), Clock.systemUTC());
+    } catch (UnusableCertificateException e) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION, e.part().configKey() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns the seed nodes. They are kept out of Akka's configuration, so that Akka does not join
+   * the cluster before startup is complete.
+   */
+  static List<Address> seeds(ClusterConfig cluster) {
+    return cluster.joining().seeds().stream()
+        .map(seed -> AddressFromURIString.parse("akka://" + SYSTEM + "@" + seed))
+        .toList();
+  }
+}

@@ -1,0 +1,397 @@
+package org.actornas.cluster;
+
+import akka.Done;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.ChildFailed;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.actornas.checkpoint.FencedOffException;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.protocol.ControllerProtocol;
+import org.actornas.protocol.HostProtocol;
+import org.actornas.protocol.HostProtocol.Answered;
+import org.actornas.protocol.HostProtocol.Overview;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.runs.HostedSearch;
+import org.actornas.runs.SearchBook;
+import org.actornas.search.text.FailureText;
+
+/**
+ * Hosts the searches of a cluster. A cluster has one host, on its oldest core node. The host
+ * accepts searches, starts a {@link SearchLeader} for each search whose turn it is, and divides the
+ * worker nodes among these searches. It saves the effect of a user's command to disk before it
+ * answers, so the actor needs a dispatcher for blocking calls. After a failure the host restarts
+ * from {@link SearchBook}. {@link SearchHostCore} decides when leaders start and stop.
+ */
+final class SearchHost extends AbstractBehavior<SearchHost.Command> {
+  static final String NAME = "search-host";
+
+  private static final Duration STATUS_PATIENCE = Duration.ofSeconds(2);
+
+  /** How long a preempted search may take to save its state. */
+  private static final Duration RELEASE_PATIENCE = Duration.ofSeconds(20);
+
+  /**
+   * The host's dependencies and settings.
+   *
+   * @param atOnce the number of searches that run at the same time
+   * @param nanoTime a monotonic clock
+   */
+  record Partners(
+      SubmittedRuns searches,
+      int atOnce,
+      Supplier<ClusterView> cluster,
+      Clock clock,
+      LongSupplier nanoTime) {}
+
+  sealed interface Command {}
+
+  private record Received(HostProtocol message) implements Command {}
+
+  private record Begun(HostProtocol.Submit submit, String run) implements Command {}
+
+  private record NotBegun(HostProtocol.Submit submit, String reason) implements Command {}
+
+  private record Retry(String run) implements Command {}
+
+  private record Released(ActorRef<SearchLeader.Command> leader) implements Command {}
+
+  private record NewsArrived(SearchLeader.News news) implements Command {}
+
+  private record StatusArrived(
+      ActorRef<Overview> replyTo, Map<String, ControllerProtocol.Status> running)
+      implements Command {}
+
+  private final TimerScheduler<Command> timers;
+  private final Partners partners;
+  private final Background<Command> background;
+  private final WorkerNodes nodes;
+  private final SearchBook book;
+  private final SearchQueue searches;
+  private final SearchHostCore core;
+
+  /** The leaders that the host has not stopped, by the name of their search. */
+  private final Map<String, ActorRef<SearchLeader.Command>> leaders = new HashMap<>();
+
+  private long spawned;
+
+  private SearchHost(
+      ActorContext<Command> context, TimerScheduler<Command> timers, Partners partners)
+      throws IOException {
+    super(context);
+    context.setLoggerName(SearchHost.class);
+    this.timers = timers;
+    this.partners = partners;
+    this.background = new Background<>(context);
+    this.nodes = new WorkerNodes(partners.cluster(), partners.nanoTime());
+    try {
+      this.book = SearchBook.open(partners.searches().runs());
+      this.searches = new SearchQueue(partners.atOnce());
+      book.searches().forEach(searches::add);
+    } catch (IOException e) {
+      LogEvent.RUNS_UNUSABLE.log(context.getLog(), partners.searches().runs(), FailureText.of(e));
+      throw e;
+    }
+    this.core = new SearchHostCore(searches, context::getLog);
+    act();
+  }
+
+  /**
+   * Creates the actor. If another node has taken over as host, this host restarts only after a
+   * minute. By then, the cluster has agreed on one host.
+   */
+  static Behavior<HostProtocol> create(Partners partners) {
+    Behavior<Command> host =
+        Behaviors.withTimers(
+            timers -> Behaviors.setup(context -> new SearchHost(context, timers, partners)));
+    return Behaviors.transformMessages(
+        HostProtocol.class,
+        Behaviors.supervise(
+                Behaviors.supervise(host)
+                    .onFailure(
+                        FencedOffException.class,
+                        SupervisorStrategy.restartWithBackoff(Retries.LAST, Retries.LAST, 0.1)))
+            .onFailure(
+                Exception.class,
+                SupervisorStrategy.restartWithBackoff(Retries.FIRST, Retries.LAST, 0.1)),
+        messages -> messages.match(HostProtocol.class, Received::new));
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Received.class, received -> onReceived(received.message()))
+        .onMessage(Begun.class, this::onBegun)
+        .onMessage(NotBegun.class, this::onNotBegun)
+        .onMessage(Retry.class, this::onRetry)
+        .onMessage(Released.class, this::onReleased)
+        .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
+        .onMessage(StatusArrived.class, this::onStatusArrived)
+        .onSignal(Terminated.class, this::onLeaderGone)
+        .build();
+  }
+
+  private Behavior<Command> onReceived(HostProtocol message) throws IOException {
+    if (message instanceof HostProtocol.Enlist enlist) {
+      nodes.enlist(enlist);
+    } else if (message instanceof HostProtocol.DrainNode drain) {
+      drain.replyTo().tell(nodes.drain(drain.node()));
+    } else if (message instanceof HostProtocol.GetOverview get) {
+      onGetOverview(get);
+    } else if (message instanceof HostProtocol.Submit submit) {
+      onSubmit(submit);
+    } else if (message instanceof HostProtocol.SearchCommand command) {
+      onCommand(command);
+    }
+    return this;
+  }
+
+  // ---- submissions
+
+  private void onSubmit(HostProtocol.Submit submit) {
+    background.run(
+        () -> new Begun(submit, partners.searches().begin(submit.run(), submit.config())),
+        reason -> new NotBegun(submit, reason));
+  }
+
+  private Behavior<Command> onNotBegun(NotBegun not) {
+    not.submit().replyTo().tell(new Answered(false, not.reason()));
+    return this;
+  }
+
+  private Behavior<Command> onBegun(Begun begun) throws IOException {
+    HostProtocol.Submit submit = begun.submit();
+    HostedSearch accepted =
+        HostedSearch.accepted(
+                begun.run(),
+                submit.priority(),
+                partners.clock().instant().toString(),
+                submit.config())
+            .withWeight(submit.weight());
+    if (saved(accepted, submit.replyTo())) {
+      core.onAccepted(accepted);
+      submit.replyTo().tell(new Answered(true, begun.run()));
+      act();
+    } else {
+      partners.searches().discard(begun.run());
+    }
+    return this;
+  }
+
+  // ---- users
+
+  private void onCommand(HostProtocol.SearchCommand command) throws IOException {
+    CommandEffect effect =
+        core.effectOf(command, run -> RunStorage.exists(partners.searches().directory(run)));
+    if (effect.search().isEmpty()) {
+      command.replyTo().tell(effect.answer());
+    } else if (saved(effect.search().get(), command.replyTo())) {
+      core.onSaved(effect.search().get(), effect.forward());
+      act();
+      command.replyTo().tell(effect.answer());
+    }
+  }
+
+  /**
+   * Saves the new state of a search. If that fails, nothing changes and the user receives the
+   * reason.
+   */
+  private boolean saved(HostedSearch next, ActorRef<Answered> replyTo) throws IOException {
+    try {
+      book.save(next);
+      return true;
+    } catch (FencedOffException e) {
+      throw overtaken(e);
+    } catch (IOException e) {
+      replyTo.tell(
+          new Answered(
+              false, "nothing was changed, because it cannot be saved: " + e.getMessage()));
+      return false;
+    }
+  }
+
+  private FencedOffException overtaken(FencedOffException e) {
+    LogEvent.HOST_OVERTAKEN.log(
+        getContext().getLog(), String.valueOf(e.getMessage()), Retries.LAST.toMillis() / 1000.0);
+    return e;
+  }
+
+  private void onGetOverview(HostProtocol.GetOverview get) {
+    Map<String, CompletableFuture<Optional<ControllerProtocol.Status>>> asked = new HashMap<>();
+    for (LedSearch search : searches.open()) {
+      search.work().ifPresent(work -> asked.put(search.run(), askStatus(work.controller())));
+    }
+    getContext()
+        .pipeToSelf(
+            CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new)),
+            (done, failure) -> {
+              Map<String, ControllerProtocol.Status> running = new HashMap<>();
+              asked.forEach(
+                  (run, answer) -> answer.join().ifPresent(status -> running.put(run, status)));
+              return new StatusArrived(get.replyTo(), running);
+            });
+  }
+
+  private CompletableFuture<Optional<ControllerProtocol.Status>> askStatus(
+      ActorRef<ControllerProtocol> controller) {
+    return AskPattern.ask(
+            controller,
+            ControllerProtocol.GetStatus::new,
+            STATUS_PATIENCE,
+            getContext().getSystem().scheduler())
+        .thenApply(Optional::of)
+        .exceptionally(silent -> Optional.empty())
+        .toCompletableFuture();
+  }
+
+  private Behavior<Command> onStatusArrived(StatusArrived arrived) {
+    List<HostProtocol.SearchStatus> statuses =
+        searches.status(
+            arrived.running(), nodes, partners.clock().instant(), partners.nanoTime().getAsLong());
+    arrived.replyTo().tell(new Overview(statuses, nodes.statuses()));
+    return this;
+  }
+
+  // ---- leaders
+
+  /** Returns the search that an actor leads; empty if the actor no longer leads one. */
+  private Optional<LedSearch> ledBy(ActorRef<?> leader) {
+    return searches.open().stream()
+        .filter(search -> search.hasLeader() && leader.equals(leaders.get(search.run())))
+        .findAny();
+  }
+
+  private Behavior<Command> onNews(SearchLeader.News news) throws IOException {
+    Optional<LedSearch> led = ledBy(news.leader());
+    if (led.isEmpty()) {
+      return this;
+    }
+    LedSearch search = led.get();
+    if (news instanceof SearchLeader.Offered offered) {
+      core.onOffered(
+          search, offered.search(), offered.remaining(), partners.nanoTime().getAsLong());
+      act();
+      LogEvent.SEARCH_LED.log(getContext().getLog(), search.run(), nodes.count());
+    } else if (news instanceof SearchLeader.Advanced advanced) {
+      search.onEpoch(advanced.took(), partners.nanoTime().getAsLong());
+    } else if (news instanceof SearchLeader.Paused paused) {
+      search.onPaused(paused.standing());
+    } else if (news instanceof SearchLeader.Over) {
+      core.onOver(
+          search, search.work().map(work -> nodes.devices(work.session())).orElse(List.of()));
+    } else if (news instanceof SearchLeader.Ended ended) {
+      onEnded(search, ended);
+    }
+    return act();
+  }
+
+  private void onEnded(LedSearch search, SearchLeader.Ended end) throws FencedOffException {
+    HostedSearch over = search.saved().over(end.stage(), end.message());
+    try {
+      book.save(over);
+      core.onEndSaved(over);
+    } catch (FencedOffException e) {
+      throw overtaken(e);
+    } catch (IOException e) {
+      core.onBroken(search, "its end cannot be saved: " + e.getMessage());
+    }
+  }
+
+  private Behavior<Command> onReleased(Released released) throws FencedOffException {
+    ledBy(released.leader()).ifPresent(core::onHandedOver);
+    return act();
+  }
+
+  private Behavior<Command> onLeaderGone(Terminated gone) throws FencedOffException {
+    if (gone instanceof ChildFailed failed) {
+      ledBy(failed.getRef())
+          .ifPresent(
+              search -> core.onBroken(search, String.valueOf(failed.getCause().getMessage())));
+    }
+    core.onLeaderGone();
+    return act();
+  }
+
+  private Behavior<Command> onRetry(Retry retry) throws FencedOffException {
+    core.onRetry(retry.run());
+    return act();
+  }
+
+  // ---- what the core decides
+
+  private Behavior<Command> act() throws FencedOffException {
+    for (SearchHostCore.Action action : core.actions()) {
+      if (action instanceof SearchHostCore.Lead lead) {
+        lead(lead.search());
+      } else if (action instanceof SearchHostCore.TellLeader tell) {
+        leaderOf(tell.run()).tell(tell.command());
+      } else if (action instanceof SearchHostCore.Preempt preempt) {
+        release(leaderOf(preempt.run()));
+      } else if (action instanceof SearchHostCore.StopLeader stop) {
+        getContext().stop(leaderOf(stop.run()));
+        leaders.remove(stop.run());
+      } else if (action instanceof SearchHostCore.DivideNodes) {
+        searches.divide(nodes);
+      } else if (action instanceof SearchHostCore.RetryLater later) {
+        timers.startSingleTimer(new Retry(later.run()), later.delay());
+      } else if (action instanceof SearchHostCore.CancelRetry cancel) {
+        timers.cancel(new Retry(cancel.run()));
+      }
+    }
+    return this;
+  }
+
+  private ActorRef<SearchLeader.Command> leaderOf(String run) {
+    return Objects.requireNonNull(leaders.get(run), run);
+  }
+
+  private void lead(HostedSearch search) throws FencedOffException {
+    try {
+      book.require();
+    } catch (FencedOffException e) {
+      throw overtaken(e);
+    }
+    ActorRef<SearchLeader.Command> leader =
+        getContext()
+            .spawn(
+                SearchLeader.create(
+                    search,
+                    partners.searches(),
+                    getContext().messageAdapter(SearchLeader.News.class, NewsArrived::new),
+                    partners.nanoTime()),
+                "search-" + ++spawned,
+                DispatcherSelector.blocking());
+    leader.tell(new SearchLeader.Open());
+    getContext().watch(leader);
+    leaders.put(search.run(), leader);
+  }
+
+  private void release(ActorRef<SearchLeader.Command> leader) {
+    getContext()
+        .ask(
+            Done.class,
+            leader,
+            RELEASE_PATIENCE,
+            SearchLeader.HandOver::new,
+            (done, failure) -> new Released(leader));
+  }
+}

@@ -1,0 +1,368 @@
+package org.actornas.cluster;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import com.typesafe.config.ConfigUtil;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.checkpoint.UnfitFilesException;
+import org.actornas.cluster.security.NodeCertificates;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.protocol.NodeProtocol;
+import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.transfer.TransferSettings;
+import org.actornas.protocol.transfer.WeightsServer;
+import org.actornas.protocol.weights.WeightsAddress;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.OutOfMemoryEnd;
+import org.actornas.search.RunDirectory;
+import org.actornas.search.SearchCore;
+import org.actornas.search.SearchParts;
+import org.actornas.search.SearchProgram;
+import org.actornas.search.SettingNote;
+import org.actornas.search.SettingNotes;
+import org.actornas.search.StartFolder;
+import org.actornas.search.WarmStart;
+import org.actornas.search.WorkerCrew;
+import org.actornas.search.config.ClusterConfig;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.text.FailureText;
+import org.actornas.tensorflow.NativeResources;
+
+/**
+ * Prepares submitted searches on this node. The methods read files and take seconds, so callers use
+ * a dispatcher for blocking calls.
+ */
+final class SubmittedRuns {
+  private static final String NODES_APART =
+      "# A search on a cluster: the keys that each node has for itself are not here.\n\n";
+
+  private static final String ORIGIN = "the submitted configuration";
+
+  private static final int KEY_BYTES = 24;
+
+  /**
+   * The minimum size of the buffer in which workers' pushes wait for the weights store. The buffer
+   * is enlarged if necessary to hold two maximum-size pushes.
+   */
+  private static final long LEAST_TRANSFER_MEMORY = 256L << 20;
+
+  private static final Duration TRANSFER_PIECE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TRANSFER_RETRY = Duration.ofMillis(500);
+
+  /**
+   * The maximum number of bytes that a lease can use for the hidden state and the cells to train.
+   * Akka limits messages to 256 KiB, of which 4 KiB are reserved for the rest of the lease.
+   */
+  private static final long MAX_LEASE_BYTES = (256L << 10) - 4096;
+
+  /**
+   * An upper bound on the size of a cell in a lease, assuming 25 cell nodes and one byte per
+   * decision.
+   */
+  private static final long BYTES_OF_A_CELL = 64;
+
+  private final SearchConfig node;
+  private final String name;
+  private final String code;
+  private final int cores;
+  private final Clock clock;
+
+  /**
+   * A search that is ready to begin.
+   *
+   * @param resources the search's open files
+   * @param config the search's configuration for the worker nodes, as HOCON with every key
+   */
+  record Ready(SearchParts parts, SearchCore.Resources resources, String config) {}
+
+  /**
+   * @param node this node's own configuration
+   * @param name the name of this node, which users see
+   * @param code the version and commit of the program
+   * @param cores the number of CPU cores of this machine
+   * @param clock supplies the local time for run names
+   */
+  SubmittedRuns(SearchConfig node, String name, String code, int cores, Clock clock) {
+    this.node = node;
+    this.name = name;
+    this.code = code;
+    this.cores = cores;
+    this.clock = clock;
+  }
+
+  String code() {
+    return code;
+  }
+
+  /** The folder of all runs. */
+  Path runs() {
+    return node.run().directory().toAbsolutePath().normalize();
+  }
+
+  Path directory(String run) {
+    return runs().resolve(run);
+  }
+
+  /**
+   * Combines the configuration of an accepted search with this node's own configuration.
+   *
+   * @throws SearchFailedException if the configuration is invalid
+   */
+  SearchConfig settings(String run, String config) throws SearchFailedException {
+    return resolved(accepted(config)).settings().onNode(node, run, cores);
+  }
+
+  private static ResolvedConfig resolved(ConfigSources sources) throws SearchFailedException {
+    try {
+      return sources.resolve();
+    } catch (InvalidConfigException e) {
+      throw new SearchFailedException(Reason.CONFIGURATION, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Adds the keys that a submission omits. They come from the run's config.conf, because the
+   * defaults may have changed since the submission.
+   */
+  private static String completed(String submitted, Path folder) throws SearchFailedException {
+    try {
+      return accepted(submitted).continuing(RunFile.CONFIG.in(folder)).searchAsWritten();
+    } catch (InvalidConfigException e) {
+      throw new SearchFailedException(Reason.CONFIGURATION, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static ConfigSources accepted(String config) {
+    return new ConfigSources().accepted(config, ORIGIN);
+  }
+
+  /**
+   * Creates the parts of a search on this node, from its configuration and its corpus.
+   *
+   * @throws SearchFailedException if the configuration or the corpus is invalid
+   */
+  SearchParts parts(String run, String config) throws SearchFailedException {
+    SearchConfig settings = settings(run, config);
+    return new SearchParts(settings, directory(run), settings.problem().load());
+  }
+
+  /**
+   * Creates a search's parts on a core node. An error message about the corpus includes the node's
+   * name, because the corpus may be present on the user's machine but missing on the node.
+   */
+  private SearchParts partsOfCore(String run, String config) throws SearchFailedException {
+    try {
+      return parts(run, config);
+    } catch (SearchFailedException e) {
+      throw e.reason() == Reason.CORPUS
+          ? new SearchFailedException(
+              Reason.CORPUS, "on the core node %s: %s".formatted(name, e.getMessage()), e)
+          : e;
+    }
+  }
+
+  /**
+   * Creates the folder of a new run. Only one thread at a time can do this, so two runs never get
+   * the same name.
+   *
+   * @param name the run's name; if empty, one is generated from the time and the strategy
+   * @return the name of the run
+   * @throws SearchFailedException if the configuration or the corpus is invalid, if the run exists,
+   *     or if its folder cannot be written
+   */
+  synchronized String begin(String name, String config) throws SearchFailedException {
+    ResolvedConfig submitted = resolved(new ConfigSources().text(config, ORIGIN));
+    String run =
+        name.isEmpty()
+            ? RunDirectory.newName(runs(), clock, submitted.settings().run().strategy().label())
+            : name;
+    if (!SearchConfig.Run.isId(run)) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "no run can be called '%s': expected %s".formatted(run, SearchConfig.Run.ID));
+    }
+    SearchParts parts = partsOfCore(run, submitted.searchText());
+    requireLeaseSize(parts);
+    WarmStart.require(parts.config());
+    try {
+      RunDirectory.named(runs(), run)
+          .write(
+              code, parts.config().run().seed(), NODES_APART + submitted.absolute().searchText());
+      return run;
+    } catch (IOException e) {
+      throw unwritable(directory(run), e);
+    }
+  }
+
+  /**
+   * Checks that a training lease, which carries the hidden state and the cells, fits in one
+   * message.
+   */
+  private static void requireLeaseSize(SearchParts parts) throws SearchFailedException {
+    SearchConfig config = parts.config();
+    long cells = (long) config.search().shared().minibatchesPerLease() * BYTES_OF_A_CELL;
+    if (parts.cursorBytes() + cells > MAX_LEASE_BYTES) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "model.batch-size %d and model.hidden-size %d make a hidden state of %,d bytes. With search.minibatches-per-lease %d, a cluster can send at most %,d bytes. Lower one of these settings"
+              .formatted(
+                  config.model().batch(),
+                  config.model().hidden(),
+                  parts.cursorBytes(),
+                  config.search().shared().minibatchesPerLease(),
+                  MAX_LEASE_BYTES - cells));
+    }
+  }
+
+  /** Deletes the folder of a run that was not accepted. */
+  void discard(String run) {
+    new RunDirectory(run, directory(run)).discard();
+  }
+
+  /**
+   * Opens a run so that this node can lead it.
+   *
+   * @throws SearchFailedException if the configuration or the corpus is invalid, or if the folder
+   *     cannot be written
+   */
+  Ready open(String run, String submitted) throws SearchFailedException {
+    Path folder = directory(run);
+    // a run whose folder is missing must not silently start over
+    if (Files.notExists(RunFile.CONFIG.in(folder))) {
+      throw new SearchFailedException(
+          Reason.FILES,
+          "on the core node %s: the run's folder %s is gone. Put it back".formatted(name, folder));
+    }
+    String config = completed(submitted, folder);
+    SearchParts parts = partsOfCore(run, config);
+    parts.workload().log();
+    try {
+      return new Ready(
+          parts, SearchCore.Resources.open(parts, folder, node.cluster().address().host()), config);
+    } catch (UnfitFilesException e) {
+      throw new SearchFailedException(
+          Reason.FILES,
+          "on the core node %s: the run in %s cannot be resumed: %s"
+              .formatted(name, folder, e.getMessage()),
+          e);
+    } catch (IOException e) {
+      throw unwritable(folder, e);
+    }
+  }
+
+  /**
+   * Makes a store of shared weights accessible to workers on other nodes. Each running search has
+   * its own port. One more port is available for a stopped search that is still saving its results.
+   */
+  WeightsServer serve(ActorSystem<?> system, ActorRef<WeightsProtocol> store, SearchParts parts)
+      throws IOException {
+    byte[] key = new byte[KEY_BYTES];
+    new SecureRandom().nextBytes(key);
+    ClusterConfig cluster = node.cluster();
+    int port = cluster.address().weightsPort();
+    while (true) {
+      try {
+        return WeightsServer.listen(
+            system,
+            store,
+            new WeightsAddress(cluster.address().host(), port, HexFormat.of().formatHex(key)),
+            transfer(parts),
+            RunStorage.copies(directory(parts.config().run().id())));
+      } catch (IOException e) {
+        port++;
+        if (port > cluster.address().weightsPort() + cluster.searchesAtOnce()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /**
+   * Prepares the workers of this node for a search.
+   *
+   * @param transferred a function that returns the number of bytes of weights that workers have
+   *     pulled and pushed
+   * @throws SearchFailedException if the configuration or the corpus is invalid
+   */
+  WorkerHost.PreparedCrew crew(NodeProtocol.Assigned search, DoubleSupplier transferred)
+      throws SearchFailedException {
+    SearchParts own = parts(search.run(), withProgram(search.run(), search.config()));
+    SettingNotes.onNode(own.config()).forEach(SettingNote::log);
+    own.workload().log();
+    TransferSettings transfer = transfer(own);
+    boolean isShared = Files.exists(RunFile.CLUSTER_SEARCH.in(directory(search.run())));
+    SearchParts parts = isShared ? own : own.copying(new FolderCopier(search.weights(), transfer));
+    NativeResources natives = new NativeResources(OutOfMemoryEnd.ofThisProcess());
+    LoadMeter meter = new LoadMeter();
+    return new WorkerHost.PreparedCrew(
+        rejections ->
+            WorkerCrew.create(
+                parts,
+                new WorkerCrew.Partners(
+                    name,
+                    search.controller(),
+                    WorkerCrew.StoreAccess.remote(search.weights(), transfer),
+                    natives,
+                    rejections)),
+        parts::tokens,
+        () -> {
+          long now = System.nanoTime();
+          return meter.load(
+              new LoadMeter.Reading(now, parts.busyNanos(now), transferred.getAsDouble()));
+        },
+        natives);
+  }
+
+  /**
+   * Checks that this node can run the program of a search. Returns the configuration with the
+   * folder in which this node has the program's files.
+   */
+  private String withProgram(String run, String config) throws SearchFailedException {
+    SearchConfig search = settings(run, config);
+    if (search.hasCommand() && !node.cluster().access().allowPrograms()) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "the search runs the program %s, which this node does not allow: set nas.cluster.allow-programs = true in its configuration, and start it again"
+              .formatted(search.evaluation().program().command()));
+    }
+    SearchProgram.require(search);
+    StartFolder start = new StartFolder(search);
+    Path folder = start.onNode();
+    start.requireScript(folder, directory(run), "Copy the program's files to this node.");
+    return "%s\nnas.%s = %s\n"
+        .formatted(config, StartFolder.KEY, ConfigUtil.quoteString(folder.toString()));
+  }
+
+  /** The settings for weight transfers between nodes. */
+  TransferSettings transfer(SearchParts parts) {
+    ClusterConfig.Tls tls = node.cluster().access().tls();
+    return new TransferSettings(
+        Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.cursorBytes())),
+        TRANSFER_PIECE_TIMEOUT,
+        parts.workerSettings().answerTimeout(),
+        TRANSFER_RETRY,
+        tls.enabled() ? Optional.of(NodeCertificates.of(tls)) : Optional.empty());
+  }
+
+  private SearchFailedException unwritable(Path folder, IOException e) {
+    return new SearchFailedException(
+        Reason.CONFIGURATION,
+        "on the core node %s: the run's folder %s can't be written to: %s"
+            .formatted(name, folder, FailureText.of(e)),
+        e);
+  }
+}

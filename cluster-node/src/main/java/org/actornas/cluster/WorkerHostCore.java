@@ -1,0 +1,174 @@
+package org.actornas.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.actornas.protocol.NodeProtocol;
+import org.actornas.protocol.NodeProtocol.Assigned;
+import org.actornas.protocol.log.LogEvent;
+import org.slf4j.Logger;
+
+/**
+ * Decides when a worker node starts and stops its crew. A node has at most one crew. If the search
+ * gets a new leader, the crew is replaced at once. If the node is drained or gets another search,
+ * the crew finishes its leases first.
+ */
+final class WorkerHostCore {
+  /** An action for {@link WorkerHost} to carry out. */
+  enum Action {
+    /** Prepares a crew for the {@linkplain WorkerHostCore#assigned assigned search}. */
+    PREPARE_CREW,
+    /** Lets the workers finish their leases and then end. */
+    DRAIN_CREW,
+    /** Ends the workers at once. Their leases go to other workers. */
+    STOP_CREW,
+    RETRY_LATER,
+    CANCEL_RETRY,
+    LEAVE_CLUSTER,
+    /** Tells the process, which is shutting down, that no worker is left. */
+    CONFIRM_END
+  }
+
+  private final String node;
+  private final Supplier<Logger> log;
+  private Optional<Assigned> assigned = Optional.empty();
+
+  /** The search of the running crew. A new assignment does not change it. */
+  private Optional<Assigned> running = Optional.empty();
+
+  private String failure = "";
+  private boolean hasLostController;
+  private boolean isDraining;
+  private boolean isEnding;
+
+  WorkerHostCore(String node, Supplier<Logger> log) {
+    this.node = node;
+    this.log = log;
+  }
+
+  Optional<Assigned> assigned() {
+    return assigned;
+  }
+
+  /** Returns why the node cannot work on its search; empty if it can. */
+  String failure() {
+    return failure;
+  }
+
+  List<Action> onMessage(NodeProtocol message) {
+    if (message instanceof Assigned search) {
+      return onAssigned(search);
+    }
+    return message instanceof NodeProtocol.Drain ? onDrain() : onUnassigned();
+  }
+
+  private List<Action> onAssigned(Assigned search) {
+    if (isLeaving() || assigned.map(Assigned::session).equals(Optional.of(search.session()))) {
+      return List.of();
+    }
+    assigned = Optional.of(search);
+    failure = "";
+    LogEvent.SEARCH_ASSIGNED.log(log.get(), search.run(), search.controller().path());
+    return List.of(
+        Action.CANCEL_RETRY,
+        running
+            .map(before -> hasNewLeader(before, search) ? Action.STOP_CREW : Action.DRAIN_CREW)
+            .orElse(Action.PREPARE_CREW));
+  }
+
+  private static boolean hasNewLeader(Assigned before, Assigned now) {
+    return before.run().equals(now.run()) && !before.session().equals(now.session());
+  }
+
+  private List<Action> onUnassigned() {
+    assigned = Optional.empty();
+    failure = "";
+    return running.isPresent() ? List.of(Action.STOP_CREW) : List.of();
+  }
+
+  private List<Action> onDrain() {
+    if (isDraining) {
+      return List.of();
+    }
+    isDraining = true;
+    LogEvent.NODE_DRAINING.log(log.get(), node);
+    return List.of(running.isPresent() ? Action.DRAIN_CREW : Action.LEAVE_CLUSTER);
+  }
+
+  /**
+   * Accepts a prepared crew, which the caller then starts. Returns false if the crew is no longer
+   * needed.
+   */
+  boolean acceptCrew(Assigned search) {
+    if (!needsCrewFor(search)) {
+      return false;
+    }
+    failure = "";
+    hasLostController = false;
+    running = Optional.of(search);
+    return true;
+  }
+
+  List<Action> onNotPrepared(Assigned search, String reason) {
+    if (!needsCrewFor(search)) {
+      return List.of();
+    }
+    failure = reason;
+    LogEvent.SEARCH_NOT_PREPARED.log(log.get(), search.run(), reason);
+    return List.of(Action.RETRY_LATER); // the corpus may be mounted later
+  }
+
+  /** Handles the controller's rejection of the crew. */
+  List<Action> onRejected(Assigned search, String reason) {
+    if (!assigned.equals(Optional.of(search))) {
+      return List.of();
+    }
+    failure =
+        "refused: %s. Copy the search's text to this node; it tries again by itself"
+            .formatted(reason);
+    return List.of(Action.RETRY_LATER);
+  }
+
+  /** Tries the assigned search again. A rejected crew must end before the next one is prepared. */
+  List<Action> onRetry() {
+    return running.isPresent() && !failure.isEmpty() ? List.of(Action.STOP_CREW) : prepare();
+  }
+
+  /** Handles the end of the running crew's controller. */
+  List<Action> onControllerEnded() {
+    hasLostController = true;
+    return List.of(Action.STOP_CREW);
+  }
+
+  /** Handles the shutdown of the process. */
+  List<Action> onEnd() {
+    isEnding = true;
+    return List.of(running.isPresent() ? Action.STOP_CREW : Action.CONFIRM_END);
+  }
+
+  List<Action> onCrewEnded(boolean hasFailed) {
+    boolean needsNewLeader = hasLostController && running.equals(assigned);
+    running = Optional.empty();
+    if (isLeaving()) {
+      return List.of(isEnding ? Action.CONFIRM_END : Action.LEAVE_CLUSTER);
+    }
+    if (needsNewLeader) {
+      return List.of();
+    }
+    return hasFailed ? List.of(Action.RETRY_LATER) : prepare();
+  }
+
+  private List<Action> prepare() {
+    return assigned.filter(this::needsCrewFor).isPresent()
+        ? List.of(Action.PREPARE_CREW)
+        : List.of();
+  }
+
+  private boolean needsCrewFor(Assigned search) {
+    return !isLeaving() && running.isEmpty() && assigned.equals(Optional.of(search));
+  }
+
+  private boolean isLeaving() {
+    return isDraining || isEnding;
+  }
+}

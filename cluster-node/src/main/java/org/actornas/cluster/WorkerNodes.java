@@ -1,0 +1,267 @@
+package org.actornas.cluster;
+
+import akka.actor.typed.ActorRef;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.actornas.protocol.HostProtocol.Answered;
+import org.actornas.protocol.HostProtocol.Enlist;
+import org.actornas.protocol.NodeProtocol;
+import org.actornas.protocol.cluster.NodeDescription;
+import org.actornas.protocol.cluster.NodeStatus;
+
+/** The nodes that offer devices to the search host, and the searches that they work on. */
+final class WorkerNodes {
+  /** A node that is silent for longer than this is presumed dead. */
+  private static final long MAX_SILENCE = WorkerHost.ENLIST_INTERVAL.multipliedBy(3).toNanos();
+
+  private final Supplier<ClusterView> cluster;
+  private final LongSupplier nanoTime;
+  private final Map<String, Entry> byAddress = new LinkedHashMap<>();
+
+  /**
+   * The searches by session id, in order of precedence. Each start or resume begins a new session.
+   */
+  private final Map<String, NodeProtocol.Assigned> searches = new LinkedHashMap<>();
+
+  /** The number of searches that get nodes, counted from the start of {@link #searches}. */
+  private int sharing;
+
+  private Map<String, Integer> weights = Map.of();
+
+  /** The number of training and evaluation tokens processed, by session. */
+  private final Map<String, Long> tokens = new HashMap<>();
+
+  /** A node's latest message and its assigned search. */
+  private static final class Entry {
+    private Enlist last;
+    private long nanos;
+    private double tokensPerSecond;
+    private boolean draining;
+    private Optional<NodeProtocol.Assigned> search = Optional.empty();
+
+    /** For each search that the node could not work on, the reason. The keys are session ids. */
+    private final Map<String, String> failures = new HashMap<>();
+
+    private Entry(Enlist first, long nanos) {
+      this.last = first;
+      this.nanos = nanos;
+    }
+
+    /**
+     * Records a message. Returns the number of tokens the node has processed since its previous
+     * message.
+     */
+    private long update(Enlist enlist, long now) {
+      long more = Math.max(0, enlist.tokens() - last.tokens());
+      if (now > nanos) {
+        tokensPerSecond = more * (double) TimeUnit.SECONDS.toNanos(1) / (now - nanos);
+      }
+      last = enlist;
+      nanos = now;
+      if (enlist.failure().isEmpty()) {
+        failures.remove(enlist.session());
+      } else {
+        failures.put(enlist.session(), enlist.failure());
+      }
+      return more;
+    }
+
+    private String name() {
+      return last.node().name();
+    }
+  }
+
+  WorkerNodes(Supplier<ClusterView> cluster, LongSupplier nanoTime) {
+    this.cluster = cluster;
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Adds or updates a node. If the node is not yet working on its assigned search, sends it the
+   * assignment.
+   */
+  void enlist(Enlist enlist) {
+    removeThoseThatLeft();
+    String address = enlist.node().address();
+    Entry entry = byAddress.get(address);
+    if (entry == null || !entry.last.replyTo().equals(enlist.replyTo())) {
+      entry = new Entry(enlist, nanoTime.getAsLong());
+      entry.search = Optional.ofNullable(searches.get(enlist.session()));
+      byAddress.put(address, entry);
+    } else {
+      tokens.merge(enlist.session(), entry.update(enlist, nanoTime.getAsLong()), Long::sum);
+    }
+    Optional<NodeProtocol.Assigned> search = entry.search;
+    if (search.isEmpty()) {
+      enlist.replyTo().tell(new NodeProtocol.Unassigned());
+    } else if (!search.get().session().equals(enlist.session())) {
+      enlist.replyTo().tell(search.get());
+    }
+    divide();
+  }
+
+  /**
+   * Returns the address of a live node that registered earlier under the same name. Only the
+   * earlier node gets work, because the two nodes' worker ids would collide.
+   */
+  private Optional<String> namesake(NodeDescription node) {
+    return byAddress.entrySet().stream()
+        .takeWhile(known -> !known.getKey().equals(node.address()))
+        .filter(known -> known.getValue().name().equals(node.name()) && isAlive(known.getValue()))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  private boolean isAlive(Entry entry) {
+    return nanoTime.getAsLong() - entry.nanos < MAX_SILENCE;
+  }
+
+  private void removeThoseThatLeft() {
+    byAddress.keySet().retainAll(cluster.get().addresses());
+  }
+
+  /**
+   * Divides the nodes among searches. A reassigned node finishes its leases first.
+   *
+   * @param next the searches, in order of precedence. If there are fewer nodes than searches, the
+   *     first searches get the nodes
+   * @param weights the search weights, by session
+   * @param most the number of searches that get nodes, counted from the start of {@code next}
+   */
+  void assign(List<NodeProtocol.Assigned> next, Map<String, Integer> weights, int most) {
+    this.weights = weights;
+    sharing = Math.min(most, next.size());
+    searches.clear();
+    next.forEach(search -> searches.put(search.session(), search));
+    tokens.keySet().retainAll(searches.keySet());
+    divide();
+  }
+
+  private void divide() {
+    Map<String, Integer> devices = new LinkedHashMap<>();
+    Map<String, String> now = new HashMap<>();
+    byAddress.forEach(
+        (address, entry) -> {
+          if (namesake(entry.last.node()).isEmpty() && !entry.draining) {
+            devices.put(address, entry.last.node().devices().size());
+          }
+          entry.search.ifPresent(search -> now.put(address, search.session()));
+          entry.failures.keySet().retainAll(searches.keySet());
+        });
+    Map<String, String> shares =
+        NodeShares.of(
+            devices,
+            now,
+            List.copyOf(searches.keySet()).subList(0, sharing),
+            weights,
+            (address, session) -> failure(address, session).isEmpty());
+    byAddress.forEach(
+        (address, entry) ->
+            change(entry, Optional.ofNullable(shares.get(address)).map(searches::get)));
+  }
+
+  private Optional<String> failure(String address, String session) {
+    return Optional.ofNullable(byAddress.get(address)).map(entry -> entry.failures.get(session));
+  }
+
+  /** Why no node is working on a search; empty if a node is working on it. */
+  Optional<String> trouble(String session) {
+    return devices(session).isEmpty()
+        ? byAddress.values().stream()
+            .filter(entry -> entry.failures.containsKey(session))
+            .map(entry -> entry.name() + ": " + entry.failures.get(session))
+            .findFirst()
+            .or(() -> Optional.of("it waits, because all worker nodes work on other searches"))
+        : Optional.empty();
+  }
+
+  /**
+   * Assigns another search to a node. If the former search is over, the node's workers end at once.
+   */
+  private void change(Entry entry, Optional<NodeProtocol.Assigned> next) {
+    if (next.equals(entry.search) || entry.draining) {
+      return;
+    }
+    if (entry.search.filter(former -> !searches.containsKey(former.session())).isPresent()) {
+      entry.last.replyTo().tell(new NodeProtocol.Unassigned());
+    }
+    entry.search = next;
+    next.ifPresent(search -> entry.last.replyTo().tell(search));
+  }
+
+  /** Tells a node to finish its leases and leave the cluster. Returns the answer for the user. */
+  Answered drain(String nameOrAddress) {
+    removeThoseThatLeft();
+    for (Entry entry : byAddress.values()) {
+      if (entry.name().equals(nameOrAddress) || entry.last.node().address().equals(nameOrAddress)) {
+        entry.draining = true;
+        ActorRef<NodeProtocol> node = entry.last.replyTo();
+        node.tell(new NodeProtocol.Drain());
+        return new Answered(
+            true, "node %s finishes its leases and leaves".formatted(nameOrAddress));
+      }
+    }
+    return new Answered(
+        false,
+        "no node %s offers devices; those that do: %s"
+            .formatted(
+                nameOrAddress,
+                String.join(", ", byAddress.values().stream().map(Entry::name).sorted().toList())));
+  }
+
+  /** The number of nodes that offer devices. */
+  int count() {
+    removeThoseThatLeft();
+    return byAddress.size();
+  }
+
+  /** The devices that work on a search, one for each worker. */
+  List<String> devices(String session) {
+    removeThoseThatLeft();
+    return byAddress.values().stream()
+        .filter(entry -> entry.search.filter(of -> of.session().equals(session)).isPresent())
+        .flatMap(entry -> entry.last.node().devices().stream())
+        .toList();
+  }
+
+  /** The number of training and evaluation tokens processed for a search. */
+  long tokens(String session) {
+    return tokens.getOrDefault(session, 0L);
+  }
+
+  /** The status of each member of the cluster, whether it offers devices or not. */
+  List<NodeStatus> statuses() {
+    return cluster.get().members().stream().map(this::status).toList();
+  }
+
+  private NodeStatus status(ClusterView.Member member) {
+    Optional<Entry> entry = Optional.ofNullable(byAddress.get(member.address()));
+    return new NodeStatus(
+        entry.map(Entry::name).orElse(member.name()),
+        member.address(),
+        entry.map(known -> known.last.node().devices()).orElse(List.of()),
+        member.roles(),
+        member.state(),
+        member.reachable(),
+        entry.filter(this::isAlive).map(known -> known.tokensPerSecond).orElse(0.0),
+        entry.flatMap(known -> known.search).map(NodeProtocol.Assigned::run).orElse(""),
+        entry.filter(known -> known.draining).isPresent(),
+        entry.map(this::failure).orElse(""),
+        entry.filter(this::isAlive).flatMap(known -> known.last.load()));
+  }
+
+  private String failure(Entry entry) {
+    return namesake(entry.last.node())
+        .map(
+            other ->
+                "it gets no work, because the node at %s has the same name; change cluster.name"
+                    .formatted(other))
+        .orElse(entry.last.failure());
+  }
+}

@@ -1,0 +1,198 @@
+package org.actornas.cluster.client;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.actornas.cluster.client.CommandBody.Answer;
+import org.actornas.runs.json.JsonText;
+import org.actornas.runs.json.ObjectiveRow;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests to the web server of a node. */
+public final class ClusterClient {
+  private static final Duration CONNECT = Duration.ofSeconds(5);
+
+  /**
+   * The response timeout. It exceeds the node's internal timeouts, so that the node can report a
+   * failure itself.
+   */
+  private static final Duration ANSWER = Duration.ofSeconds(40);
+
+  /** Identifies this client and the user in the node's log. */
+  private static final String PROGRAM =
+      "nas (%s)".formatted(System.getProperty("user.name", "").replaceAll("[^A-Za-z0-9._-]", "_"));
+
+  private static final int OK = 200;
+  private static final int UNAUTHORIZED = 401;
+  private static final int UNAVAILABLE = 503;
+
+  private final URI node;
+  private final Token token;
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT).build();
+
+  /**
+   * @param node the address of the node's web server, such as {@code http://127.0.0.1:8558}
+   * @param token the token to send with requests that change something
+   */
+  public ClusterClient(URI node, Token token) {
+    this.node = node;
+    this.token = token;
+  }
+
+  /**
+   * Returns the answer to {@code GET /status}.
+   *
+   * @param run the search to show in detail; if empty, the first one in the queue
+   */
+  public ClusterStatus status(String run) throws ClusterException, InterruptedException {
+    return parseStatus(statusJson(run));
+  }
+
+  /** Parses the result of {@link #statusJson}. */
+  public ClusterStatus parseStatus(String json) throws ClusterException {
+    return read(json, ClusterStatus.class);
+  }
+
+  /** Returns the raw JSON of {@link #status}, including keys added by newer versions. */
+  public String statusJson(String run) throws ClusterException, InterruptedException {
+    return send(
+        HttpRequest.newBuilder(
+            node.resolve("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
+  }
+
+  /**
+   * The progress of a run.
+   *
+   * @param curve the mean value of the objective in each finished epoch; null if it is unknown
+   */
+  public record Means(List<@Nullable Double> curve, @Nullable ObjectiveRow objective) {}
+
+  /** Returns the means of a run. Only core nodes answer this request. */
+  public Means means(String run) throws ClusterException, InterruptedException {
+    String name = URLEncoder.encode(run, StandardCharsets.UTF_8);
+    return read(send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name))), Means.class);
+  }
+
+  /**
+   * Submits a search.
+   *
+   * @param run the name of the run; if empty, the node makes a name from the time and the strategy
+   * @param config the configuration of the search, in HOCON
+   * @param priority the queue priority. Searches with a higher priority run first
+   * @param weight the search's relative share of the devices, at least 1. A search with weight 2
+   *     gets twice as many devices as one with weight 1
+   * @return the name of the run
+   */
+  public String submit(String run, String config, int priority, int weight)
+      throws ClusterException, InterruptedException {
+    return post("/search", new CommandBody(run, config, priority, weight));
+  }
+
+  /**
+   * Pauses, resumes or stops a search.
+   *
+   * @param what {@code pause}, {@code resume} or {@code stop}
+   * @param run the name of the search; may be empty if only one search is open
+   * @return the node's answer, as text for the user
+   */
+  public String command(String what, String run) throws ClusterException, InterruptedException {
+    return post("/search/" + what, new CommandBody(run, null, null, null));
+  }
+
+  /** Changes the priority of a search. Returns the node's answer, as text for the user. */
+  public String prioritize(String run, int priority) throws ClusterException, InterruptedException {
+    return post("/search/priority", new CommandBody(run, null, priority, null));
+  }
+
+  /** Changes the weight of a search. Returns the node's answer, as text for the user. */
+  public String weigh(String run, int weight) throws ClusterException, InterruptedException {
+    return post("/search/weight", new CommandBody(run, null, null, weight));
+  }
+
+  /**
+   * Asks a node to finish its leases and leave the cluster.
+   *
+   * @return the node's answer, as text for the user
+   */
+  public String drain(String nodeName) throws ClusterException, InterruptedException {
+    return post(
+        "/nodes/" + URLEncoder.encode(nodeName, StandardCharsets.UTF_8) + "/drain", Map.of());
+  }
+
+  private String post(String path, Object body) throws ClusterException, InterruptedException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(node.resolve(path))
+            .header("User-Agent", PROGRAM)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(JsonText.write(body)));
+    token.value().ifPresent(known -> request.header("Authorization", "Bearer " + known));
+    return read(send(request), Answer.class).message();
+  }
+
+  private String send(HttpRequest.Builder request) throws ClusterException, InterruptedException {
+    HttpResponse<String> response;
+    try {
+      response = http.send(request.timeout(ANSWER).build(), HttpResponse.BodyHandlers.ofString());
+    } catch (IOException e) {
+      throw new ClusterException(
+          ClusterException.Reason.UNREACHABLE,
+          "no node of a cluster answers at %s (%s). Start a core node there, or name another one by --core or NAS_CORE"
+              .formatted(node, reason(e)));
+    }
+
+    // parse the body even if the status is 200, to detect a server that is not a nas node
+    String message = read(response.body(), Answer.class).message();
+    switch (response.statusCode()) {
+      case OK -> {
+        return response.body().strip();
+      }
+      case UNAVAILABLE ->
+          throw new ClusterException(
+              ClusterException.Reason.UNREACHABLE,
+              "%s can't answer at the moment: %s".formatted(node, message));
+      case UNAUTHORIZED ->
+          throw new ClusterException(ClusterException.Reason.REJECTED, token.rejection(node));
+      default ->
+          throw new ClusterException(
+              ClusterException.Reason.REJECTED,
+              message.isEmpty() ? "%s answers %d".formatted(node, response.statusCode()) : message);
+    }
+  }
+
+  /**
+   * Describes a failure. Java's client gives no message for the two most frequent failures, an
+   * unknown host and a refused connection.
+   */
+  private static String reason(IOException failure) {
+    if (!(failure instanceof ConnectException)) {
+      return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    }
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnresolvedAddressException) {
+        return "unknown host";
+      }
+    }
+    return "connection refused";
+  }
+
+  private <T extends Record> T read(String body, Class<T> type) throws ClusterException {
+    try {
+      return JsonText.read(body, type);
+    } catch (JsonProcessingException e) {
+      throw new ClusterException(
+          ClusterException.Reason.UNREACHABLE,
+          "the server at %s is not a node of a cluster".formatted(node));
+    }
+  }
+}

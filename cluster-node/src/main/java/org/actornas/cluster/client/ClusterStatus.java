@@ -1,0 +1,240 @@
+package org.actornas.cluster.client;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.controller.search.Metric;
+import org.actornas.protocol.ControllerProtocol.Status;
+import org.actornas.protocol.HostProtocol.Overview;
+import org.actornas.protocol.HostProtocol.SearchStatus;
+import org.actornas.protocol.cluster.NodeLoad;
+import org.actornas.protocol.cluster.NodeStatus;
+import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report.NamedNumber;
+import org.actornas.runs.json.ObjectiveRow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET /status}. Nodes serialize this record, and the client parses it.
+ * docs/openapi.yaml describes each key.
+ *
+ * <p>The record components declared before {@code searches} describe the search that the client
+ * asked about.
+ */
+@JsonInclude(NON_NULL)
+public record ClusterStatus(
+    String stage,
+    String run,
+    @Nullable Integer priority,
+    @Nullable Integer weight,
+    String message,
+    @Nullable Details search,
+    @JsonSetter(nulls = Nulls.SET) @Nullable List<WorkerRow> workers,
+    List<SearchRow> searches,
+    List<NodeRow> nodes) {
+
+  /** The progress of a running or paused search. */
+  public record Details(
+      int epoch,
+      int epochs,
+      String phase,
+      int done,
+      int total,
+      double trainLoss,
+      @JsonAnyGetter @JsonAnySetter Map<String, Object> metrics,
+      int bufferCapacity,
+      String lastFailure,
+      double failureSeconds,
+      double checkpointSeconds,
+      boolean checkpointFails,
+      double elapsedSeconds,
+      double remainingSeconds,
+      @Nullable ObjectiveRow objective) {
+
+    static Details of(Status status, SearchStatus search) {
+      Standing now = status.standing();
+      return new Details(
+          now.epoch(),
+          now.epochs(),
+          now.phase(),
+          now.done(),
+          now.total(),
+          now.trainLoss(),
+          new LinkedHashMap<>(Metric.byKey(now)),
+          now.bufferCapacity(),
+          status.lastFailure(),
+          status.failureSeconds(),
+          status.checkpointSeconds(),
+          status.checkpointFails(),
+          search.elapsedSeconds(),
+          search.remainingSeconds(),
+          ObjectiveRow.of(now.objectives()));
+    }
+
+    public Standing standing() {
+      // A node of the first release names no objective, and has only two.
+      Objectives objectives =
+          objective != null
+              ? objective.objectives()
+              : metrics.containsKey("best_reward") ? Objectives.REWARD : Objectives.PERPLEXITY;
+      List<NamedNumber> values = new ArrayList<>();
+      for (Metric metric : Metric.ofStatus(objectives)) {
+        if (metrics.get(metric.key(objectives)) instanceof Number known) {
+          values.add(new NamedNumber(metric.column(objectives), known.doubleValue()));
+        }
+      }
+      return new Standing(
+          epoch, epochs, phase, done, total, trainLoss, bufferCapacity, objectives, values);
+    }
+  }
+
+  /** A worker. Its id is the name of its node, a hyphen and a number. */
+  @JsonInclude(NON_NULL)
+  public record WorkerRow(
+      String id,
+      String device,
+      long tasksDone,
+      @Nullable Leased lease,
+      @JsonSetter(nulls = Nulls.SET) @Nullable String idle,
+      double busyShare) {
+
+    static WorkerRow of(WorkerStatus worker, Map<String, Double> busy) {
+      return new WorkerRow(
+          worker.id(),
+          worker.device(),
+          worker.tasksDone(),
+          worker
+              .lease()
+              .map(held -> new Leased(held.id().taskId(), held.id().attempt(), held.kind()))
+              .orElse(null),
+          worker.busy() ? null : worker.idle(),
+          busy.getOrDefault(worker.id(), Double.NaN));
+    }
+
+    public String node() {
+      return id.substring(0, id.lastIndexOf('-'));
+    }
+  }
+
+  public record Leased(long task, int attempt, String work) {}
+
+  @JsonInclude(NON_NULL)
+  public record SearchRow(
+      String stage,
+      String run,
+      int priority,
+      int weight,
+      String message,
+      @Nullable Integer epoch,
+      @Nullable Integer epochs,
+      @Nullable Double checkpointSeconds,
+      @Nullable Boolean checkpointFails) {
+
+    static SearchRow of(SearchStatus search) {
+      Optional<Status> status = search.status();
+      return new SearchRow(
+          search.stage().label(),
+          search.run(),
+          search.priority(),
+          search.weight(),
+          search.message(),
+          status.map(known -> known.standing().epoch()).orElse(null),
+          status.map(known -> known.standing().epochs()).orElse(null),
+          status.map(Status::checkpointSeconds).orElse(null),
+          status.map(Status::checkpointFails).orElse(null));
+    }
+  }
+
+  public record NodeRow(
+      String name,
+      String address,
+      List<String> roles,
+      String member,
+      boolean reachable,
+      List<String> devices,
+      long tokensPerSecond,
+      String run,
+      boolean draining,
+      String failure,
+      double transferBytesPerSecond) {
+
+    static NodeRow of(NodeStatus node) {
+      return new NodeRow(
+          node.name(),
+          node.address(),
+          node.roles(),
+          node.member(),
+          node.reachable(),
+          node.devices(),
+          Math.round(node.tokensPerSecond()),
+          node.run(),
+          node.draining(),
+          node.failure(),
+          node.load().map(NodeLoad::transferBytesPerSecond).orElse(Double.NaN));
+    }
+  }
+
+  /**
+   * Describes a cluster.
+   *
+   * @param run the search to describe in full; if empty, the first one in the queue
+   */
+  public static ClusterStatus of(Overview overview, String run) {
+    List<SearchRow> searches = overview.searches().stream().map(SearchRow::of).toList();
+    List<NodeRow> nodes = overview.nodes().stream().map(NodeRow::of).toList();
+    Optional<SearchStatus> named =
+        overview.searches().stream()
+            .filter(search -> run.isEmpty() || search.run().equals(run))
+            .findFirst();
+    if (named.isEmpty()) {
+      String message = run.isEmpty() ? "" : "there is no search " + run;
+      return new ClusterStatus(
+          SearchStage.NONE.label(), run, null, null, message, null, null, searches, nodes);
+    }
+    SearchStatus search = named.get();
+    return new ClusterStatus(
+        search.stage().label(),
+        search.run(),
+        search.priority(),
+        search.weight(),
+        search.message(),
+        search.status().map(status -> Details.of(status, search)).orElse(null),
+        search.status().map(status -> workerRows(status, overview.nodes())).orElse(null),
+        searches,
+        nodes);
+  }
+
+  private static List<WorkerRow> workerRows(Status status, List<NodeStatus> nodes) {
+    Map<String, Double> shares = new HashMap<>();
+    for (NodeStatus node : nodes) {
+      List<Double> busy = node.load().map(NodeLoad::busy).orElse(List.of());
+      for (int i = 0; i < busy.size(); i++) {
+        shares.put(node.name() + "-" + (i + 1), busy.get(i));
+      }
+    }
+    return status.workers().stream().map(worker -> WorkerRow.of(worker, shares)).toList();
+  }
+
+  public Stream<WorkerRow> allWorkers() {
+    return workers == null ? Stream.empty() : workers.stream();
+  }
+
+  /** The nodes that work on a search. */
+  public Stream<NodeRow> nodesOf(String name) {
+    return nodes.stream().filter(node -> node.run().equals(name));
+  }
+}

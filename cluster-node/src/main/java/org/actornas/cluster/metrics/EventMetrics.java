@@ -1,0 +1,178 @@
+package org.actornas.cluster.metrics;
+
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.PrometheusNaming;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.search.logging.RunLogging;
+
+/**
+ * Computes metrics from the events that this node logs, so that the metrics always agree with the
+ * log.
+ */
+final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
+  private final Counter events;
+  private final Histogram leaseSeconds;
+  private final Counter tokens;
+  private final Counter busySeconds;
+  private final Counter waitSeconds;
+  private final Histogram transferSeconds;
+  private final Histogram transferBytes;
+  private final Gauge checkpoint;
+  private final Histogram checkpointSeconds;
+  private final PrometheusRegistry registry;
+
+  /** The result of the last search, by the name of the objective. */
+  private final Map<String, Gauge> results = new ConcurrentHashMap<>();
+
+  EventMetrics(PrometheusRegistry registry) {
+    events =
+        Counter.builder()
+            .name("actornas_events_total")
+            .help("Logged events by name and level. docs/logs.md explains each.")
+            .labelNames("event", "level")
+            .register(registry);
+    leaseSeconds =
+        Histogram.builder()
+            .name("actornas_lease_seconds")
+            .help("Time in which a worker computed a lease.")
+            .labelNames("work")
+            .classicOnly()
+            .classicExponentialUpperBounds(0.01, 2, 14)
+            .register(registry);
+    tokens =
+        Counter.builder()
+            .name("actornas_tokens_total")
+            .help("Tokens that workers trained or evaluated.")
+            .labelNames("worker", "work")
+            .register(registry);
+    busySeconds =
+        Counter.builder()
+            .name("actornas_worker_busy_seconds_total")
+            .help("Time in which a worker computed.")
+            .labelNames("worker")
+            .register(registry);
+    waitSeconds =
+        Counter.builder()
+            .name("actornas_worker_wait_seconds_total")
+            .help("Time in which the device of a worker waited for work or weights.")
+            .labelNames("worker")
+            .register(registry);
+    transferSeconds =
+        Histogram.builder()
+            .name("actornas_transfer_seconds")
+            .help("Time in which a worker pulled or pushed weights, from request to answer.")
+            .labelNames("request")
+            .classicOnly()
+            .classicExponentialUpperBounds(0.001, 2, 16)
+            .register(registry);
+    transferBytes =
+        Histogram.builder()
+            .name("actornas_transfer_bytes")
+            .help("Size of the weights that a worker pulled or pushed.")
+            .labelNames("request")
+            .classicOnly()
+            .classicExponentialUpperBounds(1024, 4, 12)
+            .register(registry);
+    checkpoint =
+        Gauge.builder()
+            .name("actornas_checkpoint_timestamp_seconds")
+            .help("When this node saved the last checkpoint of a search.")
+            .labelNames("run")
+            .register(registry);
+    checkpointSeconds =
+        Histogram.builder()
+            .name("actornas_checkpoint_seconds")
+            .help("Time in which this node saved a checkpoint.")
+            .classicOnly()
+            .classicExponentialUpperBounds(0.01, 2, 14)
+            .register(registry);
+    this.registry = registry;
+    results.put("perplexity", result("perplexity", "Perplexity of the best cell"));
+    results.put("reward", result("reward", "Highest reward"));
+  }
+
+  private Gauge result(String objective, String meaning) {
+    return Gauge.builder()
+        .name(PrometheusNaming.sanitizeMetricName("actornas_result_" + objective))
+        .help(meaning + " of the last search that this node finished.")
+        .labelNames("architecture")
+        .register(registry);
+  }
+
+  /** The size of all weights that workers have pulled and pushed, in bytes. */
+  double transferredBytes() {
+    return transferBytes.collect().getDataPoints().stream()
+        .mapToDouble(HistogramSnapshot.HistogramDataPointSnapshot::getSum)
+        .sum();
+  }
+
+  @Override
+  protected void append(ILoggingEvent line) {
+    // other log lines, such as those of libraries, are not counted
+    LogEvent.named(line.getMessage()).ifPresent(event -> count(event, line));
+  }
+
+  private void count(LogEvent event, ILoggingEvent line) {
+    events.labelValues(event.label(), line.getLevel().toString().toLowerCase(Locale.ROOT)).inc();
+    switch (event) {
+      case LEASE_DONE -> leaseDone(values(line));
+      case WEIGHTS_TRANSFERRED -> transferred(values(line));
+      case CHECKPOINT_WRITTEN -> {
+        checkpoint.labelValues(RunLogging.runOf(line)).set(line.getTimeStamp() / 1000.0);
+        checkpointSeconds.observe(number(values(line), "seconds"));
+      }
+      case SEARCH_FINISHED -> finished(values(line));
+      default -> {
+        // other events are only counted
+      }
+    }
+  }
+
+  private static Map<String, Object> values(ILoggingEvent line) {
+    return line.getKeyValuePairs().stream()
+        .collect(toUnmodifiableMap(pair -> pair.key, pair -> pair.value));
+  }
+
+  private void finished(Map<String, Object> end) {
+    results.values().forEach(Gauge::clear); // removes the result of an earlier search
+    end.forEach(
+        (key, value) -> {
+          if (value instanceof Number best && !key.equals("seconds")) {
+            results
+                .computeIfAbsent(key, name -> result(name, "Best " + name))
+                .labelValues(String.valueOf(end.get("architecture")))
+                .set(best.doubleValue());
+          }
+        });
+  }
+
+  private void leaseDone(Map<String, Object> lease) {
+    String worker = String.valueOf(lease.get("worker"));
+    String work = String.valueOf(lease.get("work"));
+    leaseSeconds.labelValues(work).observe(number(lease, "seconds"));
+    tokens.labelValues(worker, work).inc(number(lease, "tokens"));
+    busySeconds.labelValues(worker).inc(number(lease, "seconds"));
+    waitSeconds.labelValues(worker).inc(number(lease, "wait_seconds"));
+  }
+
+  private void transferred(Map<String, Object> transfer) {
+    String request = String.valueOf(transfer.get("request"));
+    transferSeconds.labelValues(request).observe(number(transfer, "seconds"));
+    transferBytes.labelValues(request).observe(number(transfer, "bytes"));
+  }
+
+  private static double number(Map<String, Object> values, String key) {
+    return values.get(key) instanceof Number number ? number.doubleValue() : 0;
+  }
+}

@@ -1,0 +1,210 @@
+package org.actornas.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import org.actornas.protocol.HostProtocol;
+import org.actornas.protocol.HostProtocol.Answered;
+import org.actornas.protocol.HostProtocol.Overview;
+import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.runs.HostedSearch;
+import org.actornas.runs.SearchBook;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the host with searches whose corpus is missing. */
+class SearchHostTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final String SMALL = "nas.model.hidden-size = 8";
+
+  @TempDir private Path runs;
+  private ActorTestKit kit;
+  private TestProbe<Answered> answers;
+
+  @BeforeEach
+  void start() throws Exception {
+    kit =
+        ActorTestKit.create(
+            ConfigFactory.parseString("akka.actor.testkit.typed.filter-leeway = 30 s")
+                .withFallback(ConfigFactory.load("local-akka")));
+    answers = kit.createTestProbe();
+    Files.createDirectory(runs.resolve("run"));
+    SearchBook.open(runs)
+        .save(
+            HostedSearch.accepted(
+                "run",
+                0,
+                "2026-01-01T00:00:00Z",
+                "nas.corpus.path = \"%s\"".formatted(runs.resolve("nowhere"))));
+  }
+
+  @AfterEach
+  void stop() {
+    kit.shutdownTestKit();
+  }
+
+  @Test
+  void a_command_that_cannot_be_saved_is_rejected() throws Exception {
+    ActorRef<HostProtocol> host = host();
+    awaitStage(host, SearchStage.BROKEN);
+    Path saved = runs.resolve("run").resolve(SearchBook.FILE);
+    Path aside = Files.move(saved, runs.resolve("aside"));
+    Files.createDirectories(saved.resolve("not empty"));
+
+    host.tell(new HostProtocol.Pause("", answers.ref()));
+
+    assertThat(answers.receiveMessage(PATIENCE))
+        .satisfies(answer -> assertThat(answer.done()).isFalse())
+        .satisfies(answer -> assertThat(answer.message()).contains("nothing was changed"));
+    Files.delete(saved.resolve("not empty"));
+    Files.delete(saved);
+    Files.move(aside, saved);
+    host.tell(new HostProtocol.Continue("", answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).message()).isEqualTo("search run is not paused");
+    host.tell(new HostProtocol.Pause("", answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).done()).isTrue();
+    assertThat(saved).content().contains("\"paused\"");
+  }
+
+  @Test
+  void a_search_waits_until_there_is_room_and_one_with_a_higher_priority_goes_first() {
+    ActorRef<HostProtocol> host = host();
+    awaitStage(host, SearchStage.BROKEN);
+
+    for (String run : List.of("second", "third")) {
+      host.tell(new HostProtocol.Submit(run, SMALL, 0, 1, answers.ref()));
+      assertThat(answers.receiveMessage(PATIENCE)).isEqualTo(new Answered(true, run));
+    }
+    host.tell(new HostProtocol.Stop("", "enough", answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).message())
+        .isEqualTo("several searches are open. Name one of them: run, second, third");
+    assertThat(stages(host)).containsExactly("run broken", "second queued", "third queued");
+    host.tell(new HostProtocol.Prioritize("third", 1, answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).message()).isEqualTo("third has priority 1");
+
+    assertThat(stages(host))
+        .hasSize(3)
+        .contains("second queued")
+        .first()
+        .isIn("third starting", "third running");
+    host.tell(new HostProtocol.Stop("second", "enough", answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).message()).isEqualTo("second is stopped");
+    assertThat(stages(host)).endsWith("second stopped");
+  }
+
+  @Test
+  void a_search_that_makes_room_still_shows_its_epoch() {
+    ActorRef<HostProtocol> host = host();
+    host.tell(new HostProtocol.Submit("first", SMALL, 1, 1, answers.ref()));
+    answers.receiveMessage(PATIENCE);
+    awaitStage(host, SearchStage.RUNNING);
+
+    host.tell(new HostProtocol.Submit("second", SMALL, 2, 1, answers.ref()));
+
+    Awaitility.await("first makes room")
+        .atMost(PATIENCE)
+        .until(() -> stages(host).contains("first queued"));
+    assertThat(overview(host).searches().get(1).status())
+        .hasValueSatisfying(status -> assertThat(status.standing().epoch()).isOne());
+  }
+
+  private List<String> stages(ActorRef<HostProtocol> host) {
+    return overview(host).searches().stream()
+        .map(search -> search.run() + " " + search.stage().label())
+        .toList();
+  }
+
+  @Test
+  void an_invalid_search_is_rejected() {
+    ActorRef<HostProtocol> host = host();
+
+    assertThat(submit(host)).contains("nas.search.epoch");
+    assertThat(submit(host)).contains("nas.search.epoch");
+  }
+
+  /** Submits an invalid search and returns the reason of the rejection. */
+  private String submit(ActorRef<HostProtocol> host) {
+    host.tell(new HostProtocol.Submit("next", "nas.search.epoch = 3", 0, 1, answers.ref()));
+    Answered answer = answers.receiveMessage(PATIENCE);
+    assertThat(answer.done()).isFalse();
+    return answer.message();
+  }
+
+  @Test
+  void a_former_host_does_not_answer() {
+    ActorRef<HostProtocol> old = host();
+    awaitStage(old, SearchStage.BROKEN);
+    ActorRef<HostProtocol> next = host();
+    awaitStage(next, SearchStage.BROKEN);
+
+    LoggingTestKit.warn("host-overtaken")
+        .expect(
+            kit.system(),
+            () -> {
+              old.tell(new HostProtocol.Pause("", answers.ref()));
+              return null;
+            });
+
+    answers.expectNoMessage();
+    old.tell(new HostProtocol.Pause("", answers.ref()));
+    old.tell(new HostProtocol.Stop("", "enough", answers.ref()));
+    answers.expectNoMessage();
+    next.tell(new HostProtocol.Pause("", answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).done()).isTrue();
+    next.tell(new HostProtocol.Continue("", answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).done()).isTrue();
+  }
+
+  private ActorRef<HostProtocol> host() {
+    try {
+      return kit.spawn(
+          SearchHost.create(
+              new SearchHost.Partners(
+                  new SubmittedRuns(
+                      new ConfigSources()
+                          .assignment("run.directory=\"" + runs + "\"")
+                          .assignment("cluster.weights-port=0")
+                          .resolve()
+                          .on(1)
+                          .settings(),
+                      "core",
+                      "code",
+                      1,
+                      Clock.systemUTC()),
+                  1,
+                  () -> new ClusterView("127.0.0.1:1", List.of()),
+                  Clock.systemUTC(),
+                  System::nanoTime)),
+          DispatcherSelector.blocking());
+    } catch (InvalidConfigException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void awaitStage(ActorRef<HostProtocol> host, SearchStage stage) {
+    Awaitility.await(stage.label())
+        .atMost(PATIENCE)
+        .until(() -> overview(host).searches().get(0).stage(), now -> now == stage);
+  }
+
+  private Overview overview(ActorRef<HostProtocol> host) {
+    TestProbe<Overview> overview = kit.createTestProbe();
+    host.tell(new HostProtocol.GetOverview(overview.ref()));
+    return overview.receiveMessage(PATIENCE);
+  }
+}

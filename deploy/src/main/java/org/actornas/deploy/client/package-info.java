@@ -1,5 +1,0 @@
-/** Sends a user's requests to a running cluster and shows the answers. */
-@NullMarked
-package org.actornas.deploy.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads configurations: merges their sources, validates them and converts them to settings. */
-@NullMarked
-package org.actornas.deploy.config;
-
-import org.jspecify.annotations.NullMarked;

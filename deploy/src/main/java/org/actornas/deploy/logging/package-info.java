@@ -1,5 +1,0 @@
-/** Writes log events to the console and, as JSON lines, to the run's folder. */
-@NullMarked
-package org.actornas.deploy.logging;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Provides the metrics of a node in the format of Prometheus. */
-@NullMarked
-package org.actornas.deploy.metrics;
-
-import org.jspecify.annotations.NullMarked;

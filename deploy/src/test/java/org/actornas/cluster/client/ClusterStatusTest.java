@@ -1,0 +1,127 @@
+package org.actornas.cluster.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.protocol.ControllerProtocol.Status;
+import org.actornas.protocol.HostProtocol.Overview;
+import org.actornas.protocol.HostProtocol.SearchStatus;
+import org.actornas.protocol.cluster.NodeLoad;
+import org.actornas.protocol.cluster.NodeStatus;
+import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.Report;
+import org.actornas.runs.json.JsonText;
+import org.actornas.web.ApiDescription;
+import org.junit.jupiter.api.Test;
+
+class ClusterStatusTest {
+  @Test
+  void a_running_search_is_shown_with_its_metrics_and_workers() throws IOException {
+    Standing standing =
+        new Standing(
+            2,
+            9,
+            "shared",
+            1,
+            6,
+            4,
+            9,
+            Objectives.PERPLEXITY,
+            Report.NamedNumber.all(
+                Map.of(
+                    "mean_perplexity",
+                    Double.NaN,
+                    "best_perplexity",
+                    7.5,
+                    "mean_reward",
+                    1.25,
+                    "baseline",
+                    1.5,
+                    "mean_entropy",
+                    30.0,
+                    "buffer_size",
+                    7)));
+    WorkerStatus.HeldLease lease =
+        new WorkerStatus.HeldLease(new Lease.LeaseId(7, 2, 1), "train-shared");
+    Status status =
+        new Status(
+            standing,
+            List.of(
+                new WorkerStatus("w-1", "cpu", Optional.of(lease), 3, ""),
+                new WorkerStatus("w-2", "cpu", Optional.empty(), 0, "paused")),
+            "the worker is gone",
+            70,
+            12,
+            true);
+    NodeStatus node =
+        new NodeStatus(
+            "w",
+            "10.0.0.2:25520",
+            List.of("cpu", "cpu"),
+            List.of("worker"),
+            "up",
+            true,
+            9000,
+            "r",
+            false,
+            "",
+            Optional.of(new NodeLoad(List.of(0.75), 4e6)));
+
+    String json =
+        JsonText.write(
+            ClusterStatus.of(
+                new Overview(
+                    List.of(
+                        new SearchStatus(
+                            "r",
+                            SearchStage.RUNNING,
+                            1,
+                            2,
+                            "",
+                            Optional.of(status),
+                            60,
+                            Double.NaN)),
+                    List.of(node)),
+                ""));
+
+    ApiDescription.read().require("/status", 200, json);
+    JsonMapper lenient = JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
+    assertThat(lenient.readTree(json))
+        .isEqualTo(
+            lenient.readTree(
+                "{'stage':'running','run':'r','priority':1,'weight':2,'message':'','search':{'epoch':2,'epochs':9,"
+                    + "'phase':'shared','done':1,'total':6,'train_loss':4.0,'mean_perplexity':null,"
+                    + "'best_perplexity':7.5,'reward':1.25,'baseline':1.5,'entropy':30.0,"
+                    + "'reconstruction_loss':null,'buffer_size':7,'buffer_capacity':9,"
+                    + "'last_failure':'the worker is gone','failure_seconds':70.0,"
+                    + "'checkpoint_seconds':12.0,'checkpoint_fails':true,"
+                    + "'elapsed_seconds':60.0,'remaining_seconds':null,"
+                    + "'objective':{'name':'perplexity','label':'ppl','goal':'min','decimals':2,'span':'stage'}},"
+                    + "'workers':[{'id':'w-1','device':'cpu','tasks_done':3,"
+                    + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
+                    + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"
+                    + "'searches':[{'stage':'running','run':'r','priority':1,'weight':2,'message':'',"
+                    + "'epoch':2,'epochs':9,'checkpoint_seconds':12.0,'checkpoint_fails':true}],"
+                    + "'nodes':[{'name':'w','address':'10.0.0.2:25520','roles':['worker'],"
+                    + "'member':'up','reachable':true,'devices':['cpu','cpu'],'tokens_per_second':9000,"
+                    + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}]}"));
+  }
+
+  @Test
+  void a_command_reads_the_status_of_a_program_that_has_no_reward_yet() throws IOException {
+    ClusterStatus.Details read =
+        JsonText.read("{\"best_reward\": null, \"future\": [1]}", ClusterStatus.Details.class);
+
+    assertThat(read.standing().objectives()).isEqualTo(Objectives.REWARD);
+    assertThat(read.remainingSeconds()).isNaN();
+  }
+}

@@ -1,0 +1,143 @@
+package org.actornas.runs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.Metric;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.junit.jupiter.api.Test;
+
+class RunSnapshotTest {
+  private static final Instant EPOCH_ENDED = Instant.parse("2026-01-01T00:00:00Z");
+  private static final int CANDIDATES = 10;
+  private static final int SECONDS = 100;
+
+  /** A search of four epochs with 1,000 tokens of validation text. */
+  private static RunSnapshot record(int epochs, List<Trial> history) throws InvalidConfigException {
+    List<EpochsFile.Epoch> finished =
+        IntStream.rangeClosed(1, epochs)
+            .mapToObj(
+                epoch ->
+                    new EpochsFile.Epoch(
+                        epoch,
+                        Map.of(
+                            Metric.MEAN_PERPLEXITY, 100.0 / epoch,
+                            Metric.MEAN_ENTROPY, 5.0,
+                            Metric.MINIBATCHES, 10.0,
+                            Metric.EVALUATIONS, 0.0),
+                        SECONDS))
+            .toList();
+    return RunSnapshot.of(
+        RunState.RUNNING,
+        new ConfigSources()
+            .assignment("search.epochs=4")
+            .assignment("search.final-samples=" + CANDIDATES)
+            .assignment("search.race-size=1")
+            .assignment("model.batch-size=10")
+            .assignment("model.bptt-steps=10")
+            .resolve()
+            .settings()
+            .plan(),
+        Optional.of(
+            new CorpusFacts("text", "hash", 9, 1000, 9, 200, 150, UnknownWords.NOT_RECORDED)),
+        finished,
+        history,
+        EPOCH_ENDED);
+  }
+
+  private static Trial cell(Phase stage, int epoch, double perplexity) {
+    return new Trial(
+        new Trial.Position(stage, epoch, 0),
+        Architecture.of(0, 0, 1),
+        perplexity,
+        1,
+        new Trial.Origin(1, "w", 0, 0));
+  }
+
+  @Test
+  void the_remaining_time_is_that_of_the_epochs_and_the_candidates_left() throws Exception {
+    // an epoch trains on 1,000 tokens in 100 s; a candidate is scored on 1,000 tokens in a third of
+    // that time
+    Duration twoEpochs = Duration.ofMillis((long) (1000 * (2 * SECONDS + CANDIDATES * 100 / 3.0)));
+
+    assertThat(RemainingTime.of(record(2, List.of()), EPOCH_ENDED)).contains(twoEpochs);
+    assertThat(RemainingTime.of(record(2, List.of()), EPOCH_ENDED.plusSeconds(30)))
+        .contains(twoEpochs.minusSeconds(30));
+    assertThat(RemainingTime.of(record(0, List.of()), EPOCH_ENDED)).isEmpty();
+  }
+
+  @Test
+  void scored_candidates_take_no_more_time() throws Exception {
+    List<Trial> scored = Collections.nCopies(4, cell(Phase.DERIVATION, 4, 50));
+
+    assertThat(RemainingTime.of(record(4, scored), EPOCH_ENDED.plusSeconds(20)))
+        .contains(Duration.ofSeconds((CANDIDATES - 4) * 100 / 3));
+  }
+
+  @Test
+  void the_best_cell_is_a_candidate_or_of_the_latest_epoch() throws Exception {
+    List<Trial> history = new ArrayList<>();
+    assertThat(record(0, history).best()).isEmpty();
+    // a low perplexity in an early epoch may only mean that the minibatch was easy
+    history.add(cell(Phase.CONTROLLER, 1, 30));
+    history.add(cell(Phase.CONTROLLER, 2, 45));
+    history.add(cell(Phase.CONTROLLER, 2, 40));
+    assertThat(record(1, history).best().orElseThrow().perplexity()).isEqualTo(40);
+
+    history.add(cell(Phase.DERIVATION, 4, 60));
+    assertThat(record(4, history).best().orElseThrow().perplexity()).isEqualTo(60);
+  }
+
+  @Test
+  void an_epoch_has_no_best_reward_until_a_trial_is_complete() {
+    Trial stopped = Trial.of(0, Architecture.of(0, 0, 1), Report.of(99, List.of()).asLast());
+    Trial complete = Trial.of(1, Architecture.of(1, 0, 1), Report.of(5, List.of()));
+
+    assertThat(bestRewardOfEpoch(List.of(stopped))).isNaN();
+    assertThat(bestRewardOfEpoch(List.of(stopped, complete))).isEqualTo(5);
+  }
+
+  private static double bestRewardOfEpoch(List<Trial> history) {
+    RunSnapshot run = Snapshots.of(RunState.RUNNING, 1, history, "evaluation.kind=scratch");
+    return run.rankedEpochs().get(0).value(Metric.BEST_REWARD);
+  }
+
+  @Test
+  void the_verdict_names_what_is_good_and_what_is_not() throws Exception {
+    List<Note> good = Note.about(record(3, List.of(cell(Phase.DERIVATION, 4, 60))));
+    assertThat(good).extracting(Note::kind).containsExactly("good", "good", "info");
+
+    List<Note> same = Note.about(record(4, Collections.nCopies(5, cell(Phase.DERIVATION, 4, 190))));
+    assertThat(same).extracting(Note::kind).containsExactly("bad", "good", "bad", "info");
+    assertThat(same.get(0).text()).contains("worse than word frequencies alone");
+    assertThat(same.get(2).text()).contains("All 5 candidates are the same cell");
+  }
+
+  @Test
+  void the_summary_and_the_page_have_the_same_doubts() throws Exception {
+    RunSnapshot run =
+        record(4, Collections.nCopies(2, cell(Phase.DERIVATION, 4, Double.POSITIVE_INFINITY)));
+
+    assertThat(Note.doubts(run))
+        .hasSize(3)
+        .endsWith("1 of 1 cells have an infinite perplexity. The mean leaves them out.");
+    assertThat(Note.about(run))
+        .filteredOn(note -> note.kind().equals("bad"))
+        .extracting(Note::text)
+        .isEqualTo(Note.doubts(run));
+  }
+}

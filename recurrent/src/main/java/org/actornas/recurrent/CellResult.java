@@ -1,0 +1,130 @@
+package org.actornas.recurrent;
+
+import static org.actornas.recurrent.RecurrentProblem.PERPLEXITY;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.Note;
+import org.actornas.runs.Summary;
+import org.actornas.runs.ValueTable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** Judges the best cell of a search by its text, and puts the result into words and JSON. */
+record CellResult(Optional<Trial> best, CorpusFacts text) {
+  static final String TOKENS = "tokens";
+
+  /** The keys of {@code nas run --json}. */
+  private record Perplexities(
+      @Nullable String bestCell,
+      double bestValidPerplexity,
+      String bestMeasuredOn,
+      int samples,
+      int samplesPlanned,
+      double meanValidPerplexity,
+      double minValidPerplexity,
+      double maxValidPerplexity,
+      double unigramValidPerplexity,
+      long tokens,
+      int samplesDistinct,
+      int samplesInfinite,
+      @Nullable String bestQuality,
+      UnknownWords unknownWords,
+      double medianValidPerplexity) {}
+
+  static CellResult of(Summary summary) {
+    return new CellResult(summary.best(), summary.result().corpus().orElseThrow());
+  }
+
+  static String measuredOn(Trial trial) {
+    return isOnMinibatch(trial) ? "one minibatch" : "the whole validation split";
+  }
+
+  /** A score on a single minibatch may be optimistic. */
+  private static boolean isOnMinibatch(Trial trial) {
+    return trial.stage() != Phase.DERIVATION;
+  }
+
+  private double perplexity() {
+    return best.map(cell -> PERPLEXITY.of(cell.result())).orElse(Double.NaN);
+  }
+
+  private Optional<Quality> quality() {
+    return best.map(cell -> Quality.of(perplexity(), text.unigramPerplexity(), text.vocabulary()));
+  }
+
+  private Optional<String> doubt() {
+    return quality().flatMap(quality -> quality.doubt(PERPLEXITY.text(perplexity())));
+  }
+
+  Optional<Note> note() {
+    String good =
+        "The best cell has a perplexity of %s. Word frequencies alone reach %s."
+            .formatted(PERPLEXITY.text(perplexity()), PERPLEXITY.text(text.unigramPerplexity()));
+    return best.map(cell -> doubt().map(Note::bad).orElse(new Note("good", good)));
+  }
+
+  String sentence(Trial cell) {
+    return "the best cell is %s, with perplexity %s on %s%s"
+        .formatted(
+            cell.architecture(),
+            PERPLEXITY.text(perplexity()),
+            measuredOn(cell),
+            doubt().map(doubt -> "; " + doubt).orElse(""));
+  }
+
+  void warn(Logger log) {
+    quality()
+        .flatMap(Quality::remedy)
+        .ifPresent(
+            remedy ->
+                LogEvent.RESULT_POOR.log(
+                    log, perplexity(), text.unigramPerplexity(), text.vocabulary(), remedy.text()));
+  }
+
+  ValueTable table(Summary summary) {
+    boolean isEarly = best.filter(CellResult::isOnMinibatch).isPresent();
+    List<ValueTable.Row> rows = new ArrayList<>();
+    rows.add(new ValueTable.Row("best cell", perplexity(), isEarly ? "on one minibatch" : ""));
+    rows.addAll(ValueTable.averages(summary, "cells"));
+    rows.add(
+        new ValueTable.Row(
+            "word frequencies only",
+            text.unigramPerplexity(),
+            isEarly ? "on the whole split" : ""));
+    boolean isEstimated =
+        summary.result().problem().schedule().candidates().areEstimated()
+            && summary.samples().distinct() > Work.Score.FINALISTS;
+    return new ValueTable(
+        isEarly ? "Validation perplexity" : "Perplexity of the whole validation split",
+        rows,
+        isEstimated ? List.of("Cells that could not win have estimated perplexities.") : List.of());
+  }
+
+  Record json(Summary summary) {
+    Summary.Samples samples = summary.samples();
+    return new Perplexities(
+        best.map(cell -> cell.architecture().text()).orElse(null),
+        perplexity(),
+        best.map(cell -> isOnMinibatch(cell) ? "minibatch" : "whole-split").orElse("none"),
+        samples.scored(),
+        samples.planned(),
+        samples.values().mean(),
+        samples.values().min(),
+        samples.values().max(),
+        text.unigramPerplexity(),
+        summary.cost().amounts().getOrDefault(TOKENS, 0L),
+        samples.distinct(),
+        samples.failed(),
+        quality().map(Quality::label).orElse(null),
+        text.unknownWords(),
+        samples.values().median());
+  }
+}

@@ -1,0 +1,24 @@
+package org.actornas.recurrent;
+
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+
+/** The structure common to all cells of a search. In formulas, N is the number of cell nodes. */
+public record Cells(int nodes, NodeForm nodeForm, CellOutput output) {
+  public SearchSpace space() {
+    return RecurrentCell.space(nodes);
+  }
+
+  public RecurrentCell cell(Architecture architecture) {
+    return new RecurrentCell(architecture, output);
+  }
+
+  /** The content of {@code architecture.json}. */
+  public String json(Architecture architecture) {
+    return new ArchitectureJson(cell(architecture), nodeForm).text().strip();
+  }
+}

@@ -1,0 +1,111 @@
+package org.actornas.recurrent;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.status.UnknownWords;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.CorpusException;
+import org.actornas.recurrent.corpus.CorpusFolder;
+import org.actornas.recurrent.corpus.GlossCorpus;
+import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The corpus that a configuration names.
+ *
+ * @param path {@link #GLOSSES}, a folder or a file
+ */
+public record ConfiguredCorpus(String path, Reading reading) {
+  /** The special path that selects the bundled corpus. */
+  public static final String GLOSSES = "glosses";
+
+  public boolean isGlosses() {
+    return path.equals(GLOSSES);
+  }
+
+  /** The largest size of the vocabulary; 0 for all words. */
+  public int maxVocabulary() {
+    return reading.maxVocabulary();
+  }
+
+  /**
+   * Reads the corpus.
+   *
+   * @throws SearchFailedException if a file is invalid; the message names it
+   */
+  public Corpus load() throws SearchFailedException {
+    try {
+      return isGlosses() ? GlossCorpus.load(reading) : CorpusFolder.load(Path.of(path), reading);
+    } catch (CorpusException e) {
+      throw unusable(e);
+    }
+  }
+
+  /**
+   * Checks that a corpus is usable for training from scratch.
+   *
+   * @throws SearchFailedException if the model's weights would be too large with this vocabulary,
+   *     or if a split is too short
+   */
+  public static void requireForTraining(ScratchSettings training, Cells cells, Corpus corpus)
+      throws SearchFailedException {
+    requireSizes(
+        "nas.from-scratch",
+        training.sizes().embedding(),
+        training.sizes().hidden(),
+        cells.nodeForm(),
+        corpus);
+    try {
+      training.requireText(corpus);
+    } catch (CorpusException e) {
+      throw unusable(e.with(corpus.doubt()));
+    }
+  }
+
+  static void requireSizes(
+      String group, int embedding, int hidden, NodeForm nodeForm, Corpus corpus)
+      throws SearchFailedException {
+    Optional<String> problem =
+        WeightsShape.tooLarge(corpus.vocabulary().size(), embedding, hidden, nodeForm);
+    if (problem.isPresent()) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "%s.hidden-size or %s.embedding-size is too large for the %d words of %s: %s"
+              .formatted(group, group, corpus.vocabulary().size(), corpus.name(), problem.get()));
+    }
+  }
+
+  static SearchFailedException unusable(CorpusException e) {
+    return new SearchFailedException(Reason.CORPUS, String.valueOf(e.getMessage()), e);
+  }
+
+  /** Logs the sizes of a corpus, and warnings if it seems misread or has many unknown words. */
+  public static void log(Corpus corpus) {
+    // The logger is not static, so that the corpus can be read while TensorFlow is being loaded.
+    // Starting Logback would block until TensorFlow is loaded.
+    Logger log = LoggerFactory.getLogger(ConfiguredCorpus.class);
+    UnknownWords unknown = corpus.unknownWords();
+    LogEvent.CORPUS_LOADED.log(
+        log,
+        corpus.name(),
+        corpus.tokens(Split.TRAIN).length,
+        corpus.tokens(Split.VALID).length,
+        corpus.tokens(Split.TEST).length,
+        corpus.vocabulary().size(),
+        Math.round(100 * corpus.unigramPerplexity(Split.VALID)) / 100.0,
+        corpus.hash().substring(0, 16),
+        unknown.train(),
+        unknown.valid(),
+        unknown.test());
+    corpus.doubt().ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
+    unknown.warning().ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(log, corpus.name(), warning));
+  }
+}

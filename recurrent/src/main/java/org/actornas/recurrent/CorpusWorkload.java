@@ -1,0 +1,46 @@
+package org.actornas.recurrent;
+
+import java.util.Optional;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.Workload;
+
+/** The work of a search whose cells learn from a corpus. */
+public abstract class CorpusWorkload implements Workload {
+  private final Corpus text;
+  private final CorpusFacts facts;
+
+  protected CorpusWorkload(Corpus text) {
+    this.text = text;
+    this.facts =
+        new CorpusFacts(
+            text.name(),
+            text.hash(),
+            text.tokens(Split.TRAIN).length,
+            text.tokens(Split.VALID).length,
+            text.tokens(Split.TEST).length,
+            text.vocabulary().size(),
+            text.unigramPerplexity(Split.VALID),
+            text.unknownWords());
+  }
+
+  public Corpus text() {
+    return text;
+  }
+
+  @Override
+  public Optional<CorpusFacts> corpus() {
+    return Optional.of(facts);
+  }
+
+  @Override
+  public Optional<String> warning() {
+    return text.warning();
+  }
+
+  @Override
+  public void log() {
+    ConfiguredCorpus.log(text);
+  }
+}

@@ -1,0 +1,22 @@
+package org.actornas.recurrent;
+
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.RecurrentCell;
+
+/**
+ * The settings of the language model that uses the shared weights. In formulas, its sizes are H
+ * ({@code hidden}), E ({@code embedding}), B ({@code batch}) and T ({@code bpttSteps}).
+ */
+public record LanguageModelSettings(
+    int hidden, int embedding, Cells cells, int batch, int bpttSteps, float initialRange) {
+  /** Converts an architecture to a cell. */
+  public RecurrentCell cell(Architecture architecture) {
+    return cells.cell(architecture);
+  }
+
+  /** The sizes of the shared weights for a vocabulary of V words. */
+  public WeightsShape shape(int vocabulary) {
+    return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm());
+  }
+}

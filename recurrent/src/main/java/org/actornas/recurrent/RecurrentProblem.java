@@ -1,0 +1,151 @@
+package org.actornas.recurrent;
+
+import java.util.Optional;
+import org.actornas.controller.search.SearchSettings;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.Supernet;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.CorpusException;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.engine.EngineSettings;
+import org.actornas.recurrent.engine.WorkerEngine;
+import org.actornas.recurrent.model.InitialWeights;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.Problem;
+import org.actornas.runs.RemainingTime;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.worker.engine.Engine;
+
+/**
+ * Finds the cell with the lowest perplexity in a language model whose weights all cells share.
+ *
+ * @param retraining the settings for the candidates that are trained from scratch
+ */
+public record RecurrentProblem(
+    ConfiguredCorpus corpus,
+    LanguageModelSettings model,
+    Regularization regularization,
+    SearchSettings schedule,
+    Validation validation,
+    ScratchSettings retraining,
+    long seed)
+    implements Problem {
+  public static final Objective PERPLEXITY = new Objective("perplexity", Objective.Goal.MIN, 2);
+
+  /**
+   * How cells are evaluated.
+   *
+   * @param batch the number of parallel streams in the minibatch from which a reward is computed
+   * @param splitStreams the number of parallel streams used to score a whole split
+   * @param gradients whether the strategy needs a gradient for each choice
+   */
+  public record Validation(int batch, int splitStreams, boolean gradients) {}
+
+  @Override
+  public SearchSpace space() {
+    return model.cells().space();
+  }
+
+  @Override
+  public Objectives objectives() {
+    return new Objectives(PERPLEXITY, Objectives.Span.STAGE);
+  }
+
+  @Override
+  public String json(Architecture architecture) {
+    return model.cells().json(architecture);
+  }
+
+  @Override
+  public CorpusWorkload load() throws SearchFailedException {
+    Corpus text = corpus.load();
+    requireFit(text);
+    return on(text);
+  }
+
+  /**
+   * Checks that a corpus is usable for the search.
+   *
+   * @throws SearchFailedException if the model's weights would be too large with this vocabulary,
+   *     or if a split is too short
+   */
+  public void requireFit(Corpus text) throws SearchFailedException {
+    ConfiguredCorpus.requireSizes(
+        "nas.model", model.embedding(), model.hidden(), model.cells().nodeForm(), text);
+    int steps = model.bpttSteps();
+    try {
+      text.requireStreams(Split.TRAIN, "model.batch-size", model.batch(), steps);
+      text.requireStreams(Split.VALID, "evaluation.batch-size", validation.batch(), steps);
+      text.requireStreams(Split.VALID, "evaluation.split-streams", validation.splitStreams(), 1);
+    } catch (CorpusException e) {
+      throw ConfiguredCorpus.unusable(e.with(text.doubt()));
+    }
+    if (schedule.candidates().retrained() > 0) {
+      ConfiguredCorpus.requireForTraining(retraining, model.cells(), text);
+    }
+  }
+
+  /** The settings of the shared model for a corpus. */
+  public ModelSettings sharedModel(Corpus text) {
+    return new ModelSettings(
+        model.shape(text.vocabulary().size()), model.batch(), model.bpttSteps(), regularization);
+  }
+
+  /** Returns the work on a corpus that fits. */
+  public CorpusWorkload on(Corpus text) {
+    CounterRandom random = new CounterRandom(seed);
+    EngineSettings settings =
+        new EngineSettings(
+            sharedModel(text),
+            model.cells().output(),
+            validation.batch(),
+            validation.splitStreams(),
+            validation.gradients(),
+            retraining,
+            schedule.controller().rewardScale());
+    Supernet supernet =
+        new RecurrentSupernet(
+            settings.model(),
+            new InitialWeights(random, model.initialRange()),
+            text.streams(Split.TRAIN, model.batch()).length());
+    return new CorpusWorkload(text) {
+      @Override
+      public Engine engine(Seat seat) {
+        return new WorkerEngine(settings, text, seat.session(), random, seat.progress());
+      }
+
+      @Override
+      public Optional<Supernet> supernet() {
+        return Optional.of(supernet);
+      }
+
+      @Override
+      public long tokens(long progress) {
+        return progress;
+      }
+    };
+  }
+
+  @Override
+  public RemainingTime.Sizes sizes(CorpusFacts text) {
+    return new RemainingTime.Sizes(
+        (double) model.bpttSteps() * model.batch(),
+        (double) model.bpttSteps() * validation.batch(),
+        text.validTokens(),
+        (double) retraining.limits().maxEpochs() * text.trainTokens());
+  }
+
+  @Override
+  public Presentation presentation() {
+    return new LanguageModelPresentation(model);
+  }
+}

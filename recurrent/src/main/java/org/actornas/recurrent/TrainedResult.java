@@ -1,0 +1,51 @@
+package org.actornas.recurrent;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.actornas.analysis.evidence.TrainedBest;
+import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.scratch.EndReason;
+import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.runs.json.JsonText;
+
+/** Reads {@code best/result.json}: the perplexities of the best cell, trained from scratch. */
+public final class TrainedResult {
+  private TrainedResult() {}
+
+  /** Reads a run's result file. Empty if the best cell was not trained from scratch. */
+  public static Optional<TrainingResult> whole(Path directory) throws IOException {
+    Path file = RunFile.TRAINING_RESULT.in(directory);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      TrainingResult result =
+          JsonText.read(
+              new String(Files.readAllBytes(file), StandardCharsets.UTF_8), TrainingResult.class);
+      if (Double.isNaN(result.validPerplexity()) || Double.isNaN(result.testPerplexity())) {
+        throw new DamagedFileException(
+            file, "it should have the numbers 'valid_perplexity' and 'test_perplexity'");
+      }
+      return Optional.of(result);
+    } catch (JsonProcessingException e) {
+      throw new DamagedFileException(file, e.getOriginalMessage(), e);
+    }
+  }
+
+  /** Reads the part of the result that the report and the page show. */
+  public static Optional<TrainedBest> read(Path directory) throws IOException {
+    return whole(directory)
+        .map(
+            result ->
+                new TrainedBest(
+                    result.validPerplexity(),
+                    result.testPerplexity(),
+                    result.epochs(),
+                    result.ended().equals(EndReason.TIME_BUDGET.label())));
+  }
+}

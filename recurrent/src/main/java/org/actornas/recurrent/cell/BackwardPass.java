@@ -1,0 +1,145 @@
+package org.actornas.recurrent.cell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
+import org.actornas.recurrent.cell.TimeLoop.Sequences;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.linalg.MatMul;
+import org.tensorflow.types.TFloat32;
+
+/**
+ * Backpropagation through time, from the last step to the first. A loop over the time steps
+ * computes the gradients of the pre-activations z. After the loop, one matrix product per node
+ * group computes the weight gradients for all steps. This is faster than one product per step.
+ */
+final class BackwardPass {
+  /**
+   * If {@code 1/m + 1/n} is below this limit, oneDNN's sgemm repacks both operands of a product of
+   * shape [m, n]. Their layout then hardly matters. The value is from oneDNN's function {@code
+   * nocopy_checker_avx512}.
+   */
+  private static final double REPACKING_LIMIT = 0.00196;
+
+  private final Recurrence cell;
+  private final ForwardPass forward;
+  private final TimeLoop loop;
+  private final Ops body;
+  private final MatrixAxis rows;
+
+  // tensors of the loop's body:
+  private final ForwardPass.Trace trace;
+  private final Wiring.Gradients gradients;
+  private final List<Operand<TFloat32>> dz = new ArrayList<>(); // by group, [k C, B] each
+  private final SortedMap<Integer, Operand<TFloat32>> dValues = new TreeMap<>(); // [H, B] each
+
+  /**
+   * The gradients of the weights and inputs of the recurrence.
+   *
+   * @param matrices the gradients of the matrices of nodes 0 to N-1, [H, C] each
+   * @param projection the gradient of the input projection {@code x_t W_x + b}, [T*B, C]
+   */
+  record Gradients(List<Operand<TFloat32>> matrices, Operand<TFloat32> projection) {}
+
+  /**
+   * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
+   *     penalties, [T, B, H]
+   */
+  BackwardPass(ForwardPass forward, Operand<TFloat32> dStates) {
+    this.cell = forward.cell();
+    this.forward = forward;
+    this.loop = TimeLoop.backward(cell.scope(), forward.steps());
+    this.body = loop.tf();
+    this.rows = MatrixAxis.rows(body);
+    this.trace = forward.replay(loop);
+
+    // The gradient of h_t comes from step t+1 and from the output.
+    LoopVariable<TFloat32> fromNext = loop.variable(cell.scope().tf().zerosLike(forward.last()));
+    Operand<TFloat32> dState =
+        body.math.add(fromNext.value(), loop.current(cell.transposeSteps(dStates)));
+    this.gradients =
+        cell.wiring().gradients(loop, cell.normClip().gradient(body, dState, trace.state()));
+
+    for (int group = cell.matrices().size() - 1; group > 0; group--) {
+      InputGradient dParent = backpropagate(group);
+      gradients.addToParent(group, dParent.through(), dParent.viaHighway());
+    }
+    InputGradient dPrevious = backpropagate(0);
+    List<Operand<TFloat32>> terms = new ArrayList<>(dPrevious.viaHighway());
+    terms.add(0, forward.dropped(loop, dPrevious.through()));
+    var unused = fromNext.update(body.math.addN(terms));
+  }
+
+  /**
+   * The terms of the gradient of a group's input, [H, B] each.
+   *
+   * @param through the term {@code W dz}
+   * @param viaHighway the term of each node's highway connection; empty for plain nodes
+   */
+  private record InputGradient(Operand<TFloat32> through, List<Operand<TFloat32>> viaHighway) {}
+
+  /**
+   * Backpropagates through a group's nodes. The caller must visit the groups from last to first.
+   */
+  private InputGradient backpropagate(int group) {
+    List<Operand<TFloat32>> parts = new ArrayList<>();
+    List<Operand<TFloat32>> viaHighway = new ArrayList<>();
+    List<Integer> nodes = cell.wiring().groups().get(group);
+    for (int i = nodes.size() - 1; i >= 0; i--) {
+      int node = nodes.get(i);
+      NodeEquations.Gradient gradient =
+          cell.equations().gradient(body, gradients, node, trace.nodes().get(node));
+      dValues.put(node, gradient.value());
+      parts.addAll(0, gradient.z());
+      viaHighway.addAll(gradient.viaHighway());
+    }
+    Operand<TFloat32> joined = rows.join(parts); // [k C, B]
+    dz.add(0, joined);
+    return new InputGradient(cell.matrices().get(group).backward(loop, joined), viaHighway);
+  }
+
+  /** Records the gradients of the values of nodes 0 to N-1, [T, H, B] each. */
+  Sequences valueGradients() {
+    return loop.collect(List.copyOf(dValues.values()));
+  }
+
+  /**
+   * Returns the gradients of the weights. A group's matrix has the gradient {@code dW = sum over t
+   * of p^T dz}, where p is the group's input.
+   */
+  Gradients weightGradients() {
+    Ops tf = cell.scope().tf();
+    Sequences parents = forward.parents();
+    Sequences dzByStep = loop.collect(dz);
+    List<Operand<TFloat32>> copies = new ArrayList<>(); // dz by group, [T*B, k C] or [k C, T*B]
+    SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
+    for (int group = 0; group < dz.size(); group++) {
+      // Copy one group at a time, so that its product is likely to find the copy in the cache.
+      Ops inTurn =
+          tf.withControlDependencies(group == 0 ? dzByStep.list().handle() : copies.get(group - 1));
+      List<Integer> nodes = cell.wiring().groups().get(group);
+      int width = nodes.size() * cell.equations().parts() * cell.hidden(); // k C
+      // Columns are faster to copy, but the product must then transpose them. The first group's
+      // copy is also the gradient of the projection, which needs rows.
+      boolean asColumns = group > 0 && transposesCheaply(cell.hidden(), width);
+      Operand<TFloat32> p = cell.tokenColumns(parents.get(inTurn, group), cell.hidden());
+      Operand<TFloat32> ofGroup = dzByStep.get(inTurn, group);
+      copies.add(asColumns ? cell.tokenColumns(ofGroup, width) : cell.tokenRows(ofGroup, width));
+      Operand<TFloat32> sideBySide = // [H, k C]
+          tf.linalg.matMul(p, copies.get(group), MatMul.transposeB(asColumns));
+      List<Operand<TFloat32>> ofNodes = MatrixAxis.columns(tf).split(sideBySide, nodes.size());
+      for (int i = 0; i < nodes.size(); i++) {
+        matrices.put(nodes.get(i), ofNodes.get(i));
+      }
+    }
+    return new Gradients(List.copyOf(matrices.values()), copies.get(0));
+  }
+
+  /** Returns whether a product whose result has this shape transposes an operand at no cost. */
+  static boolean transposesCheaply(int rows, int columns) {
+    return 1.0 / rows + 1.0 / columns < REPACKING_LIMIT;
+  }
+}

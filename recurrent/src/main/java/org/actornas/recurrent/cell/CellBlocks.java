@@ -1,0 +1,33 @@
+package org.actornas.recurrent.cell;
+
+import org.actornas.protocol.weights.BlockName;
+
+/** The names of the language model's blocks. */
+public final class CellBlocks {
+  public static final BlockName EMBEDDING = new BlockName("embedding");
+  public static final BlockName SOFTMAX_BIAS = new BlockName("softmax-bias");
+
+  /** The softmax's matrix, [V, H]. If E equals H, the softmax uses the embedding instead. */
+  public static final BlockName DECODER = new BlockName("decoder");
+
+  public static final BlockName INPUT = new BlockName("input");
+  public static final BlockName INPUT_BIAS = new BlockName("input-bias");
+  public static final BlockName RECURRENT = new BlockName("recurrent");
+
+  private CellBlocks() {}
+
+  /** Whether a block is a vector, not a matrix. */
+  public static boolean isBias(BlockName block) {
+    return block.equals(SOFTMAX_BIAS) || block.equals(INPUT_BIAS);
+  }
+
+  /** Returns the name of the weight matrix for the edge between two cell nodes. */
+  public static BlockName edge(int from, int to) {
+    return new BlockName("edge-" + from + "-" + to);
+  }
+
+  /** Returns the index of an edge in {@link WeightsShape#edges}. */
+  static int edgeId(int from, int to) {
+    return to * (to - 1) / 2 + from;
+  }
+}

@@ -1,0 +1,26 @@
+package org.actornas.recurrent.cell;
+
+import java.util.List;
+import org.tensorflow.Operand;
+import org.tensorflow.types.TFloat32;
+
+/**
+ * The weights of one cell's language model, as tensors. This record is also used for the gradients
+ * of the weights.
+ *
+ * @param embedding the embedding matrix, [V, E]
+ * @param softmaxBias the bias of the softmax layer, [V]
+ * @param decoder the weight matrix D of the softmax layer, [V, H]. If E = H, this is the embedding
+ *     matrix
+ * @param input the matrix W_x of the input projection, [E, C]
+ * @param inputBias the bias b of the input projection, [C]
+ * @param matrices one [H, C] matrix per node: W_h for node 0, and the incoming edge's matrix for
+ *     each later node
+ */
+public record CellWeights(
+    Operand<TFloat32> embedding,
+    Operand<TFloat32> softmaxBias,
+    Operand<TFloat32> decoder,
+    Operand<TFloat32> input,
+    Operand<TFloat32> inputBias,
+    List<Operand<TFloat32>> matrices) {}

@@ -1,0 +1,16 @@
+package org.actornas.recurrent.cell;
+
+/**
+ * Dropout rates: the probability that an element becomes zero. The other elements are divided by (1
+ * - rate). All time steps of a minibatch have the same mask. There is no dropout in evaluation.
+ *
+ * @param embedding the rate of word dropout, which zeroes whole rows of the embedding matrix
+ * @param input the rate for the cell's input x_t, [B, E]
+ * @param state the rate for the previous hidden state, before it is multiplied by the recurrent
+ *     matrix, [B, H]
+ * @param output the rate for the hidden state that enters the softmax layer, [B, H]
+ * @param weights the rate for individual elements of the nodes' weight matrices, [H, C] each
+ */
+public record Dropouts(float embedding, float input, float state, float output, float weights) {
+  public static final Dropouts NONE = new Dropouts(0, 0, 0, 0, 0);
+}

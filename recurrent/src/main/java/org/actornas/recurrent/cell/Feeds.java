@@ -1,0 +1,107 @@
+package org.actornas.recurrent.cell;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tensorflow.Operand;
+import org.tensorflow.Result;
+import org.tensorflow.Session;
+import org.tensorflow.Tensor;
+import org.tensorflow.ndarray.Shape;
+import org.tensorflow.ndarray.buffer.DataBuffers;
+import org.tensorflow.op.Op;
+import org.tensorflow.proto.RunOptions;
+import org.tensorflow.proto.StepStats;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
+
+/** Builds and executes one TensorFlow session run. Closing it frees the input tensors. */
+public final class Feeds implements AutoCloseable {
+  private final Session.Runner runner;
+  private final List<Tensor> opened = new ArrayList<>();
+  private final RunOptions.Builder options = RunOptions.newBuilder();
+  private StepStats trace = StepStats.getDefaultInstance();
+
+  public Feeds(Session session) {
+    runner = session.runner();
+  }
+
+  public Feeds scalar(Operand<TFloat32> placeholder, float value) {
+    return feed(placeholder, TFloat32.scalarOf(value));
+  }
+
+  public Feeds scalar(Operand<TInt32> placeholder, int value) {
+    return feed(placeholder, TInt32.scalarOf(value));
+  }
+
+  public Feeds vector(Operand<TInt32> placeholder, int[] values) {
+    return feed(placeholder, TInt32.vectorOf(values));
+  }
+
+  /** Feeds a copy of the values, in row-major order. */
+  public Feeds array(Operand<TFloat32> placeholder, Shape shape, float[] values) {
+    return feed(placeholder, TFloat32.tensorOf(shape, DataBuffers.of(values, true, false)));
+  }
+
+  private Feeds feed(Operand<?> placeholder, Tensor tensor) {
+    opened.add(tensor);
+    runner.feed(placeholder, tensor);
+    return this;
+  }
+
+  public Feeds fetch(Operand<?> tensor) {
+    runner.fetch(tensor);
+    return this;
+  }
+
+  public Feeds target(Op operation) {
+    runner.addTarget(operation);
+    return this;
+  }
+
+  /**
+   * Runs the operations one at a time on the calling thread. TensorFlow ignores this for a graph
+   * that uses a GPU.
+   */
+  void useCallingThread() {
+    runner.setOptions(options.setInterOpThreadPool(-1).build());
+  }
+
+  /** Makes the run record its {@link #trace}. Recording slows each operation down. */
+  public Feeds traced() {
+    runner.setOptions(options.setTraceLevel(RunOptions.TraceLevel.SOFTWARE_TRACE).build());
+    return this;
+  }
+
+  /** Returns the start and the duration of each operation, after a {@link #traced} run. */
+  public StepStats trace() {
+    return trace;
+  }
+
+  /** Runs the graph. The caller closes the result. */
+  public Result run() {
+    if (options.getTraceLevel() == RunOptions.TraceLevel.NO_TRACE) {
+      return runner.run();
+    }
+    Result result = runner.runAndFetchMetadata();
+    trace = result.getMetadata().orElseThrow().getStepStats();
+    return result;
+  }
+
+  @Override
+  public void close() {
+    opened.forEach(Tensor::close);
+  }
+
+  /** Returns a fetched scalar. */
+  public static float scalar(Result result, int index) {
+    return ((TFloat32) result.get(index)).getFloat();
+  }
+
+  /** Returns a row-major copy of a fetched tensor. */
+  public static float[] array(Result result, int index) {
+    Tensor tensor = result.get(index);
+    float[] values = new float[Math.toIntExact(tensor.size())];
+    tensor.asRawTensor().data().asFloats().read(values);
+    return values;
+  }
+}

@@ -1,0 +1,143 @@
+package org.actornas.recurrent.cell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
+import org.actornas.recurrent.cell.TimeLoop.Sequences;
+import org.jspecify.annotations.Nullable;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
+
+/** Computes the hidden states h_1 to h_T in a loop over the time steps. */
+final class ForwardPass {
+  private final Recurrence cell;
+  private final Operand<TInt32> steps;
+  private final TimeLoop loop;
+  private final Ops body;
+  private final MatrixAxis rows;
+  private final @Nullable Operand<TFloat32> stateMask; // [H, B]
+  private final Operand<TFloat32> last; // h_T, [H, B]
+
+  // tensors of the loop's body:
+  private final Wiring.Values values;
+  private final List<Operand<TFloat32>> parents = new ArrayList<>(); // by group, [H, B] each
+  private final SortedMap<Integer, NodeEquations.Value> nodes = new TreeMap<>();
+  private final HiddenNormClip.Clipped state; // h_t
+
+  /**
+   * The values of one time step that the backward pass needs.
+   *
+   * @param nodes the intermediate values of nodes 0 to N-1
+   * @param state the hidden state h_t
+   */
+  record Trace(List<NodeEquations.Intermediates> nodes, HiddenNormClip.Clipped state) {}
+
+  /**
+   * @param text the minibatch, which provides the number of time steps T and the initial state h_0
+   * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
+   * @param stateMask the dropout mask for the previous hidden state, [B, H]. It applies only where
+   *     the state is multiplied by the recurrent matrix
+   */
+  ForwardPass(
+      Recurrence cell,
+      TextInput text,
+      Operand<TFloat32> projection,
+      @Nullable Operand<TFloat32> stateMask) {
+    this.cell = cell;
+    this.steps = text.steps();
+    this.loop = TimeLoop.forward(cell.scope(), steps);
+    this.body = loop.tf();
+    this.rows = MatrixAxis.rows(body);
+    this.stateMask = stateMask == null ? null : cell.transpose(stateMask);
+    this.values = cell.wiring().values(loop);
+
+    LoopVariable<TFloat32> previous = loop.variable(cell.transpose(text.carry())); // h_{t-1}
+    // The pre-activation of node 0 is z = W_x^T x_t + b + W_h^T h_{t-1}.
+    Operand<TFloat32> input = loop.current(cell.transposeSteps(projection));
+    compute(0, previous.value(), body.math.add(input, product(0, dropped(loop, previous.value()))));
+    for (int group = 1; group < cell.matrices().size(); group++) {
+      Operand<TFloat32> parent = values.parent(group);
+      compute(group, parent, product(group, parent));
+    }
+    this.state = cell.normClip().clip(body, values.mean());
+    this.last = previous.update(state.state());
+  }
+
+  /** Returns {@code W^T p} for the input p of a group, [k C, B]. */
+  private Operand<TFloat32> product(int group, Operand<TFloat32> parent) {
+    parents.add(parent);
+    return cell.matrices().get(group).forward(loop, parent);
+  }
+
+  /**
+   * Computes the values of a group's k nodes.
+   *
+   * @param parent the nodes' common input, [H, B]
+   * @param z the nodes' concatenated pre-activations, [k C, B]
+   */
+  private void compute(int group, Operand<TFloat32> parent, Operand<TFloat32> z) {
+    List<Integer> members = cell.wiring().groups().get(group);
+    int parts = cell.equations().parts();
+    List<Operand<TFloat32>> all = rows.split(z, members.size() * parts);
+    for (int i = 0; i < members.size(); i++) {
+      int node = members.get(i);
+      List<Operand<TFloat32>> own = all.subList(i * parts, (i + 1) * parts);
+      NodeEquations.Value value =
+          cell.equations().value(body, u -> values.activated(node, u), own, parent);
+      values.add(node, value.value());
+      nodes.put(node, value);
+    }
+  }
+
+  /** Applies dropout to h_{t-1}, or to its gradient, in the body of a loop. */
+  Operand<TFloat32> dropped(TimeLoop in, Operand<TFloat32> state) {
+    return stateMask == null ? state : in.tf().math.mul(state, in.invariant(stateMask));
+  }
+
+  /** Returns the hidden state after the last time step, h_T: [H, B]. */
+  Operand<TFloat32> last() {
+    return last;
+  }
+
+  /** Records the hidden states h_1 to h_T, [T, B, H]. */
+  Operand<TFloat32> states() {
+    return cell.transposeSteps(loop.collect(List.of(state.state())).get(cell.scope().tf(), 0));
+  }
+
+  /**
+   * Records each group's input to its matrix product, [T, H, B]. For the first group, this is
+   * h_{t-1} after dropout.
+   */
+  Sequences parents() {
+    return loop.collect(parents);
+  }
+
+  /** Records the values of nodes 0 to N-1, [T, H, B] each. */
+  Sequences values() {
+    return loop.collect(nodes.values().stream().map(NodeEquations.Value::value).toList());
+  }
+
+  /** Returns the recurrence that this pass computes. */
+  Recurrence cell() {
+    return cell;
+  }
+
+  /** Returns the number of time steps T, a scalar. */
+  Operand<TInt32> steps() {
+    return steps;
+  }
+
+  /** Records the intermediate values, and returns them as tensors of a backward loop's body. */
+  Trace replay(TimeLoop backward) {
+    List<Operand<TFloat32>> needed = new ArrayList<>(List.of(state.state(), state.scale()));
+    nodes.values().forEach(node -> needed.addAll(node.intermediates().all()));
+    Tape tape = new Tape(cell.scope().tf(), loop, backward, needed);
+    return new Trace(
+        nodes.values().stream().map(node -> node.intermediates().map(tape::replay)).toList(),
+        new HiddenNormClip.Clipped(tape.replay(state.state()), tape.replay(state.scale())));
+  }
+}

@@ -1,0 +1,63 @@
+package org.actornas.recurrent.cell;
+
+import org.jspecify.annotations.Nullable;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.linalg.MatMul;
+import org.tensorflow.types.TFloat32;
+
+/**
+ * The matrix W of a {@linkplain Wiring#groups node group}, and its products in the time loops. W
+ * holds the matrices of the group's k nodes side by side, so its shape is [H, k C].
+ *
+ * <p>On a CPU, TensorFlow computes {@code MatMul} with oneDNN's sgemm, and {@code BatchMatMulV2}
+ * with oneDNN's matmul primitive. The primitive takes longer to start, but multiplies a large
+ * matrix with a few columns faster. It is fast only if it need not transpose the large matrix.
+ */
+final class GroupMatrix {
+  /** The smallest hidden size at which the matmul primitive is used. */
+  static final int LARGE = 512;
+
+  private final Operand<TFloat32> value;
+  private final @Nullable Operand<TFloat32> transposed; // only for the matmul primitive
+
+  GroupMatrix(GraphScope scope, Operand<TFloat32> value, int hidden) {
+    Ops tf = scope.tf();
+    this.value = value;
+    this.transposed =
+        scope.isCpu() && hidden >= LARGE ? tf.linalg.transpose(value, tf.array(1, 0)) : null;
+  }
+
+  /** Returns W. */
+  Operand<TFloat32> value() {
+    return value;
+  }
+
+  /** Returns {@code W^T p}, [k C, B], for the group's input p, [H, B]. */
+  Operand<TFloat32> forward(TimeLoop loop, Operand<TFloat32> p) {
+    return transposed == null
+        ? loop.tf().linalg.matMul(loop.invariant(value), p, MatMul.transposeA(true))
+        : batchMatMul(loop.tf(), loop.invariant(transposed), p);
+  }
+
+  /** Returns {@code W dz}, [H, B], for the gradient dz of the pre-activations, [k C, B]. */
+  Operand<TFloat32> backward(TimeLoop loop, Operand<TFloat32> dz) {
+    return transposed == null
+        ? loop.tf().linalg.matMul(loop.invariant(value), dz)
+        : batchMatMul(loop.tf(), loop.invariant(value), dz);
+  }
+
+  /**
+   * Multiplies two matrices with {@code BatchMatMulV2}. The Java API has a class only for {@code
+   * BatchMatMulV3}, which does not use the primitive.
+   */
+  private static Operand<TFloat32> batchMatMul(
+      Ops tf, Operand<TFloat32> left, Operand<TFloat32> right) {
+    return tf.scope()
+        .opBuilder("BatchMatMulV2", "BatchMatMul")
+        .addInput(left.asOutput())
+        .addInput(right.asOutput())
+        .build()
+        .output(0);
+  }
+}

@@ -1,0 +1,122 @@
+package org.actornas.recurrent.cell;
+
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.linalg.MatMul;
+import org.tensorflow.types.TFloat32;
+
+/**
+ * A {@link LanguageModel} applied to one text: its predictions, and the gradients of their loss.
+ */
+public final class Prediction {
+  private final Ops tf;
+  private final WeightsShape shape;
+  private final CellWeights weights;
+  private final Recurrence recurrence;
+  private final TextInput text;
+  private final DropoutInput dropout;
+  private final Operand<TFloat32> words; // x, [T*B, E]
+  private final Operand<TFloat32> projection; // x_t W_x + b, [T, B, C]
+  private final ForwardPass forward;
+  private final Operand<TFloat32> states; // h_1 to h_T, [T, B, H]
+  private final Operand<TFloat32> outputs; // o, [T*B, H]
+  private final SoftmaxLoss softmax;
+
+  Prediction(
+      WeightsShape shape,
+      CellWeights weights,
+      Recurrence recurrence,
+      SoftmaxLoss.Layer layer,
+      TextInput text,
+      DropoutInput dropout) {
+    this.tf = recurrence.scope().tf();
+    this.shape = shape;
+    this.weights = weights;
+    this.recurrence = recurrence;
+    this.text = text;
+    this.dropout = dropout;
+    this.words = inputDropout(tf.gather(weights.embedding(), text.tokens(), tf.constant(0)));
+    this.projection = projection();
+    this.forward = new ForwardPass(recurrence, text, projection, dropout.state());
+    this.states = forward.states();
+    this.outputs =
+        TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
+    this.softmax = new SoftmaxLoss(tf, layer, outputs, text.targets());
+  }
+
+  /**
+   * Applies word dropout and input dropout to the token embeddings, or to their gradients: [T*B,
+   * E].
+   */
+  private Operand<TFloat32> inputDropout(Operand<TFloat32> rows) {
+    Operand<TFloat32> kept = DropoutInput.apply(tf, rows, dropout.words());
+    if (dropout.input() == null) {
+      return kept;
+    }
+    Operand<TFloat32> byStep = text.byStep(tf, kept, shape.embedding()); // [T, B, E]
+    return TextInput.rows(tf, tf.math.mul(byStep, dropout.input()), shape.embedding());
+  }
+
+  /** Computes the input projection {@code x_t W_x + b} for all time steps at once: [T, B, C]. */
+  private Operand<TFloat32> projection() {
+    Operand<TFloat32> projected =
+        tf.nn.biasAdd(tf.linalg.matMul(words, weights.input()), weights.inputBias());
+    return text.byStep(tf, projected, shape.cellColumns());
+  }
+
+  /** The hidden state after the last time step, h_T: [B, H]. */
+  public Operand<TFloat32> carry() {
+    return recurrence.transpose(forward.last());
+  }
+
+  /** Returns the softmax layer, which predicts the next tokens from the cell's outputs. */
+  public SoftmaxLoss softmax() {
+    return softmax;
+  }
+
+  /**
+   * Returns this {@link Shard}'s contribution to the loss and the gradients of a minibatch.
+   *
+   * @param fraction the fraction of the minibatch's streams that the shard has
+   */
+  ShardGradients gradients(Penalties penalties, float fraction) {
+    SoftmaxLoss.WithGradients loss = softmax.meanWithGradients(fraction);
+    // The backward pass waits for the product in the decoder's gradient. Otherwise TensorFlow may
+    // run that long product last, while the other threads are idle.
+    Operand<TFloat32> dOutputs =
+        tf.withControlDependencies(loss.dLayer().predicted()).identity(loss.dOutputs());
+    Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
+    BackwardPass.Gradients cell = new BackwardPass(forward, dStates).weightGradients();
+    Operand<TFloat32> dz = cell.projection(); // [T*B, C]
+    Operand<TFloat32> dWords = // dx = dz W_x^T
+        inputDropout(tf.linalg.matMul(dz, weights.input(), MatMul.transposeB(true)));
+    return new ShardGradients(
+        loss.mean(),
+        loss.dLayer(),
+        new SparseRows(text.tokens(), dWords),
+        tf.linalg.matMul(words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
+        tf.reduceSum(dz, tf.constant(0)),
+        cell.matrices());
+  }
+
+  /**
+   * Computes the {@linkplain ChoiceGradients#of gradients of choices}.
+   *
+   * @param dOutputs the gradient of the softmax loss with respect to the cell's outputs, [T*B, H]
+   */
+  Operand<TFloat32> choiceGradients(Operand<TFloat32> dOutputs, Operand<TFloat32> edges) {
+    BackwardPass backward = new BackwardPass(forward, statesGradient(dOutputs, Penalties.NONE));
+    return new ChoiceGradients(recurrence, forward, backward).of(projection, edges);
+  }
+
+  /**
+   * Returns the part of the hidden states' gradient that comes from the softmax and the penalties:
+   * [T, B, H].
+   */
+  private Operand<TFloat32> statesGradient(Operand<TFloat32> dOutputs, Penalties penalties) {
+    ActivationPenalty penalty = new ActivationPenalty(tf, penalties);
+    Operand<TFloat32> read =
+        text.byStep(tf, penalty.addToOutputs(dOutputs, outputs), shape.hidden());
+    return penalty.addToStates(DropoutInput.apply(tf, read, dropout.output()), states);
+  }
+}

@@ -1,0 +1,76 @@
+package org.actornas.recurrent.cell;
+
+import java.util.List;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.tensorflow.Operand;
+import org.tensorflow.ndarray.Shape;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.core.Placeholder;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
+
+/**
+ * A minibatch and its initial hidden state, as tensors.
+ *
+ * @param hidden the hidden size H
+ * @param steps the number of time steps T, a scalar
+ * @param tokens the ids of the input tokens, [T*B]
+ * @param targets the ids of the tokens to predict, [T*B]
+ * @param carry the initial hidden state h_0, [B, H]
+ */
+public record TextInput(
+    int hidden,
+    Operand<TInt32> steps,
+    Operand<TInt32> tokens,
+    Operand<TInt32> targets,
+    Operand<TFloat32> carry) {
+
+  /** Creates placeholders for a model with the given hidden size. */
+  static TextInput create(Ops tf, int hidden) {
+    return new TextInput(
+        hidden,
+        tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar())),
+        tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE))),
+        tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE))),
+        tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, hidden))));
+  }
+
+  /**
+   * Checks that a state is a [B, H] matrix for the minibatch.
+   *
+   * @throws IllegalArgumentException if the minibatch is empty, or the state has the wrong size
+   */
+  static void check(Minibatch minibatch, float[] state, int hidden) {
+    if (minibatch.steps() < 1 || minibatch.batch() < 1) {
+      throw new IllegalArgumentException("the minibatch is empty");
+    }
+    if (state.length != minibatch.batch() * hidden) {
+      throw new IllegalArgumentException(
+          "the state has %d values. %d streams need %d."
+              .formatted(state.length, minibatch.batch(), minibatch.batch() * hidden));
+    }
+  }
+
+  /**
+   * Feeds one shard of a minibatch.
+   *
+   * @param state the hidden state before the whole minibatch, [B, H] row-major
+   */
+  void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state) {
+    feeds
+        .scalar(steps, minibatch.steps())
+        .vector(tokens, shard.tokens(minibatch.inputs()))
+        .vector(targets, shard.tokens(minibatch.targets()))
+        .array(carry, Shape.of(shard.streams(), hidden), shard.rows(state));
+  }
+
+  /** Reshapes [T*B, columns] to [T, B, columns]. */
+  Operand<TFloat32> byStep(Ops tf, Operand<TFloat32> rows, int columns) {
+    return tf.reshape(rows, tf.stack(List.of(steps, tf.constant(-1), tf.constant(columns))));
+  }
+
+  /** Reshapes [T, B, columns] to [T*B, columns]. */
+  static Operand<TFloat32> rows(Ops tf, Operand<TFloat32> matrices, int columns) {
+    return tf.reshape(matrices, tf.constant(new int[] {-1, columns}));
+  }
+}

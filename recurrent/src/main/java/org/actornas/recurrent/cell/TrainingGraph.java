@@ -1,0 +1,125 @@
+package org.actornas.recurrent.cell;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.tensorflow.Operand;
+import org.tensorflow.Result;
+import org.tensorflow.ndarray.Shape;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.core.Placeholder;
+import org.tensorflow.types.TBool;
+import org.tensorflow.types.TFloat32;
+
+/** One step of training: truncated backpropagation through time, then gradient descent. */
+public final class TrainingGraph {
+  private final WeightsShape shape;
+  private final Regularization regularization;
+  private final CounterRandom random;
+  private final int batch;
+  private final List<Replica> replicas = new ArrayList<>();
+  private final WeightDropout weightDropout;
+  private final Operand<TFloat32> learningRate;
+  private final Operand<TFloat32> loss;
+  private final Operand<TFloat32> carry;
+  private final Sgd.Step descent;
+
+  /** The part of the graph that computes the gradients of one shard. */
+  private record Replica(
+      Shard shard,
+      TextInput text,
+      DropoutInput dropout,
+      Operand<TFloat32> carry,
+      ShardGradients gradients) {}
+
+  /**
+   * @param batch the number of streams in each minibatch, B
+   * @param random the run's seeded generator, used for dropout masks
+   */
+  public TrainingGraph(
+      GraphScope scope,
+      WeightsShape shape,
+      int batch,
+      Regularization regularization,
+      CellVariables variables,
+      Wiring wiring,
+      CounterRandom random) {
+    this.shape = shape;
+    this.regularization = regularization;
+    this.random = random;
+    Ops tf = scope.tf();
+    this.batch = batch;
+    this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
+    this.weightDropout = WeightDropout.create(tf, regularization.dropouts(), shape);
+    CellWeights weights = weightDropout.apply(tf, variables.weights());
+    LanguageModel model =
+        new LanguageModel(scope, shape, regularization.maxHiddenNorm(), weights, wiring);
+    for (Shard shard : Shard.divide(batch, scope.shards())) {
+      replicas.add(replica(tf, model, shard));
+    }
+    this.carry =
+        replicas.stream()
+            .map(Replica::carry)
+            .reduce((above, below) -> tf.concat(List.of(above, below), tf.constant(0)))
+            .orElseThrow();
+    ShardGradients gradients =
+        replicas.stream().map(Replica::gradients).reduce((a, b) -> a.plus(tf, b)).orElseThrow();
+    this.loss = gradients.loss();
+    Sgd sgd = new Sgd(tf, regularization.penalties().l2());
+    CellWeights dWeights = gradients.weights(tf, weights.embedding(), shape.tied());
+    variables.addTo(sgd, weightDropout.apply(tf, dWeights));
+    this.descent = sgd.step(regularization.maxGradientNorm(), loss, learningRate);
+  }
+
+  private Replica replica(Ops tf, LanguageModel model, Shard shard) {
+    TextInput text = TextInput.create(tf, shape.hidden());
+    DropoutInput dropout = DropoutInput.create(tf, regularization.dropouts(), shape);
+    Prediction prediction = model.predict(text, dropout);
+    return new Replica(
+        shard,
+        text,
+        dropout,
+        prediction.carry(),
+        prediction.gradients(regularization.penalties(), shard.fraction()));
+  }
+
+  /**
+   * Trains on a minibatch.
+   *
+   * @param run the session run to use. If the graph has an {@link ArchitectureInput}, the caller
+   *     must already have fed the cell
+   * @param state the hidden state before the minibatch, [B, H] row-major
+   * @param counter a number that seeds the dropout masks. It must be different for each step of a
+   *     run
+   */
+  public TrainingStep train(
+      Feeds run, Minibatch minibatch, float[] state, float rate, long counter) {
+    TextInput.check(minibatch, state, shape.hidden());
+    if (minibatch.batch() != batch) {
+      throw new IllegalArgumentException(
+          "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));
+    }
+    DropoutMasks masks =
+        DropoutMasks.draw(random, counter, regularization.dropouts(), shape, batch);
+    weightDropout.feed(run, masks);
+    for (Replica replica : replicas) {
+      replica.text().feed(run, replica.shard(), minibatch, state);
+      replica.dropout().feed(run, replica.shard(), minibatch, masks);
+    }
+    run.scalar(learningRate, rate)
+        .fetch(loss)
+        .fetch(descent.norm())
+        .fetch(descent.applied())
+        .fetch(carry);
+    descent.updates().forEach(run::target);
+    try (Result result = run.run()) {
+      boolean applied = ((TBool) result.get(2)).getBoolean();
+      return new TrainingStep(
+          Feeds.scalar(result, 0),
+          Feeds.scalar(result, 1),
+          applied,
+          applied ? Feeds.array(result, 3) : new float[state.length]);
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package org.actornas.recurrent.cell;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+
+/**
+ * The sizes that determine every block of the shared weights.
+ *
+ * @param vocabulary the number of words (V)
+ * @param embedding the size of a word's embedding (E). If it equals the hidden size, the softmax
+ *     uses the embedding as its matrix
+ * @param hidden the number of hidden units (H)
+ * @param nodes the number of nodes in a cell (N)
+ * @param nodeForm the function that a node computes. It determines whether the cell's matrices have
+ *     2H or H columns
+ */
+public record WeightsShape(
+    int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm) {
+
+  /** The longest array that every JVM allows. */
+  private static final int MAX_VALUES = Integer.MAX_VALUE - 8;
+
+  public WeightsShape {
+    if (vocabulary < 2 || embedding < 1 || hidden < 1 || nodes < 1) {
+      throw new IllegalArgumentException(
+          "not a shape: V=%d E=%d H=%d N=%d".formatted(vocabulary, embedding, hidden, nodes));
+    }
+    tooLarge(vocabulary, embedding, hidden, nodeForm)
+        .ifPresent(
+            problem -> {
+              throw new IllegalArgumentException(problem);
+            });
+  }
+
+  /** Names the first block that would have more values than an array can hold, if there is one. */
+  public static Optional<String> tooLarge(
+      int vocabulary, int embedding, int hidden, NodeForm nodeForm) {
+    long columns = (long) nodeForm.columns(1) * hidden;
+    return tooLarge("embedding", "[V, E]", vocabulary, embedding)
+        .or(() -> tooLarge("decoder", "[V, H]", vocabulary, hidden))
+        .or(() -> tooLarge("input", "[E, C]", embedding, columns))
+        .or(() -> tooLarge("recurrent", "[H, C]", hidden, columns));
+  }
+
+  private static Optional<String> tooLarge(String block, String form, long rows, long columns) {
+    return rows * columns <= MAX_VALUES
+        ? Optional.empty()
+        : Optional.of(
+            "block %s %s would have %d x %d values, more than %d"
+                .formatted(block, form, rows, columns, MAX_VALUES));
+  }
+
+  /** Whether the softmax uses the embedding as its matrix. */
+  public boolean tied() {
+    return embedding == hidden;
+  }
+
+  /**
+   * The column count C of a cell's matrices: 2H for highway nodes, H for plain nodes. In highway
+   * nodes, the first H columns compute the activation's input u, and the last H compute the gate's
+   * input c. See {@link NodeForm#HIGHWAY}.
+   */
+  public int cellColumns() {
+    return nodeForm.columns(hidden);
+  }
+
+  /**
+   * Every block and its size, in a fixed order: first the blocks that all cells use, then the
+   * edges.
+   */
+  public Map<BlockName, BlockSize> blocks() {
+    Map<BlockName, BlockSize> blocks = new LinkedHashMap<>();
+    blocks.put(CellBlocks.EMBEDDING, new BlockSize(vocabulary, embedding));
+    blocks.put(CellBlocks.SOFTMAX_BIAS, new BlockSize(1, vocabulary));
+    if (!tied()) {
+      blocks.put(CellBlocks.DECODER, new BlockSize(vocabulary, hidden));
+    }
+    blocks.put(CellBlocks.INPUT, new BlockSize(embedding, cellColumns()));
+    blocks.put(CellBlocks.INPUT_BIAS, new BlockSize(1, cellColumns()));
+    blocks.put(CellBlocks.RECURRENT, new BlockSize(hidden, cellColumns()));
+    edges().forEach(edge -> blocks.put(edge, new BlockSize(hidden, cellColumns())));
+    return blocks;
+  }
+
+  /**
+   * The matrices of all edges, ordered by the node that reads and then by the node that is read.
+   */
+  public List<BlockName> edges() {
+    List<BlockName> edges = new ArrayList<>();
+    for (int to = 1; to < nodes; to++) {
+      for (int from = 0; from < to; from++) {
+        edges.add(CellBlocks.edge(from, to));
+      }
+    }
+    return edges;
+  }
+
+  /** The blocks that these architectures read, in the order of {@link #blocks}. */
+  public List<BlockName> touchedBy(Iterable<Architecture> architectures) {
+    Set<BlockName> unused = new HashSet<>(edges());
+    for (Architecture architecture : architectures) {
+      RecurrentCell cell = RecurrentCell.of(architecture.decisions());
+      if (cell.nodes() != nodes) {
+        throw new IllegalArgumentException(
+            "a cell of " + cell.nodes() + " nodes does not fit weights for " + nodes);
+      }
+      for (int node = 1; node < nodes; node++) {
+        unused.remove(CellBlocks.edge(cell.parent(node), node));
+      }
+    }
+    return blocks().keySet().stream().filter(block -> !unused.contains(block)).toList();
+  }
+}

@@ -1,0 +1,103 @@
+package org.actornas.recurrent.corpus;
+
+import java.util.AbstractList;
+import java.util.List;
+
+/**
+ * A text that is divided into B contiguous streams of equal length, which are read in parallel. The
+ * caller tracks the position. Position k of a stream has token k as input and token k + 1 as
+ * target.
+ */
+public final class Streams {
+  private final int[] tokens;
+  private final int batch;
+  private final int tokensPerStream; // L
+
+  /**
+   * @param tokens the token ids; the caller must not modify the array afterwards
+   * @param batch the number of streams, B
+   * @throws IllegalArgumentException if there are fewer than 2B tokens, because each stream needs
+   *     an input and a target
+   */
+  public Streams(int[] tokens, int batch) {
+    if (batch < 1 || tokens.length / batch < 2) {
+      throw new IllegalArgumentException(
+          "%d tokens are too few for %d streams. Each needs two or more."
+              .formatted(tokens.length, batch));
+    }
+    this.tokens = tokens;
+    this.batch = batch;
+    this.tokensPerStream = tokens.length / batch;
+  }
+
+  /** The number of streams, B. */
+  public int batch() {
+    return batch;
+  }
+
+  /**
+   * The number of positions in each stream. A stream of L tokens has L - 1 positions, because its
+   * last token has no target.
+   */
+  public int length() {
+    return tokensPerStream - 1;
+  }
+
+  /** The number of tokens left over after dividing the text into equal streams; less than B. */
+  public int leftOut() {
+    return tokens.length - batch * tokensPerStream;
+  }
+
+  /** The number of targets in a full pass over all streams. */
+  public int targets() {
+    return batch * length();
+  }
+
+  /**
+   * Returns a minibatch that starts at {@code position}.
+   *
+   * @param position 0 to {@link #length} - 1
+   * @param steps the number of time steps; the minibatch is shorter if the streams end first
+   */
+  public Minibatch at(int position, int steps) {
+    if (position < 0 || position >= length() || steps < 1) {
+      throw new IndexOutOfBoundsException(
+          "%d steps from position %d of %d".formatted(steps, position, length()));
+    }
+    int taken = Math.min(steps, length() - position);
+    int[] inputs = new int[taken * batch];
+    int[] targets = new int[taken * batch];
+    for (int stream = 0; stream < batch; stream++) {
+      int from = stream * tokensPerStream + position;
+      for (int step = 0; step < taken; step++) {
+        inputs[step * batch + stream] = tokens[from + step];
+        targets[step * batch + stream] = tokens[from + step + 1];
+      }
+    }
+    return new Minibatch(taken, batch, inputs, targets);
+  }
+
+  /** The number of minibatches in one pass. */
+  public int minibatchCount(int steps) {
+    return (length() + steps - 1) / steps;
+  }
+
+  /**
+   * Returns the minibatches of one pass, which cover every target exactly once. The last one may be
+   * shorter. The list creates minibatches on demand.
+   */
+  public List<Minibatch> pass(int steps) {
+    int count = minibatchCount(steps);
+    return new AbstractList<>() {
+      @Override
+      public Minibatch get(int index) {
+        return at(index * steps, steps);
+      }
+
+      @Override
+      public int size() {
+        return count;
+      }
+    };
+  }
+}

@@ -1,0 +1,39 @@
+package org.actornas.recurrent.drawing;
+
+import org.actornas.recurrent.form.Activation;
+
+/**
+ * The colours of activations. They are light tints of the Okabe-Ito palette, which is safe for
+ * colour-blind readers. They also differ in lightness, for black-and-white print.
+ */
+enum Palette {
+  BLUE("#97c8ee", "#0072b2"),
+  ORANGE("#fbdcb4", "#b85a00"),
+  GREY("#f4f4f4", "#5a5a5a"),
+  GREEN("#6cbb9f", "#00795a");
+
+  private final String fill;
+  private final String stroke;
+
+  Palette(String fill, String stroke) {
+    this.fill = fill;
+    this.stroke = stroke;
+  }
+
+  static Palette of(Activation activation) {
+    return switch (activation) {
+      case TANH -> BLUE;
+      case RELU -> ORANGE;
+      case IDENTITY -> GREY;
+      case SIGMOID -> GREEN;
+    };
+  }
+
+  String fill() {
+    return fill;
+  }
+
+  String stroke() {
+    return stroke;
+  }
+}

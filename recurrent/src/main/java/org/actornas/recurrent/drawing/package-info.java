@@ -1,0 +1,5 @@
+/** Draws cells. */
+@NullMarked
+package org.actornas.recurrent.drawing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+package org.actornas.recurrent.engine;
+
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.scratch.ScratchSettings;
+
+/**
+ * The settings of a worker's engine.
+ *
+ * @param model the sizes of the shared model and of its training minibatches
+ * @param output the nodes whose mean is a cell's output
+ * @param evaluationStreams the number of parallel streams in a validation minibatch
+ * @param scoringStreams the number of parallel streams used to score the whole validation split
+ * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
+ *     Some strategies need these gradients
+ * @param scratch the settings for training from scratch. The engine does not support a time budget
+ * @param rewardScale the reward of a cell in a controller step is this divided by its perplexity
+ */
+public record EngineSettings(
+    ModelSettings model,
+    CellOutput output,
+    int evaluationStreams,
+    int scoringStreams,
+    boolean evaluatesChoices,
+    ScratchSettings scratch,
+    float rewardScale) {}

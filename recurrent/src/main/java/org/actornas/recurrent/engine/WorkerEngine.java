@@ -1,0 +1,262 @@
+package org.actornas.recurrent.engine;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StreamCursor;
+import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.cell.ChoiceGraph;
+import org.actornas.recurrent.cell.MinibatchScore;
+import org.actornas.recurrent.cell.TrainingStep;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.corpus.Streams;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.model.SharedModel;
+import org.actornas.recurrent.scratch.EndReason;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.ScratchTrainer;
+import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.tensorflow.SessionSettings;
+import org.actornas.worker.engine.Engine;
+
+/**
+ * Trains and evaluates cells with TensorFlow, on one shared model. In training, the hidden state
+ * carries over from each minibatch to the next. At the end of the text, training returns to the
+ * beginning and resets the hidden state to zero. Close the engine to free its native memory.
+ */
+public final class WorkerEngine implements Engine {
+  /**
+   * When training from scratch, the worker requests its next task once this fraction of the last
+   * epoch is complete.
+   */
+  private static final double NEARLY_DONE = 0.95;
+
+  private final EngineSettings settings;
+  private final Corpus corpus;
+  private final SessionSettings session;
+  private final SharedModel model;
+  private final int steps;
+  private final int hidden;
+  private final Streams training;
+  private final Streams validation;
+  private final Streams scoring;
+  private final AtomicLong progress;
+
+  /**
+   * Builds the model.
+   *
+   * @param corpus the corpus, which must be long enough for a minibatch
+   * @param random a generator with the run's seed
+   * @param progress a counter of processed tokens, which shows that a long task is advancing
+   */
+  public WorkerEngine(
+      EngineSettings settings,
+      Corpus corpus,
+      SessionSettings session,
+      CounterRandom random,
+      AtomicLong progress) {
+    this.settings = settings;
+    this.corpus = corpus;
+    this.session = session;
+    this.steps = settings.model().steps();
+    this.hidden = settings.model().shape().hidden();
+    this.training = corpus.streams(Split.TRAIN, settings.model().batch());
+    this.validation = corpus.streams(Split.VALID, settings.evaluationStreams());
+    this.scoring = corpus.streams(Split.VALID, settings.scoringStreams());
+    this.progress = progress;
+    this.model = new SharedModel(settings.model(), session, random);
+  }
+
+  @Override
+  public void install(List<BlockValue> blocks) {
+    blocks.forEach(block -> model.write(block.name(), block.values()));
+  }
+
+  @Override
+  public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
+    StreamCursor cursor = work.cursor();
+    int position = cursor.position();
+    float[] carry = cursor.carry().length == 0 ? zeroState(training) : cursor.carry();
+    double lossSum = 0;
+    int dropped = 0;
+    long step = work.firstStep();
+    int minibatches = work.architectures().size();
+    int begun = 0;
+    for (Architecture architecture : work.architectures()) {
+      if (++begun == minibatches) {
+        listener.nearlyDone();
+      }
+      if (position + steps > training.length()) {
+        position = 0;
+        carry = zeroState(training);
+      }
+      TrainingStep done =
+          model.train(
+              new RecurrentCell(architecture, settings.output()),
+              training.at(position, steps),
+              carry,
+              work.learningRate(),
+              step++);
+      position += steps;
+      carry = done.carry();
+      if (done.applied()) {
+        lossSum += done.loss();
+      } else {
+        dropped++;
+      }
+      progress.addAndGet((long) training.batch() * steps);
+    }
+    StreamCursor next = new StreamCursor(cursor.id(), position, carry);
+    return advance(
+        new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next),
+        base,
+        model::read);
+  }
+
+  @Override
+  public Outcome.Evaluated evaluate(Work.Evaluate work, long weightsVersion, Listener listener) {
+    // Use only full minibatches, because the shorter last one would give noisier rewards.
+    int index = (int) (work.minibatch() % (validation.length() / steps));
+    Minibatch minibatch = validation.at(index * steps, steps);
+    List<Double> perplexities = new ArrayList<>();
+    List<Double> gradients = new ArrayList<>();
+    for (Architecture architecture : work.architectures()) {
+      if (perplexities.size() == work.architectures().size() - 1) {
+        listener.nearlyDone();
+      }
+      RecurrentCell cell = new RecurrentCell(architecture, settings.output());
+      if (settings.evaluatesChoices()) {
+        ChoiceGraph.Scored scored = model.evaluateChoices(cell, minibatch);
+        perplexities.add(Math.exp(scored.loss()));
+        gradients.addAll(scored.gradients());
+      } else {
+        perplexities.add(model.evaluate(cell, minibatch, zeroState(validation)).perplexity());
+      }
+      progress.addAndGet(minibatch.targets().length);
+    }
+    return new Outcome.Evaluated(
+        perplexities.stream().map(this::rewarded).toList(),
+        minibatch.targets().length,
+        weightsVersion,
+        gradients);
+  }
+
+  /** The report on a cell of a controller step. A perplexity of NaN counts as infinite. */
+  private Report rewarded(double perplexity) {
+    return Objective.PERPLEXITY.report(
+        perplexity, Double.isNaN(perplexity) ? 0 : settings.rewardScale() / perplexity);
+  }
+
+  /** The report on a final candidate, from which no policy learns. */
+  private static Report unrewarded(double perplexity) {
+    return Objective.PERPLEXITY.report(perplexity, 0);
+  }
+
+  @Override
+  public double loss(Outcome.Evaluated outcome) {
+    return outcome.reports().stream()
+        .mapToDouble(report -> Math.log(Objective.PERPLEXITY.of(report)))
+        .average()
+        .orElse(Double.NaN);
+  }
+
+  @Override
+  public Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener) {
+    List<RecurrentCell> cells =
+        work.architectures().stream()
+            .map(cell -> new RecurrentCell(cell, settings.output()))
+            .toList();
+    List<float[]> carries = new ArrayList<>(Collections.nCopies(cells.size(), zeroState(scoring)));
+    List<Minibatch> text = scoring.pass(steps);
+    Race race =
+        new Race(
+            cells.size(),
+            text.stream().mapToInt(minibatch -> minibatch.targets().length).toArray());
+    long tokens = 0;
+    boolean isNearlyDone = false;
+    for (List<Integer> round = race.round(); !round.isEmpty(); round = race.round()) {
+      if (!isNearlyDone
+          && (round.size() <= Work.Score.FINALISTS || race.next(round.get(0)) == text.size() - 1)) {
+        isNearlyDone = true;
+        listener.nearlyDone();
+      }
+      for (int cell : round) {
+        MinibatchScore evaluation =
+            model.evaluate(cells.get(cell), text.get(race.next(cell)), carries.get(cell));
+        race.add(cell, evaluation.totalLoss());
+        carries.set(cell, evaluation.carry());
+        tokens += evaluation.tokens();
+        progress.addAndGet(evaluation.tokens());
+      }
+    }
+    return new Outcome.Evaluated(
+        IntStream.range(0, cells.size())
+            .mapToObj(cell -> unrewarded(Math.exp(race.loss(cell) / scoring.targets())))
+            .toList(),
+        tokens / cells.size(),
+        weightsVersion);
+  }
+
+  @Override
+  public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
+    ScratchSettings scratch = settings.scratch();
+    int minibatch = scratch.sizes().batch() * scratch.sizes().steps();
+    TrainingListener steps =
+        new TrainingListener() {
+          private boolean isNearlyDone;
+
+          @Override
+          public void step(int epoch, double share) {
+            progress.addAndGet(minibatch);
+            if (!isNearlyDone && epoch == scratch.limits().maxEpochs() && share > NEARLY_DONE) {
+              isNearlyDone = true;
+              listener.nearlyDone();
+            }
+          }
+
+          @Override
+          public void validating() {
+            progress.incrementAndGet();
+          }
+        };
+    try (ScratchTrainer trainer =
+        new ScratchTrainer(
+            scratch,
+            new RecurrentCell(work.architectures().get(0), settings.output()),
+            settings.model().shape().nodeForm(),
+            corpus,
+            session,
+            () -> 0)) { // no clock is needed without a time budget
+      if (trainer.train(steps, null, Thread.currentThread()::isInterrupted) == EndReason.STOPPED) {
+        throw new CancellationException("the training was interrupted");
+      }
+      double perplexity = trainer.progress().best().perplexity();
+      return new Outcome.Evaluated(
+          List.of(
+              unrewarded(
+                  perplexity > corpus.vocabulary().size() ? Double.POSITIVE_INFINITY : perplexity)),
+          trainer.progress().steps().taken() * minibatch,
+          0);
+    }
+  }
+
+  private float[] zeroState(Streams streams) {
+    return new float[streams.batch() * hidden];
+  }
+
+  @Override
+  public void close() {
+    model.close();
+  }
+}

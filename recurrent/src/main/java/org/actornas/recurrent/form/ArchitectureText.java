@@ -1,0 +1,47 @@
+package org.actornas.recurrent.form;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A cell that was read from a text.
+ *
+ * @param nodeForm the form of the cell's nodes; empty if the text contains only the decisions
+ */
+public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> nodeForm) {
+  private static final Pattern COMMENT = Pattern.compile("\\s*(#|//)");
+
+  /** A byte order mark, and the mark with which DOS programs end a file. */
+  private static final String INVISIBLE = "[\\uFEFF\\x1A]";
+
+  /** Every space of Unicode. Editors and web pages put them in place of the plain one. */
+  private static final String SPACE = "[\\p{Zs}\\u200B]";
+
+  /**
+   * Reads a text in any {@link ArchitectureForm}. The name of the form and a colon may precede the
+   * cell, as in {@code fixed-arc: 0 2 1 0} or {@code fixed_arc: 0 2 1 0}. Lines before the cell
+   * that begin with {@code #} or {@code //} are comments.
+   *
+   * @throws InvalidArchitectureException if the text is not a cell in any of the forms
+   */
+  public static ArchitectureText parse(String text) {
+    String cell =
+        text.replaceAll(INVISIBLE, "")
+            .replaceAll("\\R", "\n")
+            .replaceAll(SPACE, " ")
+            .lines()
+            .dropWhile(line -> line.isBlank() || COMMENT.matcher(line).lookingAt())
+            .collect(joining("\n"))
+            .stripLeading();
+    for (ArchitectureForm form : ArchitectureForm.values()) {
+      String name = form.label() + ":";
+      String start = cell.substring(0, Math.min(cell.length(), name.length())).replace('_', '-');
+      if (start.equalsIgnoreCase(name)) {
+        return form.read(cell.substring(name.length()));
+      }
+    }
+    return ArchitectureForm.detect(cell).read(cell);
+  }
+}

@@ -1,0 +1,139 @@
+package org.actornas.recurrent.form;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.InvalidArchitectureException;
+import org.actornas.protocol.architecture.SearchSpace;
+
+/**
+ * An architecture that is a recurrent cell. It has N nodes. The decisions select an activation for
+ * each node. For every node except the first, they also select a parent: the earlier node that
+ * provides its input.
+ *
+ * <p>The 2N-1 decisions have the same order as in ENAS: {@code act_0, prev_1, act_1, ...,
+ * prev_{N-1}, act_{N-1}}. Node 0 reads the input and the previous state.
+ *
+ * @param output the nodes whose mean is the cell's output
+ */
+public record RecurrentCell(Architecture architecture, CellOutput output) {
+  /** The maximum number of nodes. */
+  public static final int MAX_NODES = 64;
+
+  /**
+   * Checks the decisions.
+   *
+   * @throws InvalidArchitectureException if a decision is wrong. The message names the first wrong
+   *     decision and the allowed values
+   */
+  public RecurrentCell {
+    int size = architecture.size();
+    if (size % 2 == 0 || size > 2 * MAX_NODES - 1) {
+      throw new InvalidArchitectureException(
+          "a cell of N nodes has 2N-1 decisions (1 to %d, odd), but %d were given"
+              .formatted(2 * MAX_NODES - 1, size));
+    }
+    for (int step = 0; step < size; step++) {
+      int choices = choices(step);
+      if (architecture.decision(step) >= choices) {
+        throw new InvalidArchitectureException(
+            "decision %d (%s of node %d) is %d: expected 0 to %d"
+                .formatted(
+                    step,
+                    isActivation(step) ? "activation" : "parent",
+                    nodeOf(step),
+                    architecture.decision(step),
+                    choices - 1));
+      }
+    }
+  }
+
+  /** Makes a cell from its 2N-1 decisions. Its output is the mean of its leaves. */
+  public static RecurrentCell of(int... decisions) {
+    return new RecurrentCell(Architecture.of(decisions), CellOutput.LEAVES);
+  }
+
+  /** Reads a cell from the text of its decisions. Its output is the mean of its leaves. */
+  public static RecurrentCell parse(String text) {
+    return new RecurrentCell(Architecture.parse(text), CellOutput.LEAVES);
+  }
+
+  /**
+   * The search space of all cells with N nodes.
+   *
+   * @param nodes the number of nodes N, from 1 to {@link #MAX_NODES}
+   */
+  public static SearchSpace space(int nodes) {
+    if (nodes < 1 || nodes > MAX_NODES) {
+      throw new IllegalArgumentException("nodes must be 1 to " + MAX_NODES + ", but is " + nodes);
+    }
+    List<SearchSpace.Decision> decisions = new ArrayList<>();
+    for (int step = 0; step < 2 * nodes - 1; step++) {
+      boolean isActivation = isActivation(step);
+      decisions.add(
+          new SearchSpace.Decision(
+              (isActivation ? "act_" : "prev_") + nodeOf(step),
+              IntStream.range(0, choices(step))
+                  .<Object>mapToObj(
+                      value -> isActivation ? Activation.of(value).label() : "node " + value)
+                  .toList()));
+    }
+    return new SearchSpace(decisions);
+  }
+
+  /** Whether the decision at a step selects an activation rather than a parent. */
+  public static boolean isActivation(int step) {
+    return step % 2 == 0;
+  }
+
+  /** The node that the decision at a step belongs to. */
+  public static int nodeOf(int step) {
+    return (step + 1) / 2;
+  }
+
+  private static int choices(int step) {
+    return isActivation(step) ? Activation.COUNT : nodeOf(step);
+  }
+
+  /** N, the number of nodes. */
+  public int nodes() {
+    return (architecture.size() + 1) / 2;
+  }
+
+  /** The activation of a node. Nodes have the numbers 0 to N-1. */
+  public Activation activation(int node) {
+    return Activation.of(architecture.decision(2 * node));
+  }
+
+  /** The earlier node that a node reads. Node 0 has none. */
+  public int parent(int node) {
+    if (node < 1) {
+      throw new IndexOutOfBoundsException(
+          "node 0 reads the input and the previous state, not a node");
+    }
+    return architecture.decision(2 * node - 1);
+  }
+
+  /** The nodes that no node reads, in ascending order. */
+  public int[] leaves() {
+    boolean[] read = new boolean[nodes()];
+    for (int node = 1; node < nodes(); node++) {
+      read[parent(node)] = true;
+    }
+    return IntStream.range(0, nodes()).filter(node -> !read[node]).toArray();
+  }
+
+  /** The nodes whose mean is the cell's output, in ascending order. */
+  public int[] averaged() {
+    return output == CellOutput.ALL && nodes() > 1
+        ? IntStream.range(1, nodes()).toArray()
+        : leaves();
+  }
+
+  /** The decisions, separated by spaces. */
+  @Override
+  public String toString() {
+    return architecture.text();
+  }
+}

@@ -1,0 +1,14 @@
+package org.actornas.recurrent.model;
+
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.cell.WeightsShape;
+
+/**
+ * The sizes of the shared model and of its training minibatches.
+ *
+ * @param batch B, the number of parallel streams in a training minibatch
+ * @param steps T, the maximum number of time steps in a training minibatch. Backpropagation is
+ *     truncated at this length
+ */
+public record ModelSettings(
+    WeightsShape shape, int batch, int steps, Regularization regularization) {}

@@ -1,0 +1,173 @@
+package org.actornas.recurrent.model;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.recurrent.cell.ArchitectureInput;
+import org.actornas.recurrent.cell.CellBlocks;
+import org.actornas.recurrent.cell.CellVariables;
+import org.actornas.recurrent.cell.CellWeights;
+import org.actornas.recurrent.cell.Feeds;
+import org.actornas.recurrent.cell.Sgd;
+import org.actornas.recurrent.cell.Variable;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.tensorflow.Operand;
+import org.tensorflow.Session;
+import org.tensorflow.ndarray.Shape;
+import org.tensorflow.op.Op;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.core.Placeholder;
+import org.tensorflow.op.core.VarHandleOp;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
+import org.tensorflow.types.family.TType;
+
+/**
+ * The shared weights as TensorFlow variables. Each block that is common to all cells has its own
+ * variable. The edge matrices are stacked in a single variable of shape {@code [edges, H, C]},
+ * where each matrix has H rows and C columns. A step of training reads and changes only the
+ * matrices that its cell uses.
+ */
+final class ModelWeights {
+  private final WeightsShape shape;
+  private final Map<BlockName, Variable> blocks = new LinkedHashMap<>();
+  private final List<BlockName> edgeNames;
+  private final Operand<? extends TType> edges; // [edges, H, C]
+  private final Op edgesAsZeros;
+  private final Operand<TInt32> edgeId;
+  private final Variable edge; // reads and writes the edge matrix that edgeId selects
+
+  ModelWeights(Ops tf, WeightsShape shape) {
+    this.shape = shape;
+    this.edgeNames = shape.edges();
+    shape
+        .blocks()
+        .forEach(
+            (block, size) -> {
+              if (!edgeNames.contains(block)) {
+                Shape dimensions =
+                    CellBlocks.isBias(block)
+                        ? Shape.of(size.columns())
+                        : Shape.of(size.rows(), size.columns());
+                blocks.put(block, Variable.create(tf, block.text(), dimensions));
+              }
+            });
+    // Allocate one matrix even if the cell has no edges, because a variable cannot be empty.
+    int edgeCount = Math.max(1, edgeNames.size());
+    Shape size = Shape.of(edgeCount, shape.hidden(), shape.cellColumns());
+    edges = tf.varHandleOp(TFloat32.class, size, VarHandleOp.sharedName("edges"));
+    edgesAsZeros = tf.assignVariableOp(edges, tf.fill(tf.constant(size), tf.constant(0f)));
+    edgeId = tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(1)));
+    Placeholder<TFloat32> input = tf.placeholder(TFloat32.class);
+    edge =
+        new Variable(
+            edges,
+            Shape.of(1, shape.hidden(), shape.cellColumns()),
+            tf.resourceGather(edges, edgeId, TFloat32.class),
+            input,
+            tf.resourceScatterUpdate(edges, edgeId, input));
+  }
+
+  /** Returns the variables that a cell uses. */
+  CellVariables of(Ops tf, ArchitectureInput architecture) {
+    return new FedCell(tf, architecture);
+  }
+
+  /** The matrices of all edges, [edges, H, C]. */
+  Operand<TFloat32> allEdges(Ops tf) {
+    return tf.readVariableOp(edges, TFloat32.class);
+  }
+
+  private final class FedCell implements CellVariables {
+    private final List<Operand<TInt32>> ids; // the edges into nodes 1 to N-1, scalars
+    private final List<Operand<TFloat32>> matrices = new ArrayList<>(); // of these edges, [H, C]
+
+    FedCell(Ops tf, ArchitectureInput architecture) {
+      this.ids = architecture.edges();
+      ids.forEach(id -> matrices.add(tf.resourceGather(edges, id, TFloat32.class)));
+    }
+
+    private Operand<TFloat32> value(BlockName block) {
+      return variable(block).value();
+    }
+
+    @Override
+    public CellWeights weights() {
+      List<Operand<TFloat32>> byNode = new ArrayList<>();
+      byNode.add(value(CellBlocks.RECURRENT));
+      byNode.addAll(matrices);
+      return new CellWeights(
+          value(CellBlocks.EMBEDDING),
+          value(CellBlocks.SOFTMAX_BIAS),
+          value(shape.tied() ? CellBlocks.EMBEDDING : CellBlocks.DECODER),
+          value(CellBlocks.INPUT),
+          value(CellBlocks.INPUT_BIAS),
+          byNode);
+    }
+
+    @Override
+    public void addTo(Sgd sgd, CellWeights gradients) {
+      if (!shape.tied()) {
+        sgd.add(variable(CellBlocks.DECODER), gradients.decoder());
+      }
+      sgd.add(variable(CellBlocks.EMBEDDING), gradients.embedding());
+      sgd.add(variable(CellBlocks.SOFTMAX_BIAS), gradients.softmaxBias());
+      sgd.add(variable(CellBlocks.INPUT), gradients.input());
+      sgd.add(variable(CellBlocks.INPUT_BIAS), gradients.inputBias());
+      sgd.add(variable(CellBlocks.RECURRENT), gradients.matrices().get(0));
+      for (int i = 0; i < ids.size(); i++) {
+        sgd.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
+      }
+    }
+  }
+
+  private Variable variable(BlockName block) {
+    Variable variable = edgeNames.contains(block) ? edge : blocks.get(block);
+    if (variable == null) {
+      throw new IllegalArgumentException("these weights have no block " + block);
+    }
+    return variable;
+  }
+
+  /**
+   * Prepares a session run that reads or writes a block. If the block is an edge matrix, the run
+   * gets the edge's id as an input, because all edges share one variable.
+   */
+  private Feeds run(Session session, BlockName block) {
+    Feeds run = new Feeds(session);
+    int id = edgeNames.indexOf(block);
+    return id < 0 ? run : run.vector(edgeId, new int[] {id});
+  }
+
+  /** Sets all weights to zero. Must be called before all other methods that take a session. */
+  void initialize(Session session) {
+    blocks.forEach(
+        (name, block) -> write(session, name, new float[Math.toIntExact(block.shape().size())]));
+    try (Feeds run = new Feeds(session).target(edgesAsZeros)) {
+      run.run().close();
+    }
+  }
+
+  /** The values of a block, row-major. */
+  float[] read(Session session, BlockName block) {
+    Variable variable = variable(block);
+    try (Feeds run = run(session, block)) {
+      return variable.read(run);
+    }
+  }
+
+  /** Overwrites a block with {@code values}, given in row-major order. */
+  void write(Session session, BlockName block, float[] values) {
+    Variable variable = variable(block);
+    if (values.length != variable.shape().size()) {
+      throw new IllegalArgumentException(
+          "%d values were given for block %s. It has %d."
+              .formatted(values.length, block, variable.shape().size()));
+    }
+    try (Feeds run = run(session, block)) {
+      variable.write(run, values);
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package org.actornas.recurrent.model;
+
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.recurrent.cell.ArchitectureInput;
+import org.actornas.recurrent.cell.ChoiceGraph;
+import org.actornas.recurrent.cell.EvaluationGraph;
+import org.actornas.recurrent.cell.Feeds;
+import org.actornas.recurrent.cell.GraphScope;
+import org.actornas.recurrent.cell.MinibatchScore;
+import org.actornas.recurrent.cell.TrainingGraph;
+import org.actornas.recurrent.cell.TrainingStep;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.tensorflow.SessionSettings;
+import org.jspecify.annotations.Nullable;
+import org.tensorflow.Graph;
+import org.tensorflow.Session;
+import org.tensorflow.proto.StepStats;
+
+/**
+ * The language model with the shared weights, which section 2 of the paper calls omega. One graph
+ * trains and evaluates any architecture of the search space.
+ *
+ * <p>Close the model to free its native memory. All weights are zero until you {@link #write} them.
+ * Only one thread may use the model at a time. Results are bit-for-bit reproducible, given the same
+ * weights, calls and thread count.
+ */
+public final class SharedModel implements AutoCloseable {
+  private final ModelSettings settings;
+  private final Graph graph = new Graph();
+  private final Session session;
+  private final ModelWeights weights;
+  private final ArchitectureInput architecture;
+  private final TrainingGraph training;
+  private final EvaluationGraph evaluation;
+  private final GraphScope scope;
+
+  /** Built when it is first used, because most strategies do not need it. */
+  private @Nullable ChoiceGraph choices;
+
+  /**
+   * Builds the graph and opens a session on it.
+   *
+   * @param random the run's seeded generator, used for dropout masks
+   */
+  public SharedModel(
+      ModelSettings settings, SessionSettings sessionSettings, CounterRandom random) {
+    this.settings = settings;
+    WeightsShape shape = settings.shape();
+    try {
+      scope = GraphScope.of(graph, sessionSettings);
+      weights = new ModelWeights(scope.named("weights").tf(), shape);
+      architecture = new ArchitectureInput(scope.named("architecture").tf(), shape.nodes());
+      GraphScope trainingScope = scope.named("training");
+      training =
+          new TrainingGraph(
+              trainingScope,
+              shape,
+              settings.batch(),
+              settings.regularization(),
+              weights.of(trainingScope.tf(), architecture),
+              architecture,
+              random);
+      GraphScope evaluationScope = scope.named("evaluation");
+      evaluation =
+          new EvaluationGraph(
+              evaluationScope,
+              shape,
+              settings.regularization().maxHiddenNorm(),
+              weights.of(evaluationScope.tf(), architecture).weights(),
+              architecture);
+      session = sessionSettings.open(graph);
+    } catch (RuntimeException | Error e) {
+      graph.close();
+      throw e;
+    }
+    try {
+      weights.initialize(session);
+    } catch (RuntimeException | Error e) {
+      close();
+      throw e;
+    }
+  }
+
+  /**
+   * Trains on a minibatch. Updates only the blocks that the cell uses; see {@link
+   * WeightsShape#touchedBy}.
+   *
+   * @param minibatch a minibatch with exactly {@link ModelSettings#batch} streams and at most
+   *     {@link ModelSettings#steps} time steps
+   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
+   *     stream
+   * @param counter a number that seeds the dropout masks. It must be different for each step of a
+   *     run
+   */
+  public TrainingStep train(
+      RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter) {
+    if (minibatch.batch() != settings.batch() || minibatch.steps() > settings.steps()) {
+      throw new IllegalArgumentException(
+          "the minibatch has %d streams of %d steps. Training takes %d streams of at most %d."
+              .formatted(minibatch.batch(), minibatch.steps(), settings.batch(), settings.steps()));
+    }
+    try (Feeds run = fed(cell)) {
+      return training.train(run, minibatch, carry, learningRate, counter);
+    }
+  }
+
+  /**
+   * Runs a training step with a learning rate of zero, and returns the start and the duration of
+   * each of its operations. The parameters are those of {@link #train}.
+   */
+  public StepStats traceTraining(RecurrentCell cell, Minibatch minibatch, float[] carry) {
+    try (Feeds run = fed(cell).traced()) {
+      var unused = training.train(run, minibatch, carry, 0, 0);
+      return run.trace();
+    }
+  }
+
+  /**
+   * Scores a minibatch of any size, without dropout. A long text can be scored in pieces. Each
+   * piece starts with the hidden state at the end of the previous one.
+   *
+   * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
+   *     stream
+   */
+  public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
+    try (Feeds run = fed(cell)) {
+      return evaluation.evaluate(run, minibatch, carry);
+    }
+  }
+
+  /**
+   * Scores a minibatch with a zero initial state. Also computes how the loss depends on each
+   * decision of the cell. This reads the matrices of all edges, not only of those that the cell
+   * uses.
+   */
+  public ChoiceGraph.Scored evaluateChoices(RecurrentCell cell, Minibatch minibatch) {
+    WeightsShape shape = settings.shape();
+    if (choices == null) {
+      GraphScope part = scope.named("choices");
+      choices =
+          new ChoiceGraph(
+              part,
+              shape,
+              settings.regularization().maxHiddenNorm(),
+              weights.of(part.tf(), architecture).weights(),
+              weights.allEdges(part.tf()),
+              architecture);
+    }
+    try (Feeds run = fed(cell)) {
+      return choices.evaluate(run, cell, minibatch, new float[minibatch.batch() * shape.hidden()]);
+    }
+  }
+
+  /** Prepares a session run with the cell as input. */
+  private Feeds fed(RecurrentCell cell) {
+    if (cell.nodes() != settings.shape().nodes()) {
+      throw new IllegalArgumentException(
+          "a cell of %d nodes does not fit weights for %d"
+              .formatted(cell.nodes(), settings.shape().nodes()));
+    }
+    return architecture.feed(new Feeds(session), cell);
+  }
+
+  /**
+   * The exact values of a block, row-major.
+   *
+   * @throws IllegalArgumentException if these weights have no such block
+   */
+  public float[] read(BlockName block) {
+    return weights.read(session, block);
+  }
+
+  /**
+   * Overwrites a block with {@code values}, given in row-major order.
+   *
+   * @throws IllegalArgumentException if the block does not exist or the array has the wrong size
+   */
+  public void write(BlockName block, float[] values) {
+    weights.write(session, block, values);
+  }
+
+  @Override
+  public void close() {
+    session.close();
+    graph.close();
+  }
+}

@@ -1,0 +1,127 @@
+package org.actornas.recurrent.report;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.analysis.evidence.TrainedBest;
+import org.actornas.protocol.status.NumberText;
+import org.actornas.recurrent.Quality;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.runs.CorpusFacts;
+
+/** Adds to the report on cells that share the weights of a language model. */
+public final class LanguageModelReport extends CellReport {
+
+  /** The numbers in Figure 2 of Adam and Lorraine (arXiv 1904.00438). */
+  private static final Published FIGURE_2 =
+      new Published(
+          List.of(
+              List.of("paper, PTB: random", "–", "–", "272.94", "103.24", "–", "1443.93"),
+              List.of("paper, PTB: trained", "–", "–", "90.58", "87.60", "–", "142.97")),
+          " The paper's numbers are for the Penn Treebank and the paper's budget, so compare the shape and not the size.");
+
+  private final int nodes;
+  private final CorpusFacts corpus;
+  private final boolean estimated;
+  private final Optional<TrainedBest> trained;
+
+  /**
+   * @param estimated whether some candidates may have only an estimated perplexity
+   * @param trained the result of the best cell; empty if it was not fully trained from scratch
+   */
+  public LanguageModelReport(
+      int nodes,
+      CellOutput output,
+      CorpusFacts corpus,
+      boolean estimated,
+      Optional<TrainedBest> trained) {
+    super(nodes, output, Optional.of(corpus));
+    this.nodes = nodes;
+    this.corpus = corpus;
+    this.estimated = estimated;
+    this.trained = trained;
+  }
+
+  @Override
+  public Map<Passage, String> texts() {
+    Map<Passage, String> texts = new EnumMap<>(Passage.class);
+    texts.put(Passage.DATA, describe(corpus));
+    texts.put(Passage.DATA_NOUN, "corpus");
+    corpus.unknownWords().warning().ifPresent(warning -> texts.put(Passage.DATA_DOUBT, warning));
+    texts.put(Passage.SCALE, "Perplexity is per word; lower is better.");
+    trained.ifPresentOrElse(
+        best -> texts.put(Passage.TRAINED, fromScratch(best)),
+        () ->
+            texts.put(
+                Passage.NOT_TRAINED,
+                "This cell was not fully trained from scratch, so its test perplexity is not known. Run `nas train --run FOLDER` with the folder of run `%s`."));
+    if (Double.isFinite(corpus.unigramPerplexity())) {
+      texts.put(
+          Passage.REFERENCES,
+          " Word frequencies alone give %s on the validation split."
+              .formatted(NumberText.perplexity(corpus.unigramPerplexity())));
+    }
+    texts.put(Passage.TRAINING, "perplexity");
+    texts.put(
+        Passage.LEARNING,
+        "Perplexity per word; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn cell. Cells: the mean over the cells that the controller was rewarded for, each scored on one validation minibatch. Word frequencies: a model that ignores the context. A search whose cells stay above this line has learned nothing about sentences.");
+    texts.put(
+        Passage.CHOICES,
+        " Activations have 4 choices. The parent of node j, the node that it reads, has j choices.");
+    texts.put(Passage.UNIFORM, "A uniform controller of " + nodes + " nodes");
+    return texts;
+  }
+
+  private static String fromScratch(TrainedBest best) {
+    return "After training from scratch for %s, the cell reaches a test perplexity of %s (validation %s).%s"
+        .formatted(
+            best.epochs() == 1 ? "1 epoch" : best.epochs() + " epochs",
+            NumberText.perplexity(best.testPerplexity()),
+            NumberText.perplexity(best.validPerplexity()),
+            best.outOfTime()
+                ? " The time budget ended the training, so a longer one may give a better result."
+                : "");
+  }
+
+  @Override
+  public Map<String, String> facts() {
+    Map<String, String> facts = new LinkedHashMap<>();
+    facts.put("corpus", corpus.name());
+    facts.put("corpus SHA-256", corpus.hash());
+    facts.putAll(corpus.shown());
+    if (estimated) {
+      facts.put(
+          "perplexity of the sampled cells",
+          "estimated for cells that could not win; with search.race-size = 1, all are measured");
+    }
+    return facts;
+  }
+
+  @Override
+  public Optional<String> doubt(double best) {
+    return Quality.of(best, corpus.unigramPerplexity(), corpus.vocabulary())
+        .doubt(NumberText.perplexity(best));
+  }
+
+  @Override
+  public Map<String, Double> references() {
+    return Map.of("word frequencies", corpus.unigramPerplexity());
+  }
+
+  @Override
+  public Optional<FullTraining> fullTraining() {
+    return Optional.of(
+        trained
+            .map(
+                best ->
+                    new FullTraining(best.validPerplexity(), best.testPerplexity(), best.epochs()))
+            .orElse(FullTraining.NOT_YET));
+  }
+
+  @Override
+  public Published published(String table) {
+    return table.equals("figure2-summary") ? FIGURE_2 : super.published(table);
+  }
+}

@@ -1,0 +1,15 @@
+package org.actornas.recurrent.scratch;
+
+import org.actornas.protocol.log.Labelled;
+
+/** The reason why a training run ended. */
+public enum EndReason implements Labelled {
+  /** All epochs are done. */
+  MAX_EPOCHS,
+  /** The validation perplexity has not improved for {@code patience} epochs. */
+  NO_GAIN,
+  /** The time budget is spent. */
+  TIME_BUDGET,
+  /** The user stopped the training; it can be resumed. */
+  STOPPED
+}

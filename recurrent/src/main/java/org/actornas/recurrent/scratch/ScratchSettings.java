@@ -1,0 +1,88 @@
+package org.actornas.recurrent.scratch;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.CorpusException;
+import org.actornas.recurrent.corpus.Split;
+
+/**
+ * The settings of a training run from scratch.
+ *
+ * @param weightsRange the bound r of the initial weights, which are uniform in [-r, r]
+ * @param descent the settings for the learning rate and for weight averaging
+ * @param limits the conditions that end the training
+ * @param testStreams the number of parallel streams used to score the validation and test splits
+ * @param seed the seed of the initial weights and of dropout
+ */
+public record ScratchSettings(
+    Sizes sizes,
+    float weightsRange,
+    Regularization regularization,
+    Descent descent,
+    Limits limits,
+    int testStreams,
+    long seed) {
+
+  /**
+   * The sizes of the model and of a minibatch.
+   *
+   * @param embedding the embedding size E. If it equals the hidden size, the softmax reuses the
+   *     embedding matrix
+   * @param hidden the hidden size H
+   * @param batch B, the number of parallel streams in a minibatch
+   * @param steps T, the number of time steps to backpropagate through
+   */
+  public record Sizes(int embedding, int hidden, int batch, int steps) {}
+
+  /**
+   * The settings of stochastic gradient descent. When validation stops improving, the trainer
+   * starts to keep a running average of the weights (NT-ASGD: Merity et al., "Regularizing and
+   * Optimizing LSTM Language Models").
+   *
+   * @param learningRate the initial learning rate
+   * @param decay the factor by which each decay multiplies the learning rate; 1 for no decay
+   * @param decayAfterEpoch the epoch at which scheduled decay begins; 0 for no scheduled decay. The
+   *     learning rate decays after this epoch and after every later one
+   * @param decayOnPlateau whether the learning rate also decays after an epoch that did not improve
+   *     the validation perplexity
+   * @param averageAfter how many epochs in a row must fail to improve the validation perplexity
+   *     before averaging starts; 0 disables averaging. During averaging, the learning rate is
+   *     constant. The averaged weights are then used for scoring and export
+   */
+  public record Descent(
+      float learningRate,
+      float decay,
+      int decayAfterEpoch,
+      boolean decayOnPlateau,
+      int averageAfter) {}
+
+  /**
+   * The limits of a training run. Training ends as soon as any limit is reached.
+   *
+   * @param maxEpochs the maximum number of epochs
+   * @param patience the maximum number of epochs in a row that do not improve the validation
+   *     perplexity; 0 for no limit. The count is reset when averaging starts
+   * @param timeBudget the maximum time. When time runs out, the trainer cuts the epoch short and
+   *     validates the weights
+   */
+  public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {}
+
+  /**
+   * Checks that a corpus is long enough for these settings.
+   *
+   * @throws CorpusException if a split is too short. The message names the file and the key
+   */
+  public void requireText(Corpus corpus) {
+    corpus.requireStreams(Split.TRAIN, "from-scratch.batch-size", sizes.batch(), 1);
+    corpus.requireStreams(Split.VALID, "from-scratch.score-streams", testStreams, 1);
+    corpus.requireStreams(Split.TEST, "from-scratch.score-streams", testStreams, 1);
+  }
+
+  /** Returns a copy with the given limits. */
+  public ScratchSettings within(Limits other) {
+    return new ScratchSettings(
+        sizes, weightsRange, regularization, descent, other, testStreams, seed);
+  }
+}

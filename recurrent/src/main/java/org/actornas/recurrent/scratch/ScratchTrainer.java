@@ -1,0 +1,317 @@
+package org.actornas.recurrent.scratch;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.status.Remedy;
+import org.actornas.recurrent.cell.TrainingStep;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.corpus.Streams;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.model.CellModel;
+import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.WeightSet;
+import org.actornas.tensorflow.SessionSettings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Trains one cell from scratch. Each epoch ends with a validation and a checkpoint. At the end,
+ * {@link #finish} scores the best weights once on the test split.
+ *
+ * <p>Close the trainer to free its native memory. This class is not thread-safe. Training is
+ * bit-for-bit reproducible, given the same settings, cell, corpus and thread count. Stopping and
+ * resuming does not change the result. With a time budget, the weights also depend on the speed of
+ * the machine.
+ */
+public final class ScratchTrainer implements AutoCloseable {
+  /** The number of steps between two reports to the listener. */
+  public static final int REPORT_STEPS = 100;
+
+  private static final double NANOS = 1e9;
+
+  private final ScratchSettings settings;
+  private final Corpus corpus;
+  private final Streams training;
+  private final Streams validation;
+  private final LongSupplier nanoTime;
+  private final CellModel model;
+
+  private EndReason ended = EndReason.STOPPED;
+  private TrainingProgress progress;
+  private float[] carry;
+  private @Nullable WeightSet best;
+  private SplitScore bestScore = new SplitScore(Double.POSITIVE_INFINITY, 1, 0);
+
+  /**
+   * Builds the model and draws its initial weights.
+   *
+   * @param nanoTime a clock such as {@code System::nanoTime}, for the time budget and the reports
+   * @throws org.actornas.recurrent.corpus.CorpusException if a split is too short
+   */
+  public ScratchTrainer(
+      ScratchSettings settings,
+      RecurrentCell cell,
+      NodeForm nodeForm,
+      Corpus corpus,
+      SessionSettings session,
+      LongSupplier nanoTime) {
+    this.settings = settings;
+    this.corpus = corpus;
+    this.nanoTime = nanoTime;
+    settings.requireText(corpus);
+    this.training = corpus.streams(Split.TRAIN, settings.sizes().batch());
+    this.validation = corpus.streams(Split.VALID, settings.testStreams());
+    CellShape shape =
+        new CellShape(
+            cell,
+            new WeightsShape(
+                corpus.vocabulary().size(),
+                settings.sizes().embedding(),
+                settings.sizes().hidden(),
+                cell.nodes(),
+                nodeForm));
+    CounterRandom random = new CounterRandom(settings.seed());
+    this.progress = TrainingProgress.start(settings.descent());
+    this.carry = zeroState();
+    this.model =
+        new CellModel(shape, settings.sizes().batch(), settings.regularization(), session, random);
+    try {
+      WeightSet initial = shape.initialWeights(random, settings.weightsRange());
+      model.write(CellModel.Weights.CURRENT, initial);
+      model.write(CellModel.Weights.AVERAGED, initial);
+    } catch (RuntimeException | Error e) {
+      model.close();
+      throw e;
+    }
+  }
+
+  public TrainingProgress progress() {
+    return progress;
+  }
+
+  public CellShape shape() {
+    return model.shape();
+  }
+
+  /** Resumes from a checkpoint of the same training run. */
+  public void resume(Checkpoint checkpoint) {
+    model.write(CellModel.Weights.CURRENT, checkpoint.weights());
+    model.write(
+        CellModel.Weights.AVERAGED,
+        checkpoint.averages() == null ? checkpoint.weights() : checkpoint.averages());
+    progress = checkpoint.progress();
+    carry = checkpoint.carry().clone();
+    best = checkpoint.best();
+    bestScore = checkpoint.bestScore();
+  }
+
+  public Checkpoint checkpoint() {
+    return new Checkpoint(
+        progress,
+        carry.clone(),
+        bestScore,
+        model.read(CellModel.Weights.CURRENT),
+        progress.averaging() ? model.read(CellModel.Weights.AVERAGED) : null,
+        best);
+  }
+
+  /**
+   * Trains until a limit is reached or a stop is requested. Call this method again to continue.
+   *
+   * @param checkpoints the place to save a checkpoint after each epoch and after a stop; null to
+   *     save none
+   * @param stopRequested polled before each step
+   * @throws UncheckedIOException if a checkpoint cannot be written
+   */
+  public EndReason train(
+      TrainingListener listener,
+      @Nullable TrainingCheckpoints checkpoints,
+      BooleanSupplier stopRequested) {
+    ended = trainToEnd(listener, checkpoints, stopRequested);
+    return ended;
+  }
+
+  private EndReason trainToEnd(
+      TrainingListener listener,
+      @Nullable TrainingCheckpoints checkpoints,
+      BooleanSupplier stopRequested) {
+    double before = progress.secondsSpent();
+    long started = nanoTime.getAsLong();
+    LongSupplier spentNanos = () -> (long) (before * NANOS) + nanoTime.getAsLong() - started;
+    while (true) {
+      EndReason limit = reachedLimit(spentNanos.getAsLong());
+      if (limit != null) {
+        return limit;
+      }
+      EndReason interrupted = trainEpoch(listener, stopRequested, spentNanos);
+      if (interrupted == EndReason.STOPPED) {
+        progress = progress.spent(spentNanos.getAsLong() / NANOS);
+        save(checkpoints, listener);
+        return interrupted;
+      }
+      save(checkpoints, listener);
+    }
+  }
+
+  private @Nullable EndReason reachedLimit(long spentNanos) {
+    ScratchSettings.Limits limits = settings.limits();
+    // an epoch that the budget cut short counts as done, so it can also reach the other limits
+    long wholeEpochs = progress.steps().taken() / training.minibatchCount(settings.sizes().steps());
+    if (wholeEpochs < progress.epochsDone() && outOfTime(spentNanos)) {
+      return EndReason.TIME_BUDGET;
+    }
+    if (progress.epochsDone() >= limits.maxEpochs()) {
+      return EndReason.MAX_EPOCHS;
+    }
+    if (limits.patience() > 0 && progress.best().withoutGain() >= limits.patience()) {
+      return EndReason.NO_GAIN;
+    }
+    return outOfTime(spentNanos) ? EndReason.TIME_BUDGET : null;
+  }
+
+  private boolean outOfTime(long spentNanos) {
+    return settings.limits().timeBudget().map(b -> spentNanos >= b.toNanos()).orElse(false);
+  }
+
+  /**
+   * Trains for the rest of the epoch, and then validates the weights. If a stop is requested,
+   * returns before the validation.
+   */
+  private @Nullable EndReason trainEpoch(
+      TrainingListener listener, BooleanSupplier stopRequested, LongSupplier spentNanos) {
+    long started = nanoTime.getAsLong();
+    long tokens = 0;
+    while (progress.pass().position() < training.length()) {
+      if (stopRequested.getAsBoolean()) {
+        return EndReason.STOPPED;
+      }
+      if (progress.pass().tokens() > 0 && outOfTime(spentNanos.getAsLong())) {
+        break;
+      }
+      tokens += trainStep(listener);
+      listener.step(progress.epoch(), (double) progress.pass().position() / training.length());
+      if (progress.steps().taken() % REPORT_STEPS == 0) {
+        listener.steps(progress.steps().taken(), progress.trainPerplexity());
+      }
+    }
+    double seconds = (nanoTime.getAsLong() - started) / NANOS;
+    endEpoch(listener, seconds <= 0 ? 0 : tokens / seconds, spentNanos);
+    return null;
+  }
+
+  /** Trains on one minibatch and returns the number of its tokens. */
+  private int trainStep(TrainingListener listener) {
+    Minibatch minibatch = training.at(progress.pass().position(), settings.sizes().steps());
+    TrainingStep step =
+        model.train(minibatch, carry, progress.learningRate(), progress.steps().taken());
+    progress =
+        progress.step(minibatch.steps(), minibatch.targets().length, step.loss(), step.applied());
+    carry = step.carry();
+    if (!step.applied()) {
+      listener.dropped(
+          progress.epoch(), progress.steps().taken() - 1, step.loss(), step.gradientNorm());
+    } else if (progress.averaging()) {
+      model.average(progress.steps().averaged());
+    }
+    return minibatch.targets().length;
+  }
+
+  private void endEpoch(
+      TrainingListener listener, double tokensPerSecond, LongSupplier spentNanos) {
+    CellModel.Weights scored =
+        progress.averaging() ? CellModel.Weights.AVERAGED : CellModel.Weights.CURRENT;
+    SplitScore score = SplitScore.of(model, scored, validation, listener::validating);
+    TrainingProgress before = progress;
+    progress = before.endEpoch(score.perplexity(), settings.descent());
+    if (before.improves(score.perplexity())) {
+      best = model.read(scored);
+      bestScore = score;
+    }
+    if (progress.averaging() && !before.averaging()) {
+      // the average starts with these weights
+      model.write(CellModel.Weights.AVERAGED, model.read(CellModel.Weights.CURRENT));
+    }
+    carry = zeroState();
+    progress = progress.spent(spentNanos.getAsLong() / NANOS);
+    listener.epoch(
+        new TrainingListener.Epoch(
+            before.epoch(),
+            new TrainingListener.Perplexities(
+                before.trainPerplexity(), score.perplexity(), progress.best().perplexity()),
+            before.learningRate(),
+            tokensPerSecond,
+            before.averaging(),
+            progress.secondsSpent()));
+  }
+
+  private void save(@Nullable TrainingCheckpoints checkpoints, TrainingListener listener) {
+    if (checkpoints != null) {
+      try {
+        long began = nanoTime.getAsLong();
+        Path manifest = checkpoints.save(checkpoint());
+        listener.checkpoint(manifest, Duration.ofNanos(nanoTime.getAsLong() - began));
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot write a checkpoint: " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /**
+   * Scores the best weights on the test split. Call it once, at the end.
+   *
+   * @throws IllegalStateException if no epoch has given a finite validation perplexity yet
+   */
+  public TrainedCell finish() {
+    if (best == null) {
+      throw new IllegalStateException(
+          "no epoch of the training has given a finite validation perplexity: %d are done, %d steps were dropped. %s"
+              .formatted(
+                  progress.epochsDone(),
+                  progress.steps().dropped(),
+                  Remedy.DIVERGED_TRAINING.sentence()));
+    }
+    WeightSet averages = model.read(CellModel.Weights.AVERAGED);
+    SplitScore test;
+    try {
+      model.write(CellModel.Weights.AVERAGED, best);
+      test =
+          SplitScore.of(
+              model,
+              CellModel.Weights.AVERAGED,
+              corpus.streams(Split.TEST, settings.testStreams()),
+              () -> {});
+    } finally {
+      model.write(CellModel.Weights.AVERAGED, averages);
+    }
+    return new TrainedCell(
+        model.shape(),
+        best,
+        settings.regularization().maxHiddenNorm(),
+        new TrainedCell.Scores(
+            bestScore,
+            test,
+            settings.testStreams(),
+            corpus.unigramPerplexity(Split.VALID),
+            corpus.unknownWords()),
+        settings.seed(),
+        progress.epochsDone(),
+        ended);
+  }
+
+  private float[] zeroState() {
+    return new float[settings.sizes().batch() * settings.sizes().hidden()];
+  }
+
+  @Override
+  public void close() {
+    model.close();
+  }
+}

@@ -1,0 +1,153 @@
+package org.actornas.recurrent.scratch.export;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.actornas.recurrent.cell.FixedArchitecture;
+import org.actornas.recurrent.cell.GraphScope;
+import org.actornas.recurrent.cell.LanguageModel;
+import org.actornas.recurrent.cell.Prediction;
+import org.actornas.recurrent.cell.TextInput;
+import org.actornas.recurrent.scratch.TrainedCell;
+import org.tensorflow.Graph;
+import org.tensorflow.Operand;
+import org.tensorflow.SavedModelBundle;
+import org.tensorflow.Signature;
+import org.tensorflow.ndarray.Shape;
+import org.tensorflow.ndarray.buffer.DataBuffers;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.core.Placeholder;
+import org.tensorflow.proto.MetaGraphDef;
+import org.tensorflow.proto.SavedModel;
+import org.tensorflow.proto.SignatureDef;
+import org.tensorflow.proto.TensorInfo;
+import org.tensorflow.proto.TensorShapeProto;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
+
+/**
+ * Writes a trained cell as a TensorFlow SavedModel with the signature {@code serving_default}. In
+ * the signature's shapes, B is the batch size and T is the number of time steps. H is the hidden
+ * size and V is the vocabulary size. The weights are constants, so the model is one file, {@code
+ * saved_model.pb}.
+ */
+final class ServingModel {
+  /** Input: token ids, int32 [B, T]. */
+  static final String TOKENS = "tokens";
+
+  /**
+   * Input: the hidden state before the first token, float32 [B, H]; zeros at the beginning of a
+   * text.
+   */
+  static final String STATE = "state";
+
+  /** Output: for each token, the log probability of each possible next word, float32 [B, T, V]. */
+  static final String LOG_PROBABILITIES = "log_probabilities";
+
+  /** Output: the hidden state after the last token, float32 [B, H]. */
+  static final String NEXT_STATE = "next_state";
+
+  private ServingModel() {}
+
+  /**
+   * @param folder the destination, created if necessary
+   */
+  static void write(Path folder, TrainedCell trained) throws IOException {
+    MetaGraphDef.Builder metaGraph = MetaGraphDef.newBuilder();
+    metaGraph.getMetaInfoDefBuilder().addTags(SavedModelBundle.DEFAULT_TAG);
+    try (Graph graph = new Graph()) {
+      Signature signature = build(graph, trained);
+      metaGraph.setGraphDef(graph.toGraphDef());
+      metaGraph.putSignatureDef(signature.key(), definition(signature));
+    }
+    Files.createDirectories(folder);
+    Files.write(
+        folder.resolve("saved_model.pb"),
+        SavedModel.newBuilder()
+            .setSavedModelSchemaVersion(1)
+            .addMetaGraphs(metaGraph)
+            .build()
+            .toByteArray());
+  }
+
+  private static Signature build(Graph graph, TrainedCell trained) {
+    GraphScope scope = GraphScope.portable(graph);
+    Ops tf = scope.tf();
+    int hidden = trained.shape().sizes().hidden();
+    Shape anyBatchAndSteps = Shape.of(Shape.UNKNOWN_SIZE, Shape.UNKNOWN_SIZE);
+    Placeholder<TInt32> tokens =
+        tf.withName(TOKENS).placeholder(TInt32.class, Placeholder.shape(anyBatchAndSteps));
+    Placeholder<TFloat32> state =
+        tf.withName(STATE)
+            .placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, hidden)));
+    Operand<TInt32> timeMajor =
+        tf.reshape(
+            tf.linalg.transpose(tokens, tf.constant(new int[] {1, 0})),
+            tf.constant(new int[] {-1}));
+    Operand<TInt32> steps = tf.gather(tf.shape(tokens), tf.constant(1), tf.constant(0));
+
+    Map<String, Operand<TFloat32>> constants = new HashMap<>();
+    trained
+        .weights()
+        .arrays()
+        .forEach(
+            (name, array) ->
+                constants.put(
+                    name,
+                    tf.withName(name)
+                        .constant(array.tensorShape(), DataBuffers.of(array.values()))));
+    Prediction prediction =
+        new LanguageModel(
+                scope,
+                trained.shape().sizes(),
+                trained.maxHiddenNorm(),
+                trained.shape().tensors(name -> Objects.requireNonNull(constants.get(name), name)),
+                new FixedArchitecture(trained.shape().cell()))
+            .predict(new TextInput(hidden, steps, timeMajor, timeMajor, state));
+
+    Operand<TInt32> vocabulary = tf.constant(trained.shape().sizes().vocabulary());
+    Operand<TFloat32> byStep = // [T, B, V]
+        tf.reshape(
+            tf.nn.logSoftmax(prediction.softmax().logits()),
+            tf.stack(List.of(steps, tf.constant(-1), vocabulary)));
+    return Signature.builder(Signature.DEFAULT_KEY)
+        .methodName("tensorflow/serving/predict")
+        .input(TOKENS, tokens)
+        .input(STATE, state)
+        .output(
+            LOG_PROBABILITIES,
+            tf.withName(LOG_PROBABILITIES)
+                .linalg
+                .transpose(byStep, tf.constant(new int[] {1, 0, 2})))
+        .output(
+            NEXT_STATE,
+            // Reshape to restore the static shape, which TensorFlow loses in the time loop.
+            tf.withName(NEXT_STATE)
+                .reshape(prediction.carry(), tf.constant(new int[] {-1, hidden})))
+        .build();
+  }
+
+  private static SignatureDef definition(Signature signature) {
+    SignatureDef.Builder definition =
+        SignatureDef.newBuilder().setMethodName(signature.methodName());
+    signature.getInputs().forEach((name, tensor) -> definition.putInputs(name, info(tensor)));
+    signature.getOutputs().forEach((name, tensor) -> definition.putOutputs(name, info(tensor)));
+    return definition.build();
+  }
+
+  private static TensorInfo info(Signature.TensorDescription tensor) {
+    TensorShapeProto.Builder shape = TensorShapeProto.newBuilder();
+    for (long size : tensor.shape.asArray()) {
+      shape.addDim(TensorShapeProto.Dim.newBuilder().setSize(size));
+    }
+    return TensorInfo.newBuilder()
+        .setName(tensor.name)
+        .setDtype(tensor.dataType)
+        .setTensorShape(shape)
+        .build();
+  }
+}

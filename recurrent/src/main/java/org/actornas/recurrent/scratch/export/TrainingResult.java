@@ -1,0 +1,49 @@
+package org.actornas.recurrent.scratch.export;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import org.actornas.protocol.status.UnknownWords;
+import org.actornas.recurrent.scratch.TrainedCell;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of result.json. The files of earlier releases lack the keys after {@code ended}.
+ *
+ * @param maxHiddenNorm null for no limit
+ * @param ended the label of an {@link org.actornas.recurrent.scratch.EndReason}
+ * @param quality the label of a {@link org.actornas.recurrent.Quality}
+ * @param parameters the number of weights
+ */
+@JsonNaming(SnakeCaseStrategy.class)
+public record TrainingResult(
+    double validPerplexity,
+    double testPerplexity,
+    long tokensScored,
+    int tokensLeftOut,
+    int testStreams,
+    @Nullable Float maxHiddenNorm,
+    long seed,
+    int epochs,
+    String ended,
+    double unigramValidPerplexity,
+    String quality,
+    @Nullable UnknownWords unknownWords,
+    @Nullable Long parameters) {
+  public static TrainingResult of(TrainedCell trained) {
+    TrainedCell.Scores scores = trained.scores();
+    return new TrainingResult(
+        scores.valid().perplexity(),
+        scores.test().perplexity(),
+        scores.test().tokensScored(),
+        scores.test().tokensLeftOut(),
+        scores.streams(),
+        Float.isInfinite(trained.maxHiddenNorm()) ? null : trained.maxHiddenNorm(),
+        trained.seed(),
+        trained.epochs(),
+        trained.ended().label(),
+        scores.unigramPerplexity(),
+        trained.quality().label(),
+        scores.unknownWords(),
+        trained.shape().parameters());
+  }
+}

@@ -1,0 +1,86 @@
+package org.actornas.recurrent.scratch.model;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.actornas.recurrent.cell.CellVariables;
+import org.actornas.recurrent.cell.CellWeights;
+import org.actornas.recurrent.cell.Feeds;
+import org.actornas.recurrent.cell.Sgd;
+import org.actornas.recurrent.cell.Variable;
+import org.actornas.recurrent.cell.Wiring;
+import org.tensorflow.Session;
+import org.tensorflow.op.Ops;
+
+/** All weights of one cell as TensorFlow variables. */
+final class NamedVariables implements CellVariables {
+  private final CellShape shape;
+  private final Wiring wiring;
+  private final Map<String, Variable> variables = new LinkedHashMap<>();
+
+  /**
+   * @param prefix a prefix for all variable names, so that a graph can have several sets of
+   *     variables
+   */
+  NamedVariables(Ops tf, CellShape shape, Wiring wiring, String prefix) {
+    this.shape = shape;
+    this.wiring = wiring;
+    shape
+        .weights()
+        .forEach(
+            (name, size) ->
+                variables.put(
+                    name, Variable.create(tf, prefix + "/" + name, FloatArray.tensorShape(size))));
+  }
+
+  Variable get(String name) {
+    return Objects.requireNonNull(variables.get(name), name);
+  }
+
+  @Override
+  public CellWeights weights() {
+    return shape.tensors(name -> get(name).value());
+  }
+
+  @Override
+  public void addTo(Sgd sgd, CellWeights gradients) {
+    sgd.add(get(CellShape.SOFTMAX_BIAS), gradients.softmaxBias());
+    if (!shape.sizes().tied()) {
+      sgd.add(get(CellShape.DECODER), gradients.decoder());
+    }
+    sgd.add(get(CellShape.EMBEDDING), gradients.embedding());
+    sgd.add(get(CellShape.INPUT), gradients.input());
+    sgd.add(get(CellShape.INPUT_BIAS), gradients.inputBias());
+    for (List<Integer> group : wiring.groups()) {
+      for (int node : group) {
+        sgd.add(get(CellShape.matrix(node)), gradients.matrices().get(node));
+      }
+    }
+  }
+
+  WeightSet read(Session session) {
+    Map<String, FloatArray> arrays = new LinkedHashMap<>();
+    shape
+        .weights()
+        .forEach(
+            (name, size) -> {
+              try (Feeds run = new Feeds(session)) {
+                arrays.put(name, new FloatArray(size, get(name).read(run)));
+              }
+            });
+    return new WeightSet(arrays);
+  }
+
+  void write(Session session, WeightSet weights) {
+    weights.requireShape(shape);
+    weights
+        .arrays()
+        .forEach(
+            (name, array) -> {
+              try (Feeds run = new Feeds(session)) {
+                get(name).write(run, array.values());
+              }
+            });
+  }
+}

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.actornas</groupId>
+    <artifactId>actor-nas</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>run-folder</artifactId>
+  <description>The problem of a search, and the reader of its run</description>
+
+  <properties>
+    <!-- most tests of this module run the nas command, so deploy checks the coverage -->
+    <coverage.floor>0</coverage.floor>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>worker-actor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>controller-actor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>analysis</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,151 @@
+package org.actornas.runs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.analysis.measure.Doubts;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.SearchHealth;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+
+/**
+ * A sentence about the results of a run so far.
+ *
+ * @param kind {@code good}, {@code bad} or {@code info}
+ */
+public record Note(String kind, String text) {
+  static final String EXHAUSTED =
+      "The search space is exhausted: each of its architectures was evaluated.";
+
+  public static Note bad(String text) {
+    return new Note("bad", sentence(text));
+  }
+
+  /**
+   * Returns the reasons to doubt a run's result, as the summary lists them. They are the bad notes
+   * {@linkplain #about about} the run, except the trend of its means, which may be chance.
+   */
+  public static List<String> doubts(RunSnapshot record) {
+    return notes(record, Optional.empty()).stream()
+        .filter(note -> note.kind.equals("bad"))
+        .map(Note::text)
+        .toList();
+  }
+
+  /** Returns notes on a run's results, most important first. */
+  public static List<Note> about(RunSnapshot record) {
+    return notes(record, trend(record));
+  }
+
+  private static List<Note> notes(RunSnapshot record, Optional<Note> trend) {
+    List<Note> notes = new ArrayList<>();
+    if (measured(record).size() > 1
+        && SearchHealth.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
+      notes.add(bad("The policy has collapsed: it samples almost only one architecture."));
+    } else {
+      trend.ifPresent(notes::add);
+    }
+    notes.addAll(record.ranksAllTrials() ? aboutTrials(record) : aboutCandidates(record));
+    return record.presentation().notes(record, notes);
+  }
+
+  private static List<Note> aboutTrials(RunSnapshot record) {
+    List<Note> notes = new ArrayList<>();
+    failures(record.history()).ifPresent(text -> notes.add(bad(text)));
+    record.ranking().best().flatMap(Note::incomplete).ifPresent(text -> notes.add(bad(text)));
+    if (record.state() == RunState.FINISHED && record.isExhausted()) {
+      notes.add(new Note("info", EXHAUSTED));
+    }
+    if (record.stopped() > 0) {
+      notes.add(
+          new Note(
+              "info",
+              "%d of %d evaluations were stopped early. They rank below the complete ones."
+                  .formatted(record.stopped(), record.history().size())));
+    }
+    return notes;
+  }
+
+  private static List<Note> aboutCandidates(RunSnapshot record) {
+    List<Note> notes = new ArrayList<>();
+    Summary.Samples samples = Summary.Samples.of(record);
+    String noun = record.presentation().noun();
+    Doubts.repetition(samples.scored(), samples.distinct(), noun)
+        .ifPresent(text -> notes.add(bad(text)));
+    if (samples.failed() > 0) {
+      notes.add(
+          bad(
+              "%d of %d %ss have an infinite %s. The mean leaves them out."
+                  .formatted(
+                      samples.failed(),
+                      samples.distinct(),
+                      noun,
+                      record.objectives().main().name())));
+    }
+    return notes;
+  }
+
+  private static Optional<String> incomplete(Ranking.Entry best) {
+    if (best.report().isPartial()) {
+      return Optional.of("No evaluation ran to its end. The best reward is an early one.");
+    }
+    return best.counted() < best.evaluations()
+        ? Optional.of(
+            "Only %d of the %d evaluations of the best architecture ran to their end. The others do not count in its mean."
+                .formatted(best.counted(), best.evaluations()))
+        : Optional.empty();
+  }
+
+  private static Optional<String> failures(List<Trial> trials) {
+    List<Report> failed = trials.stream().map(Trial::result).filter(Report::hasFailed).toList();
+    if (failed.isEmpty()) {
+      return Optional.empty();
+    }
+    String last = failed.get(failed.size() - 1).failure();
+    return Optional.of(
+        "The program failed in %d of %d evaluations. %s"
+            .formatted(
+                failed.size(),
+                trials.size(),
+                last.isEmpty() ? "The log says why." : "The last time: " + last));
+  }
+
+  /** The epochs that have a mean. A program's epoch may have no complete evaluation. */
+  private static List<EpochsFile.Epoch> measured(RunSnapshot record) {
+    return record.epochs().stream()
+        .filter(epoch -> !Double.isNaN(epoch.value(Metric.mean(record.objectives()))))
+        .toList();
+  }
+
+  private static Optional<Note> trend(RunSnapshot record) {
+    List<EpochsFile.Epoch> measured = measured(record);
+    return measured.size() > 1
+        ? Optional.of(learning(record, measured.get(0), measured.get(measured.size() - 1)))
+        : Optional.empty();
+  }
+
+  private static Note learning(RunSnapshot record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
+    Metric mean = Metric.mean(record.objectives());
+    double first = from.value(mean);
+    double last = to.value(mean);
+    Objective objective = record.objectives().main();
+    return new Note(
+        objective.cost(last) < objective.cost(first) ? "good" : "bad",
+        "The mean %s%s went from %s in %s to %s in epoch %d."
+            .formatted(
+                objective.name(),
+                record.ranksAllTrials() ? "" : " of sampled " + record.presentation().noun() + "s",
+                objective.text(first),
+                from.epoch() == 1 ? "the first epoch" : "epoch " + from.epoch(),
+                objective.text(last),
+                to.epoch()));
+  }
+
+  static String sentence(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+}

@@ -1,0 +1,24 @@
+package org.actornas.runs;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.actornas.controller.policy.PolicySettings;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.protocol.trial.Objectives;
+
+/** What a run was asked to do, as far as its readers need to know. */
+public record Plan(Problem problem, StrategyName strategy, long seed, PolicySettings policy) {
+  /** Reads the plan in a run's config.conf. */
+  @FunctionalInterface
+  public interface Reader {
+    /**
+     * @throws IOException if the file is missing or invalid; the message says why
+     */
+    Plan read(Path config) throws IOException;
+
+    /** Reads only the objectives, for a run whose run.json lacks them. */
+    default Objectives objectives(Path config) throws IOException {
+      return read(config).problem().objectives();
+    }
+  }
+}

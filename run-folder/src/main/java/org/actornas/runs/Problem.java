@@ -1,0 +1,48 @@
+package org.actornas.runs;
+
+import java.util.Map;
+import org.actornas.controller.search.SearchSettings;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
+
+/**
+ * What a search looks for. It is chosen once, from {@code evaluation.kind}. A problem comes from
+ * the configuration alone, so a reader of runs needs neither its data nor its program.
+ */
+public interface Problem {
+  SearchSpace space();
+
+  Objectives objectives();
+
+  /** The epochs, and what each of them does. */
+  SearchSettings schedule();
+
+  /**
+   * What decides the value of an architecture, by name. Runs that differ in it are not compared.
+   */
+  default Map<String, String> identity() {
+    return Map.of();
+  }
+
+  /** The content of {@code architecture.json}. */
+  default String json(Architecture architecture) {
+    return space().json(architecture);
+  }
+
+  /**
+   * Loads the data and checks that it fits the settings.
+   *
+   * @throws SearchFailedException if no search can run; the message says why
+   */
+  Workload load() throws SearchFailedException;
+
+  /** The sizes of the tasks on a text, for the estimate of the remaining time. */
+  default RemainingTime.Sizes sizes(CorpusFacts corpus) {
+    return RemainingTime.Sizes.UNKNOWN;
+  }
+
+  default Presentation presentation() {
+    return new Presentation() {};
+  }
+}

@@ -1,0 +1,99 @@
+package org.actornas.runs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.Metric;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+
+/**
+ * The facts about a run that a list of runs shows.
+ *
+ * @param epochs the finished epochs
+ * @param best the value of the best architecture; NaN until there is a {@linkplain #isResult
+ *     result}
+ * @param remaining the estimated time until a running search ends
+ */
+public record RunOutline(
+    RunState state,
+    Asked plan,
+    Objectives objectives,
+    List<EpochsFile.Epoch> epochs,
+    double best,
+    Optional<Duration> remaining) {
+
+  /**
+   * What the search was asked to do.
+   *
+   * @param corpus the name of the text; empty if the problem has none
+   */
+  public record Asked(String strategy, long seed, String corpus, int epochs) {}
+
+  public static RunOutline of(RunSnapshot record, Instant now) {
+    Plan plan = record.plan();
+    return new RunOutline(
+        record.state(),
+        new Asked(
+            plan.strategy().label(), plan.seed(), name(record.corpus()), record.epochsPlanned()),
+        record.objectives(),
+        record.epochs(),
+        best(record.objectives(), record.ranking()),
+        RemainingTime.of(record, now));
+  }
+
+  /**
+   * Outlines a finished search without its plan, which takes longer to read than all its other
+   * files.
+   *
+   * @param results the end of the history, with all its {@linkplain #isResult results}
+   */
+  static RunOutline finished(
+      RunFacts facts, Objectives objectives, List<EpochsFile.Epoch> epochs, List<Trial> results) {
+    return new RunOutline(
+        RunState.FINISHED,
+        new Asked(facts.strategy(), facts.seed(), name(facts.corpus()), facts.epochs()),
+        objectives,
+        epochs,
+        best(objectives, objectives.rank(objectives.deciding(results, epochs.size()))),
+        Optional.empty());
+  }
+
+  /** Whether a trial's value still holds when the search has ended. */
+  static boolean isResult(Objectives objectives, Trial trial) {
+    return objectives.span() == Objectives.Span.SEARCH || trial.stage() != Phase.CONTROLLER;
+  }
+
+  private static double best(Objectives objectives, Ranking ranking) {
+    return ranking
+        .best()
+        .map(Ranking.Entry::trial)
+        .filter(trial -> isResult(objectives, trial))
+        .map(objectives::of)
+        .orElse(Double.NaN);
+  }
+
+  private static String name(Optional<CorpusFacts> corpus) {
+    return corpus.map(CorpusFacts::name).orElse("");
+  }
+
+  /** The mean of the objective in each epoch. */
+  public List<Double> curve() {
+    return epochs.stream().map(epoch -> epoch.value(Metric.mean(objectives))).toList();
+  }
+
+  /** The last value of the {@link #curve}; NaN if no epoch has finished. */
+  public double mean() {
+    return epochs.isEmpty() ? Double.NaN : curve().get(epochs.size() - 1);
+  }
+
+  /** The time that the finished epochs took. */
+  public Duration elapsed() {
+    return Duration.ofMillis(
+        (long) (1000 * epochs.stream().mapToDouble(EpochsFile.Epoch::seconds).sum()));
+  }
+}

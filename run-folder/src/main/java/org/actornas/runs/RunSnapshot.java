@@ -1,0 +1,159 @@
+package org.actornas.runs;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.Metric;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+
+/**
+ * What {@link Run} has read at one moment.
+ *
+ * @param corpus the facts about the text; empty if there is none, or until the search has read it
+ * @param epochs the finished epochs
+ * @param ranking the ranking of the {@linkplain Objectives#deciding deciding} trials of the history
+ * @param epochEnded when the last finished epoch ended; if none has finished, when the search
+ *     started
+ */
+public record RunSnapshot(
+    RunState state,
+    Plan plan,
+    Optional<CorpusFacts> corpus,
+    List<EpochsFile.Epoch> epochs,
+    List<Trial> history,
+    Ranking ranking,
+    Instant epochEnded) {
+
+  public static RunSnapshot of(
+      RunState state,
+      Plan plan,
+      Optional<CorpusFacts> corpus,
+      List<EpochsFile.Epoch> epochs,
+      List<Trial> history,
+      Instant epochEnded) {
+    Objectives objectives = plan.problem().objectives();
+    Ranking ranking = objectives.rank(objectives.deciding(history, epochs.size()));
+    return new RunSnapshot(state, plan, corpus, epochs, history, ranking, epochEnded);
+  }
+
+  public Problem problem() {
+    return plan.problem();
+  }
+
+  public Objectives objectives() {
+    return problem().objectives();
+  }
+
+  public Presentation presentation() {
+    return problem().presentation();
+  }
+
+  public Optional<Presentation.Yardstick> yardstick() {
+    return corpus.flatMap(presentation()::yardstick);
+  }
+
+  /** Returns a metric of the last finished epoch; NaN if no epoch has finished. */
+  public double latest(Metric metric) {
+    return epochs.isEmpty() ? Double.NaN : epochs.get(epochs.size() - 1).value(metric);
+  }
+
+  /**
+   * The candidates that were scored after the last epoch. If a finished search was resumed with
+   * more epochs, the candidates from before the resume are omitted.
+   */
+  public Stream<Trial> candidates() {
+    int last =
+        history.isEmpty() ? 0 : Math.max(epochs.size(), history.get(history.size() - 1).epoch());
+    return history.stream()
+        .filter(cell -> cell.stage() == Phase.DERIVATION && cell.epoch() == last);
+  }
+
+  /**
+   * The number of candidates to train from scratch. Until all candidates are scored, this is an
+   * upper limit.
+   */
+  public int cellsToRetrain() {
+    int most = problem().schedule().candidates().retrained();
+    long distinct =
+        candidates().filter(objectives()::succeeded).map(Trial::architecture).distinct().count();
+    return scoringLeft() > 0 ? most : (int) Math.min(most, distinct);
+  }
+
+  /** The number of candidates that were trained from scratch after the last epoch. */
+  public int retrained() {
+    return (int)
+        history.stream()
+            .filter(cell -> cell.stage() == Phase.RETRAINING && cell.epoch() == epochs.size())
+            .count();
+  }
+
+  /** Whether the {@link #ranking} has all trials, and not only the latest ones. */
+  boolean ranksAllTrials() {
+    return objectives().span() == Objectives.Span.SEARCH;
+  }
+
+  /** The first of the {@link #ranking}, even if its value is infinite; empty if all have failed. */
+  public Optional<Trial> best() {
+    return ranking.all().stream()
+        .filter(entry -> !entry.report().hasFailed())
+        .findFirst()
+        .map(Ranking.Entry::trial);
+  }
+
+  /** The ten best architectures, best first. */
+  public List<Ranking.Entry> top() {
+    return ranking.best(10);
+  }
+
+  /** Whether the {@link #ranking} has each architecture of the search space. */
+  public boolean isExhausted() {
+    return ranking.covers(problem().space());
+  }
+
+  /**
+   * The finished epochs, each with the best value of a complete trial at its end. The epochs.csv of
+   * a stored run may have the reward of a stopped trial or a lucky repeat.
+   */
+  public List<EpochsFile.Epoch> rankedEpochs() {
+    if (!ranksAllTrials()) {
+      return epochs;
+    }
+    Ranking soFar = new Ranking(objectives());
+    Map<Integer, List<Trial>> lines = history.stream().collect(Collectors.groupingBy(Trial::epoch));
+    List<EpochsFile.Epoch> ranked = new ArrayList<>();
+    for (EpochsFile.Epoch epoch : epochs) {
+      for (Trial line : lines.getOrDefault(epoch.epoch(), List.of())) {
+        var unused = soFar.add(line);
+      }
+      Map<Metric, Double> values = new HashMap<>(epoch.values());
+      values.put(Metric.best(objectives()), soFar.bestValue());
+      ranked.add(new EpochsFile.Epoch(epoch.epoch(), values, epoch.seconds()));
+    }
+    return ranked;
+  }
+
+  /** The number of evaluations that were stopped early. */
+  public long stopped() {
+    return history.stream().filter(trial -> trial.result().isPartial()).count();
+  }
+
+  /** The number of epochs in all. A search whose space is exhausted has ended sooner. */
+  public int epochsPlanned() {
+    return state == RunState.FINISHED ? epochs.size() : problem().schedule().epochs();
+  }
+
+  /** The fraction of the candidates that are not scored yet. */
+  double scoringLeft() {
+    int planned = problem().schedule().candidates().count();
+    return 1 - (double) candidates().count() / Math.max(1, planned);
+  }
+}

@@ -1,0 +1,65 @@
+package org.actornas.runs;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.log.Labelled;
+
+/** The state of a search, read from its folder. */
+public enum RunState implements Labelled {
+  /** The search waits for its first turn on a cluster. */
+  QUEUED,
+  RUNNING,
+  /** A user has paused the search on a cluster. */
+  PAUSED,
+  /** The search ran to completion. */
+  FINISHED,
+  /** The search was interrupted. {@code nas run --resume} continues it. */
+  UNFINISHED,
+  /** A user has stopped the search on a cluster. */
+  STOPPED,
+  /**
+   * The cluster can't complete the search, or the program that evaluates the architectures has
+   * failed each time.
+   */
+  FAILED;
+
+  static RunState of(Path run) throws IOException {
+    if (RunFacts.exist(run) && RunFacts.read(run).complete()) {
+      return FINISHED;
+    }
+    Optional<SearchStage> stage = SearchBook.stage(run);
+    if (stage.isPresent()) {
+      return switch (stage.get()) {
+        case QUEUED, STARTING, RUNNING, BROKEN -> RunStorage.exists(run) ? RUNNING : QUEUED;
+        case PAUSED -> PAUSED;
+        case FINISHED -> FINISHED;
+        case STOPPED -> STOPPED;
+        case NONE, FAILED -> FAILED;
+      };
+    }
+    return isLocked(run) ? RUNNING : UNFINISHED;
+  }
+
+  /**
+   * Whether a command is using a folder. Synchronized, because the check briefly takes the lock,
+   * which would mislead a concurrent caller.
+   */
+  public static synchronized boolean isLocked(Path folder) {
+    try (FileChannel channel = FileChannel.open(RunFile.LOCK.in(folder), StandardOpenOption.READ);
+        FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
+      return free == null;
+    } catch (OverlappingFileLockException e) {
+      return true; // this process has the lock
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

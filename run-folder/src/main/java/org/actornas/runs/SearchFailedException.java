@@ -1,0 +1,34 @@
+package org.actornas.runs;
+
+/** A search could not begin or has failed. The message is for the user. */
+public final class SearchFailedException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /** The source of the failure. */
+  public enum Reason {
+    /** A configuration error, such as a nonexistent device. */
+    CONFIGURATION,
+    /** A corpus error, such as a missing file. */
+    CORPUS,
+    /** A problem with the run's files, such as a damaged checkpoint. */
+    FILES,
+    /** A failure during the search itself. */
+    SEARCH
+  }
+
+  private final Reason reason;
+
+  public SearchFailedException(Reason reason, String message) {
+    super(message);
+    this.reason = reason;
+  }
+
+  public SearchFailedException(Reason reason, String message, Throwable cause) {
+    super(message, cause);
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+}

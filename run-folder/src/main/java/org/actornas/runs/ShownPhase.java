@@ -1,0 +1,50 @@
+package org.actornas.runs;
+
+import java.util.Locale;
+import org.actornas.protocol.trial.Phase;
+
+/** A search phase as displayed to users. */
+public enum ShownPhase {
+  /** Reading the corpus and building the models. */
+  PREPARING("preparing"),
+  /** Training the shared weights. */
+  SHARED("shared weights"),
+  /** Updating the policy. */
+  CONTROLLER("controller"),
+  /** Training the shared weights and updating the policy at the same time. */
+  OVERLAPPED("weights, controller"),
+  /** Sampling cells into the memory buffer. */
+  MEMORY("memory buffer"),
+  /** Scoring the candidates on the whole validation split. */
+  FINAL("final samples"),
+  /** Training some candidates from scratch. */
+  RETRAINING("from scratch");
+
+  private final String label;
+
+  ShownPhase(String label) {
+    this.label = label;
+  }
+
+  /** Maps a controller phase to its display phase. */
+  public static ShownPhase of(Phase phase) {
+    return switch (phase) {
+      case SHARED -> SHARED;
+      case CONTROLLER -> CONTROLLER;
+      case OVERLAPPED -> OVERLAPPED;
+      case MEMORY, EPOCH_END -> MEMORY;
+      case DERIVATION, DONE -> FINAL;
+      case RETRAINING -> RETRAINING;
+    };
+  }
+
+  /** The name on the console. */
+  public String label() {
+    return label;
+  }
+
+  /** The key in JSON. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

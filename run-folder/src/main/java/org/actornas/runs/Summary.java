@@ -1,0 +1,133 @@
+package org.actornas.runs;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+
+/**
+ * The result of a search that has just ended.
+ *
+ * @param result the trials that the result rests on, such as the final candidates
+ * @param doubts a sentence for each reason to doubt the result. Some also say what to change
+ */
+public record Summary(
+    Run run, RunSnapshot result, Samples samples, Cost cost, List<String> doubts) {
+
+  /**
+   * The work and the time that a search took.
+   *
+   * @param amounts the {@linkplain Presentation#amounts work}, by its unit
+   * @param phases the time of each phase, in display order. The sum is the duration of the search
+   */
+  public record Cost(Map<String, Long> amounts, Map<ShownPhase, Duration> phases) {
+    public Cost {
+      amounts = Map.copyOf(amounts);
+      phases = Collections.unmodifiableMap(new LinkedHashMap<>(phases));
+    }
+  }
+
+  /**
+   * The identity and completion state of a run.
+   *
+   * @param epochs the number of finished epochs
+   * @param complete true if the search ran to its end; false if it was stopped
+   * @param files the main output files, keyed by label, in display order
+   */
+  public record Run(String id, int epochs, boolean complete, Path folder, Map<String, Path> files) {
+    public Run {
+      files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+    }
+  }
+
+  /**
+   * Statistics of the final candidates, or of all trials if the search plans no candidates.
+   *
+   * @param scored the number of trials
+   * @param planned the number of candidates that the search plans
+   * @param distinct the number of distinct architectures
+   * @param failed the number of distinct architectures without a finite value
+   * @param averaged the number of distinct architectures with a complete, finite value
+   */
+  public record Samples(
+      int scored, int planned, int distinct, int failed, int averaged, Values values) {
+
+    public static Samples of(RunSnapshot result) {
+      Objectives objectives = result.objectives();
+      int planned = result.problem().schedule().candidates().count();
+      List<Ranking.Entry> all =
+          result.ranking().all().stream()
+              .filter(entry -> planned == 0 || entry.trial().stage() == Phase.DERIVATION)
+              .toList();
+      double[] complete =
+          all.stream()
+              .filter(entry -> !entry.report().stopped())
+              .mapToDouble(entry -> objectives.of(entry.trial()))
+              .filter(Double::isFinite)
+              .sorted()
+              .toArray();
+      return new Samples(
+          all.stream().mapToInt(Ranking.Entry::evaluations).sum(),
+          planned,
+          all.size(),
+          (int) all.stream().filter(entry -> !objectives.succeeded(entry.trial())).count(),
+          complete.length,
+          Values.of(complete));
+    }
+  }
+
+  /** Statistics of the objective's values. All are NaN if there is no value. */
+  public record Values(double mean, double median, double min, double max) {
+    static Values of(double[] sorted) {
+      int count = sorted.length;
+      return count == 0
+          ? new Values(Double.NaN, Double.NaN, Double.NaN, Double.NaN)
+          : new Values(
+              Arrays.stream(sorted).average().orElseThrow(),
+              (sorted[(count - 1) / 2] + sorted[count / 2]) / 2,
+              sorted[0],
+              sorted[count - 1]);
+    }
+  }
+
+  public Summary {
+    doubts = List.copyOf(doubts);
+  }
+
+  public Objective objective() {
+    return result.objectives().main();
+  }
+
+  public Presentation presentation() {
+    return result.presentation();
+  }
+
+  /** The best architecture; empty if none has a value. */
+  public Optional<Trial> best() {
+    return result.ranking().best().map(Ranking.Entry::trial);
+  }
+
+  /** The value of the {@link #best}; NaN if there is none. */
+  public double bestValue() {
+    return best().map(result.objectives()::of).orElse(Double.NaN);
+  }
+
+  /** The choices of an architecture, keyed by decision name. */
+  public Map<String, Object> choices(Architecture architecture) {
+    return result.problem().space().choicesOf(architecture);
+  }
+
+  public Duration elapsed() {
+    return cost.phases().values().stream().reduce(Duration.ZERO, Duration::plus);
+  }
+}

@@ -1,0 +1,98 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.actornas</groupId>
+    <artifactId>actor-nas</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>search</artifactId>
+  <description>The configuration, and the assembly of one search</description>
+
+  <properties>
+    <!-- stays empty if the build does not run in a git repository -->
+    <git.commit.id.describe/>
+    <!-- most tests of this module run the nas command, so deploy checks the coverage -->
+    <coverage.floor>0</coverage.floor>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>buffer-actor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>weights-actor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>recurrent</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-slf4j_${scala.binary.version}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe</groupId>
+      <artifactId>config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <!-- optional, because a program that uses org.actornas.api chooses its own logging library -->
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-actor-testkit-typed_${scala.binary.version}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- Maven writes the version and the commit only into these files -->
+        <directory>src/main/filtered-resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
+        <version>9.2.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>revision</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <useNativeGit>true</useNativeGit>
+          <failOnNoGitDirectory>false</failOnNoGitDirectory>
+          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+          <includeOnlyProperties>^git.commit.id.describe$</includeOnlyProperties>
+          <gitDescribe>
+            <always>true</always>
+            <abbrev>10</abbrev>
+            <dirty>-modified</dirty>
+          </gitDescribe>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,248 @@
+package org.actornas.search;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.checkpoint.Fence;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.Controller;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.recorder.HistoryFile;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.search.SearchEnd;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report.NamedNumber;
+import org.actornas.runs.Note;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.Problem;
+import org.actornas.runs.RunFacts;
+import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.RunState;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.runs.ShownPhase;
+import org.actornas.runs.Summary;
+import org.actornas.search.config.Runs;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tensorflow.TensorFlow;
+
+/** Writes a search's final output: the best/ folder and run.json. */
+public final class FinishedRun {
+  private static final Logger LOG = LoggerFactory.getLogger(FinishedRun.class);
+  private static final Map<String, RunFile> DRAWINGS =
+      Map.of("svg", RunFile.BEST_SVG, "dot", RunFile.BEST_DOT);
+
+  private final String id;
+  private final String code;
+  private final Fence fence;
+  private final SearchParts parts;
+  private final Problem problem;
+  private final Presentation presentation;
+
+  /**
+   * @param code the version and commit of the program
+   * @param fence writes the files, unless another leader has taken over the run
+   */
+  public FinishedRun(String id, String code, Fence fence, SearchParts parts) {
+    this.id = id;
+    this.code = code;
+    this.fence = fence;
+    this.parts = parts;
+    this.problem = parts.problem();
+    this.presentation = problem.presentation();
+  }
+
+  /**
+   * Writes the files, unless another leader has taken over the run.
+   *
+   * @param started when this process began to work on the run
+   * @param preparing the time from {@code started} to the start of the controller
+   * @param workers the number of workers
+   * @param devices the devices that the workers used
+   * @throws SearchFailedException if the search failed, or a file can't be written
+   */
+  public Summary write(
+      Controller.Ended ended,
+      Instant started,
+      Duration preparing,
+      int workers,
+      List<String> devices)
+      throws SearchFailedException {
+    if (ended.how() instanceof SearchEnd.Failed end) {
+      throw new SearchFailedException(Reason.SEARCH, "the search failed: " + end.reason());
+    }
+    Summary summary = summary(ended, preparing);
+    writeFacts(summary, started, workers, devices);
+    if (summary.run().complete()) {
+      summary.best().ifPresent(best -> logFinished(summary, best.architecture()));
+    }
+    presentation.warn(summary, LOG);
+    return summary;
+  }
+
+  private void logFinished(Summary summary, Architecture best) {
+    NamedNumber value = new NamedNumber(summary.objective().name(), summary.bestValue());
+    boolean isReward = summary.objective().equals(Objective.REWARD);
+    LogEvent.SEARCH_FINISHED.log(
+        LOG,
+        isReward ? Optional.empty() : value,
+        best.text(),
+        summary.elapsed().toMillis() / 1000.0,
+        isReward ? value : Optional.empty(),
+        Optional.of(problem.space().json(best)).filter(json -> presentation.notation().isEmpty()));
+  }
+
+  /** The trials that the result rests on. Only the history has all trials of a search. */
+  private List<Trial> trials(SearchEnd end) throws SearchFailedException {
+    if (problem.objectives().span() == Objectives.Span.SEARCH) {
+      Path history = RunFile.HISTORY.in(fence.run());
+      try {
+        return HistoryFile.read(history, problem.space()).lines();
+      } catch (IOException e) {
+        throw new SearchFailedException(
+            Reason.SEARCH, "%s can't be read: %s".formatted(history, e), e);
+      }
+    }
+    if (end instanceof SearchEnd.Stopped stopped) {
+      return stopped.candidates().isEmpty()
+          ? stopped.best().stream().toList()
+          : stopped.candidates();
+    }
+    return ((SearchEnd.Completed) end).candidates();
+  }
+
+  private Summary summary(Controller.Ended ended, Duration preparing) throws SearchFailedException {
+    boolean complete = ended.how() instanceof SearchEnd.Completed;
+    List<String> doubts = new ArrayList<>();
+    RunSnapshot result =
+        RunSnapshot.of(
+            complete ? RunState.FINISHED : RunState.STOPPED,
+            parts.config().plan(),
+            parts.corpusFacts(),
+            epochs(doubts),
+            trials(ended.how()),
+            Instant.EPOCH);
+    doubts.addAll(Note.doubts(result));
+    Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
+    if (best.isPresent()) {
+      writeBest(best.get().architecture());
+    }
+    return new Summary(
+        new Summary.Run(id, ended.epochs(), complete, fence.run(), files(best)),
+        result,
+        Summary.Samples.of(result),
+        new Summary.Cost(presentation.amounts(ended.effort()), phases(ended, preparing)),
+        doubts);
+  }
+
+  /** A search must not lose its result because a file that only the doubts need is gone. */
+  private List<EpochsFile.Epoch> epochs(List<String> doubts) {
+    try {
+      return Runs.at(fence.run()).epochs(warning -> {});
+    } catch (IOException e) {
+      doubts.add("The result was not checked, because a file of the run can't be read: " + e);
+      return List.of();
+    }
+  }
+
+  private static Map<ShownPhase, Duration> phases(Controller.Ended ended, Duration preparing) {
+    Map<ShownPhase, Duration> phases = new EnumMap<>(ShownPhase.class);
+    ended
+        .effort()
+        .nanos()
+        .forEach(
+            (phase, nanos) ->
+                phases.merge(ShownPhase.of(phase), Duration.ofNanos(nanos), Duration::plus));
+    phases.put(ShownPhase.PREPARING, preparing);
+    return phases;
+  }
+
+  private Map<String, Path> files(Optional<Trial> best) {
+    Path run = fence.run();
+    Map<String, Path> files = new LinkedHashMap<>();
+    files.put("best " + presentation.noun(), RunFile.BEST_SVG.in(run));
+    files.put("architecture", RunFile.BEST_ARCHITECTURE.in(run));
+    files.put("epochs", RunFile.EPOCHS.in(run));
+    files.put("history", RunFile.HISTORY.in(run));
+    files.put("TensorBoard", RunFile.CURVES.in(run));
+    best.ifPresent(
+        architecture ->
+            files.put("output of the best", RunStorage.evaluation(run, architecture.step())));
+    files.put("log", RunFile.LOGS.in(run));
+    files.values().removeIf(file -> !Files.exists(file));
+    return files;
+  }
+
+  private void writeBest(Architecture architecture) throws SearchFailedException {
+    Path run = fence.run();
+    try {
+      Files.createDirectories(RunFile.BEST.in(run));
+      write(RunFile.BEST_ARCHITECTURE.in(run), problem.json(architecture) + "\n");
+      for (Presentation.Form form : presentation.forms()) {
+        RunFile file = DRAWINGS.get(form.name());
+        if (file != null) {
+          write(file.in(run), presentation.write(form.name(), architecture).orElseThrow());
+        }
+      }
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          Reason.SEARCH,
+          "the best architecture (%s) can't be written: %s".formatted(architecture, e),
+          e);
+    }
+  }
+
+  private void write(Path file, String text) throws IOException {
+    fence.write(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void writeFacts(Summary summary, Instant started, int workers, List<String> devices)
+      throws SearchFailedException {
+    Map<String, Double> seconds = new LinkedHashMap<>();
+    summary
+        .cost()
+        .phases()
+        .forEach((phase, time) -> seconds.put(phase.key(), time.toMillis() / 1000.0));
+    RunFacts facts =
+        new RunFacts(
+            RunFacts.VERSION,
+            id,
+            summary.result().plan().strategy().label(),
+            summary.result().plan().seed(),
+            code,
+            summary.run().complete(),
+            summary.run().epochs(),
+            Optional.of(problem.objectives()),
+            summary.result().corpus(),
+            new RunFacts.MachineFacts(
+                System.getProperty("os.name") + " " + System.getProperty("os.arch"),
+                Runtime.getRuntime().availableProcessors(),
+                Runtime.version().toString(),
+                TensorFlow.version(),
+                workers,
+                String.join(", ", devices)),
+            started.truncatedTo(ChronoUnit.SECONDS).toString(),
+            seconds);
+    try {
+      facts.write(fence.run(), fence);
+    } catch (IOException e) {
+      throw new SearchFailedException(Reason.SEARCH, "run.json can't be written: " + e, e);
+    }
+  }
+}

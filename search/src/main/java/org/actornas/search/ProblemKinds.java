@@ -1,0 +1,98 @@
+package org.actornas.search;
+
+import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.recurrent.CorpusWorkload;
+import org.actornas.recurrent.RecurrentProblem;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.runs.Problem;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.runs.Workload;
+import org.actornas.search.config.ProblemKind;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.worker.engine.Engine;
+
+/** The values of {@code evaluation.kind} that every installation has. */
+public final class ProblemKinds {
+  private ProblemKinds() {}
+
+  /** Cells are evaluated in a language model with shared weights. */
+  public static final class Shared extends ProblemKind {
+    public Shared() {
+      super("shared", Keys.SHARED_WEIGHTS, Keys.CORPUS);
+    }
+
+    @Override
+    public RecurrentProblem problem(SearchConfig config) {
+      return new RecurrentProblem(
+          config.corpus(),
+          config.model(),
+          config.regularization(),
+          config.search(),
+          new RecurrentProblem.Validation(
+              config.evaluation().batch(),
+              config.evaluation().splitStreams(),
+              config.run().strategy().learnsFromGradients()),
+          config.retraining(),
+          config.run().seed());
+    }
+  }
+
+  /** Each cell is trained from scratch, by {@code nas train}. */
+  public static final class Scratch extends ProblemKind {
+    public Scratch() {
+      super("scratch", Keys.PROGRAM, Keys.CORPUS);
+    }
+
+    @Override
+    public Problem problem(SearchConfig config) {
+      return new ProgramProblem(
+          config, "nas train", "nas.corpus.vocabulary", "nas.search-space", "nas.from-scratch") {
+        @Override
+        public Workload load() throws SearchFailedException {
+          Corpus corpus = config.corpus().load();
+          ConfiguredCorpus.requireForTraining(config.scratch(), config.model().cells(), corpus);
+          Workload programs = super.load();
+          return new CorpusWorkload(corpus) {
+            @Override
+            public Engine engine(Seat seat) {
+              return programs.engine(seat);
+            }
+          };
+        }
+      };
+    }
+  }
+
+  /** A worker runs the user's program. */
+  public static final class Command extends ProblemKind {
+    public Command() {
+      super("command", Keys.PROGRAM, Keys.COMMAND);
+    }
+
+    @Override
+    public Problem problem(SearchConfig config) {
+      String command = String.join(" ", config.evaluation().program().command());
+      return new ProgramProblem(config, command, "nas.evaluation.command");
+    }
+  }
+
+  /** The Java program that starts the search supplies the evaluator. */
+  public static final class Java extends ProblemKind {
+    public Java() {
+      super("java", Keys.PROGRAM, Keys.JAVA);
+    }
+
+    @Override
+    public Problem problem(SearchConfig config) {
+      return new ProgramProblem(config, "", "nas.evaluation.command") {
+        @Override
+        public Workload load() throws SearchFailedException {
+          throw new SearchFailedException(
+              Reason.CONFIGURATION,
+              "nas.evaluation.kind is java: a Java program evaluates the architectures of this search. Only that program can start or resume it");
+        }
+      };
+    }
+  }
+}

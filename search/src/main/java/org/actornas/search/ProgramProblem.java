@@ -1,0 +1,78 @@
+package org.actornas.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.controller.search.SearchSettings;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.recurrent.CellPresentation;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.Problem;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.Workload;
+import org.actornas.search.config.SearchConfig;
+
+/** Finds the architecture with the highest reward from a program. */
+class ProgramProblem implements Problem {
+  private final SearchConfig config;
+  private final String program;
+  private final List<String> identity;
+
+  /**
+   * @param program names the program for users
+   * @param identity the keys that determine the rewards, besides the kind
+   */
+  ProgramProblem(SearchConfig config, String program, String... identity) {
+    this.config = config;
+    this.program = program;
+    this.identity = Stream.concat(Stream.of("nas.evaluation.kind"), Stream.of(identity)).toList();
+  }
+
+  @Override
+  public SearchSpace space() {
+    return config.writtenSpace();
+  }
+
+  @Override
+  public Objectives objectives() {
+    return Objectives.REWARD;
+  }
+
+  @Override
+  public SearchSettings schedule() {
+    return config.search().byProgram();
+  }
+
+  @Override
+  public Map<String, String> identity() {
+    return config.settings(identity);
+  }
+
+  @Override
+  public String json(Architecture architecture) {
+    return config.searchesCells()
+        ? config.model().cells().json(architecture)
+        : space().json(architecture);
+  }
+
+  @Override
+  public Workload load() throws SearchFailedException {
+    return ProgramWorkload.of(config);
+  }
+
+  @Override
+  public Presentation presentation() {
+    Optional<String> program = Optional.of(this.program);
+    return config.searchesCells()
+        ? new CellPresentation(config.model().cells(), program)
+        : new Presentation() {
+          @Override
+          public Optional<String> program() {
+            return program;
+          }
+        };
+  }
+}

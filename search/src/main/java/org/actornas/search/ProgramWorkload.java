@@ -1,0 +1,94 @@
+package org.actornas.search;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.recorder.HistoryFile;
+import org.actornas.runs.Problem;
+import org.actornas.runs.Workload;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.Device;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.program.CheckedProgram;
+import org.actornas.worker.program.EvaluationMethod;
+import org.actornas.worker.program.PortableProgram;
+import org.actornas.worker.program.Program;
+import org.actornas.worker.program.ProgramEngine;
+import org.actornas.worker.program.StepWatch;
+
+/** Lets a program or a Java method evaluate each architecture. */
+public final class ProgramWorkload implements Workload {
+  private final SearchConfig config;
+  private final Function<Seat, EvaluationMethod> methods;
+  private final StepWatch steps;
+
+  /**
+   * @param methods opens the method of a worker. It must advance the seat's counter at least once a
+   *     second during an evaluation
+   */
+  public ProgramWorkload(SearchConfig config, Function<Seat, EvaluationMethod> methods) {
+    this.config = config;
+    this.methods = methods;
+    this.steps = new StepWatch(config.evaluation().compareFromStep());
+  }
+
+  /** Runs the {@link SearchProgram} of a configuration. */
+  static Workload of(SearchConfig config) {
+    AtomicBoolean works = new AtomicBoolean();
+    return new ProgramWorkload(config, seat -> program(config, seat, works));
+  }
+
+  @Override
+  public Engine engine(Seat seat) {
+    return new ProgramEngine(methods.apply(seat), config.problem()::json, steps);
+  }
+
+  private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
+    Device device = seat.session().device();
+    Map<String, String> environment =
+        new HashMap<>(
+            SearchProgram.environment(
+                device, System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")));
+    environment.putAll(
+        SearchProgram.threads(
+            Runtime.getRuntime().availableProcessors(), config.workers().count(), System.getenv()));
+    Runnable progress = seat.progress()::incrementAndGet;
+    Program program =
+        new Program(
+            SearchProgram.settings(config, device),
+            RunFile.EVALUATIONS.in(seat.run()),
+            environment,
+            progress);
+    if (seat.copier().isPresent()) {
+      return new PortableProgram(
+          program,
+          seat.copier().get(),
+          config.checkpoints().interval(),
+          progress,
+          System::nanoTime);
+    }
+    return Files.exists(RunFile.CLUSTER_SEARCH.in(seat.run()))
+        ? program
+        : new CheckedProgram(
+            program, () -> succeeded(config.problem(), seat.run()), works, System::nanoTime);
+  }
+
+  /** Returns the JSON of the best architecture in the run's history. */
+  private static Optional<String> succeeded(Problem problem, Path run) {
+    try {
+      return problem
+          .objectives()
+          .rank(HistoryFile.read(RunFile.HISTORY.in(run), problem.space()).lines())
+          .best()
+          .map(best -> problem.json(best.architecture()));
+    } catch (IOException e) {
+      return Optional.empty(); // the recorder reports what is wrong with the file
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package org.actornas.search;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.Device;
+import org.actornas.worker.program.Program;
+import org.actornas.worker.program.ProgramMissingException;
+import org.actornas.worker.program.ProgramSettings;
+
+/**
+ * The program that evaluates a search's architectures: either the user's program or {@code nas
+ * train}, which trains each cell from scratch.
+ */
+public final class SearchProgram {
+  private static final String THREADS = "OMP_NUM_THREADS";
+
+  private SearchProgram() {}
+
+  /** Returns the settings for running the program on a device. */
+  static ProgramSettings settings(SearchConfig config, Device device) {
+    ProgramSettings program = config.evaluation().program();
+    return config.trainsFromScratch()
+        ? new ProgramSettings(
+            training(config, device), program.timeout(), program.attempts(), program.maxOutput())
+        : program;
+  }
+
+  /**
+   * Returns the command that trains the cell in {@code architecture.json}, or resumes its training.
+   */
+  private static List<String> training(SearchConfig config, Device device) {
+    List<String> command = new ArrayList<>(List.of("nas", "train", "--json"));
+    command.addAll(List.of("--architecture", Program.ARCHITECTURE));
+    command.addAll(List.of("--out", ".", "--run-id", "training"));
+    String text = config.corpus().path();
+    command.add("--data=" + (config.corpus().isGlosses() ? text : Path.of(text).toAbsolutePath()));
+    Map<String, String> keys = new TreeMap<>(config.trainingSettings());
+    keys.putAll(config.readingSettings());
+    // CUDA hides all other GPUs, so this one has the number 0
+    keys.put("nas.workers.devices", device.isGpu() ? "gpu:0" : device.text());
+    keys.put("nas.tensorflow.intra-op-threads", Integer.toString(config.threads().intraOp()));
+    keys.put("nas.tensorflow.inter-op-threads", Integer.toString(config.threads().interOp()));
+    keys.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
+    return command;
+  }
+
+  /**
+   * Returns environment variables that tell a program which device to use. CUDA hides all other
+   * GPUs from the program. The {@code PATH} includes {@code nas}, so that the program can call it.
+   *
+   * @param visible the GPUs that this process may use, as in {@code CUDA_VISIBLE_DEVICES}; empty
+   *     for all
+   */
+  static Map<String, String> environment(Device device, String visible) {
+    String gpu = device.isGpu() ? device.text().replaceFirst("gpu:", "") : "";
+    String[] ids = visible.split(",", -1);
+    String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+    String bin = System.getProperty("nas.bin"); // set by the start script
+    return Map.of(
+        "PATH",
+        bin == null ? path : bin + File.pathSeparator + path,
+        "NAS_DEVICE",
+        device.text(),
+        "CUDA_VISIBLE_DEVICES",
+        gpu.isEmpty() || visible.isEmpty() || Integer.parseInt(gpu) >= ids.length
+            ? gpu
+            : ids[Integer.parseInt(gpu)].strip());
+  }
+
+  /**
+   * Returns the variable that gives each of several programs its share of the cores. Numerical
+   * libraries would otherwise start a thread for every core in each program.
+   *
+   * @param inherited the environment of this process. A value that the user has set stays
+   */
+  static Map<String, String> threads(int cores, int workers, Map<String, String> inherited) {
+    return workers == 1 || inherited.containsKey(THREADS)
+        ? Map.of()
+        : Map.of(THREADS, Integer.toString(Math.max(1, cores / workers)));
+  }
+
+  /**
+   * Checks that this machine has the program, if the search needs one.
+   *
+   * @throws SearchFailedException if the program is missing; the message says where it was expected
+   */
+  public static void require(SearchConfig config) throws SearchFailedException {
+    ProgramSettings program = settings(config, Device.CPU);
+    if (program.command().isEmpty()) {
+      return;
+    }
+    try {
+      ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
+      new Program(there, Path.of(""), environment(Device.CPU, ""), () -> {}).close();
+    } catch (ProgramMissingException e) {
+      String key = config.hasCommand() ? "nas.evaluation.command" : "nas.evaluation.kind = scratch";
+      throw new SearchFailedException(Reason.CONFIGURATION, key + ": " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,266 @@
+package org.actornas.search;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.checkpoint.UnfitFilesException;
+import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.strategy.Results;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.work.Report;
+import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.Runs;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.SessionSettings;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Initializes a new search from an earlier one. In the same search space, a strategy with a policy
+ * network inherits the earlier search's policy weights and memory buffer, so both searches must use
+ * the same strategy. Otherwise, a strategy learns from the {@linkplain EarlierResults results that
+ * fit}, of any search that used the same evaluation program.
+ */
+public final class WarmStart {
+
+  /** The largest number of updates in which a policy network learns from earlier results. */
+  private static final int MOST_UPDATES = 500;
+
+  private WarmStart() {}
+
+  /** What a new search begins with. */
+  private sealed interface Source {}
+
+  private record Policy(PolicySnapshot snapshot) implements Source {}
+
+  private record History(EarlierResults results, List<String> warnings) implements Source {}
+
+  /**
+   * Checks that the new search can learn from the earlier one.
+   *
+   * @throws SearchFailedException if it can't; the message says why
+   */
+  public static void require(SearchConfig config) throws SearchFailedException {
+    try {
+      var unusedSource = source(config);
+      var unusedBuffer = buffer(config);
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "nas.run.warm-start = %s: %s".formatted(config.run().warmStart(), e.getMessage()),
+          e);
+    }
+  }
+
+  /** Returns the strategy's initial state; empty if no warm start is configured. */
+  static Optional<PolicySnapshot> policy(SearchConfig config) throws UnfitFilesException {
+    try {
+      return source(config)
+          .map(
+              source ->
+                  source instanceof History history
+                      ? learned(history, config)
+                      : ((Policy) source).snapshot());
+    } catch (IOException e) {
+      throw new UnfitFilesException(
+          "nas.run.warm-start = %s: %s".formatted(config.run().warmStart(), e.getMessage()), e);
+    }
+  }
+
+  private static Optional<Source> source(SearchConfig config) throws IOException {
+    Path earlier = config.run().warmStart();
+    StrategyName strategy = config.run().strategy();
+    if (earlier.toString().isEmpty()) {
+      return Optional.empty();
+    }
+    if (strategy == StrategyName.RANDOM) {
+      throw new IOException("the strategy random learns nothing");
+    }
+    boolean hasPopulation =
+        !strategy.hasPolicy() && !strategy.learnsFromGradients() && strategy != StrategyName.JAVA;
+    boolean isComparable = config.problem().objectives().span() == Objectives.Span.SEARCH;
+    if (hasPopulation && !isComparable) {
+      throw new IOException(
+          "the strategy %s needs a program that evaluates the architectures: rewards under the shared weights of two searches cannot be compared"
+              .formatted(strategy.label()));
+    }
+    boolean takesResults = hasPopulation || (strategy.hasPolicy() && isComparable);
+    if (takesResults && Files.isRegularFile(earlier)) {
+      return Optional.of(history(earlier, spaceBeside(earlier), config));
+    }
+    SearchConfig before = settings(earlier);
+    boolean isSame = EarlierResults.isSame(before.space(), config.space());
+    if (!isSame && !takesResults) {
+      throw new IOException("that search had another search space");
+    }
+    if (hasPopulation || !isSame) {
+      History history = history(RunFile.HISTORY.in(earlier), Optional.of(before.space()), config);
+      requireSameRewards(earlier, before, config);
+      return Optional.of(history);
+    }
+    require("nas.run.strategy", before.run().strategy().label(), strategy.label());
+    if (strategy.hasPolicy()) {
+      require("nas.policy.hidden-size", before.policy().hidden(), config.policy().hidden());
+    }
+    return Optional.of(new Policy(policyOf(earlier)));
+  }
+
+  private static History history(Path file, Optional<SearchSpace> earlier, SearchConfig config)
+      throws IOException {
+    EarlierResults results =
+        EarlierResults.read(file, earlier.orElse(config.space()), config.space());
+    return new History(results, results.warnings(earlier.isPresent()));
+  }
+
+  /** Returns the search space of a history that is still in the folder of its run. */
+  private static Optional<SearchSpace> spaceBeside(Path history) {
+    try {
+      Path file = history.toRealPath();
+      return file.endsWith(RunFile.HISTORY.fileName())
+          ? Optional.of(settings(file.resolveSibling("")).space())
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // the user gets a warning if the history needs the space
+    }
+  }
+
+  private static void requireSameRewards(Path earlier, SearchConfig before, SearchConfig now)
+      throws IOException {
+    for (Map.Entry<String, String> setting : now.problem().identity().entrySet()) {
+      require(
+          setting.getKey(), before.values().getOrDefault(setting.getKey(), ""), setting.getValue());
+    }
+    Optional<CorpusFacts> text = CorpusFacts.read(earlier);
+    try {
+      if (text.isPresent() && !text.get().hash().equals(now.corpus().load().hash())) {
+        throw new IOException(
+            "that search had another text than nas.corpus.path = " + now.corpus().path());
+      }
+    } catch (SearchFailedException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Returns the initial contents of the memory buffer. */
+  static BufferSnapshot buffer(SearchConfig config) throws IOException {
+    Path earlier = config.run().warmStart();
+    if (earlier.toString().isEmpty() || !config.run().strategy().usesMemory()) {
+      return BufferSnapshot.EMPTY;
+    }
+    if (Files.isRegularFile(earlier)
+        || !EarlierResults.isSame(settings(earlier).space(), config.space())) {
+      return BufferSnapshot.EMPTY; // the buffer has only indices
+    }
+    List<Architecture> entries;
+    try {
+      entries = RunStorage.buffer(earlier).entries();
+    } catch (UnfitFilesException e) {
+      return BufferSnapshot.EMPTY; // another version of this program wrote the checkpoint
+    }
+    int size = Math.min(entries.size(), config.search().memory().capacity());
+    return new BufferSnapshot(
+        0,
+        entries.subList(
+            0,
+            size)); // the snapshot's epoch is 0, because the new search has not added any cells yet
+  }
+
+  private static PolicySnapshot policyOf(Path run) throws IOException {
+    try {
+      return Runs.at(run).policy().restarted();
+    } catch (NoSuchFileException e) {
+      throw new IOException("expected a finished search", e);
+    }
+  }
+
+  private static void require(String setting, Object before, Object now) throws IOException {
+    if (!before.equals(now)) {
+      throw new IOException("%s was %s in that search, but is %s".formatted(setting, before, now));
+    }
+  }
+
+  /** Trains a new strategy on earlier results, and tells the user how many it could use. */
+  private static PolicySnapshot learned(History history, SearchConfig config) {
+    EarlierResults results = history.results();
+    history.warnings().forEach(warning -> new SettingNote("run.warm-start", warning).log());
+    LogEvent.WARM_STARTED.log(
+        LoggerFactory.getLogger(WarmStart.class),
+        results.history(),
+        results.used(),
+        results.results());
+    List<Ranking.Entry> entries = new ArrayList<>(results.bestFirst());
+    Map<Report, Double> advantages = advantages(entries);
+    entries.sort(Comparator.comparingLong(Ranking.Entry::step));
+    // A policy network needs as many updates as it would have had in the earlier search.
+    int updates = config.run().strategy().hasPolicy() ? Math.min(results.used(), MOST_UPDATES) : 1;
+    int size = (entries.size() + updates - 1) / updates;
+    try (SearchStrategy strategy =
+        SearchStrategy.open(
+            config.run().strategy(),
+            config.policy(),
+            config.space(),
+            new CounterRandom(config.run().seed()),
+            SessionSettings.singleThreaded())) {
+      for (int update = 0; update < updates; update++) {
+        List<Ranking.Entry> some =
+            IntStream.range(update * size, (update + 1) * size)
+                .mapToObj(i -> entries.get(i % entries.size()))
+                .toList();
+        List<Report> reports = some.stream().map(Ranking.Entry::report).toList();
+        var unused =
+            strategy.learn(
+                new Results(
+                    some.stream().map(Ranking.Entry::architecture).toList(),
+                    reports,
+                    reports.stream().map(advantages::get).toList(),
+                    Optional.empty(),
+                    List.of()),
+                List.of());
+      }
+      return strategy.snapshot().restarted();
+    }
+  }
+
+  /** Returns the rank of each report, from -1 to 1. Equal results have the same rank. */
+  private static Map<Report, Double> advantages(List<Ranking.Entry> bestFirst) {
+    Map<Report, Double> ranks = new TreeMap<>(Report.WORST_FIRST);
+    int all = bestFirst.size();
+    int better = 0;
+    for (int i = 0; i < all; i++) {
+      Report report = bestFirst.get(i).report();
+      better = ranks.containsKey(report) ? better : i;
+      int worse = all - 1 - i;
+      ranks.put(report, (double) (worse - better) / all);
+    }
+    return ranks;
+  }
+
+  private static SearchConfig settings(Path run) throws IOException {
+    try {
+      return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings();
+    } catch (InvalidConfigException e) {
+      throw new IOException("expected the folder of a search: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,222 @@
+package org.actornas.search;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.actornas.protocol.ControllerProtocol;
+import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.transfer.RemoteStore;
+import org.actornas.protocol.transfer.TransferSettings;
+import org.actornas.protocol.weights.WeightsAddress;
+import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.NativeResources;
+import org.actornas.worker.Worker;
+
+/**
+ * Starts the workers of a process. The crew restarts any worker that ends before the search is
+ * over, unless the controller rejected that worker. After {@link Drain} or {@link SearchOver}, the
+ * crew ends when its last worker has ended.
+ */
+public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
+
+  /**
+   * The actors and resources that the workers use.
+   *
+   * @param name the prefix of the workers' names: {@code name-1}, {@code name-2} ...
+   * @param natives the models of the workers. Each worker closes its own model
+   * @param rejections receives a message when the controller has rejected all workers
+   */
+  public record Partners(
+      String name,
+      ActorRef<ControllerProtocol> controller,
+      StoreAccess store,
+      NativeResources natives,
+      ActorRef<Rejection> rejections) {}
+
+  /** How a worker reaches the store of the shared weights. */
+  @FunctionalInterface
+  public interface StoreAccess {
+    /**
+     * Opens the store for a worker.
+     *
+     * @param crew the parent of any actor that the connection needs
+     */
+    ActorRef<WeightsProtocol> open(ActorContext<?> crew, int worker);
+
+    /** Uses a store in this process. */
+    static StoreAccess local(ActorRef<WeightsProtocol> store) {
+      return (crew, worker) -> store;
+    }
+
+    /** Uses a store on another node. Each worker has its own connection. */
+    static StoreAccess remote(WeightsAddress store, TransferSettings settings) {
+      return (crew, worker) ->
+          crew.spawn(RemoteStore.create(store, settings, System::nanoTime), "store-" + worker);
+    }
+  }
+
+  /**
+   * The controller has rejected all workers.
+   *
+   * @param reason why the last worker was rejected
+   */
+  public record Rejection(String worker, String reason) {}
+
+  /** Messages to this actor. */
+  public sealed interface Command {}
+
+  /** Let the workers finish their leases and end. */
+  public record Drain() implements Command {}
+
+  /** The search is over. The workers end by themselves. */
+  public record SearchOver() implements Command {}
+
+  private record Start(int number) implements Command {}
+
+  /** The controller has rejected a worker. */
+  record RejectionArrived(Worker.Rejection worker) implements Command {}
+
+  private final SearchParts parts;
+  private final Partners partners;
+  private final TimerScheduler<Command> timers;
+  private final ActorRef<Worker.Rejection> rejectionAdapter;
+  private final Map<ActorRef<WorkerProtocol>, Integer> workers = new HashMap<>();
+  private final Map<Integer, ActorRef<WeightsProtocol>> stores = new HashMap<>();
+  private final Set<Integer> rejected = new HashSet<>();
+  private boolean ending;
+
+  private WorkerCrew(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      SearchParts parts,
+      Partners partners) {
+    super(context);
+    context.setLoggerName(
+        WorkerCrew.class); // otherwise the first log call determines the logger name
+    this.parts = parts;
+    this.partners = partners;
+    this.timers = timers;
+    this.rejectionAdapter = context.messageAdapter(Worker.Rejection.class, RejectionArrived::new);
+    for (int number = 1; number <= settings().count(); number++) {
+      start(number);
+    }
+  }
+
+  /** Creates the actor. The configuration specifies the number of workers and their devices. */
+  public static Behavior<Command> create(SearchParts parts, Partners partners) {
+    return Behaviors.withTimers(
+        timers -> Behaviors.setup(context -> new WorkerCrew(context, timers, parts, partners)));
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Start.class, this::onStart)
+        .onMessage(RejectionArrived.class, this::onRejected)
+        .onMessage(Drain.class, message -> onDrain())
+        .onMessage(SearchOver.class, message -> onSearchOver())
+        .onSignal(Terminated.class, this::onTerminated)
+        .build();
+  }
+
+  private SearchConfig.Workers settings() {
+    return parts.config().workers();
+  }
+
+  private String name(int number) {
+    return partners.name() + "-" + number;
+  }
+
+  private void start(int number) {
+    Device device = settings().device(number - 1);
+    AtomicLong progress = parts.progressOf(number);
+    String actor = name(number) + "-" + parts.nextActor();
+    ActorRef<WorkerProtocol> worker =
+        getContext()
+            .spawn(
+                Worker.create(
+                    new WorkerDescription(name(number), device.text(), parts.corpusHash()),
+                    parts.workerSettings(),
+                    new Worker.Partners(
+                        partners.controller(),
+                        stores.computeIfAbsent(
+                            number, each -> partners.store().open(getContext(), each)),
+                        partners
+                            .natives()
+                            .open(actor, device, () -> parts.engine(device, progress)),
+                        new Worker.Meters(progress, parts.busyOf(number)),
+                        parts::blocksOf,
+                        rejectionAdapter,
+                        System::nanoTime)),
+                actor);
+    getContext().watch(worker);
+    workers.put(worker, number);
+  }
+
+  private Behavior<Command> onStart(Start start) {
+    if (!ending) {
+      LogEvent.WORKER_RESTARTED.log(
+          getContext().getLog(),
+          name(start.number()),
+          settings().recovery().restartDelay().toMillis() / 1000.0);
+      start(start.number());
+    }
+    return this;
+  }
+
+  private Behavior<Command> onTerminated(Terminated terminated) {
+    Integer number = workers.remove(terminated.getRef().<WorkerProtocol>unsafeUpcast());
+    if (number != null && !ending && !rejected.contains(number)) {
+      // Restart the worker after a delay. If it ended because the search is over, SearchOver
+      // arrives in the meantime and prevents the restart.
+      timers.startSingleTimer(
+          name(number), new Start(number), settings().recovery().restartDelay());
+    }
+    return endIfDone();
+  }
+
+  /** Does not restart a rejected worker, because it would be rejected again. */
+  private Behavior<Command> onRejected(RejectionArrived rejection) {
+    Worker.Rejection worker = rejection.worker();
+    for (int number = 1; number <= settings().count(); number++) {
+      if (worker.workerId().equals(name(number))) {
+        rejected.add(number);
+        // cancel any scheduled restart; the worker may have terminated before this message arrived
+        timers.cancel(name(number));
+      }
+    }
+    if (rejected.size() == settings().count()) {
+      partners.rejections().tell(new Rejection(worker.workerId(), worker.reason()));
+    }
+    return this;
+  }
+
+  private Behavior<Command> onDrain() {
+    workers.keySet().forEach(Worker::drain);
+    return onSearchOver();
+  }
+
+  private Behavior<Command> onSearchOver() {
+    ending = true;
+    timers.cancelAll();
+    return endIfDone();
+  }
+
+  private Behavior<Command> endIfDone() {
+    return ending && workers.isEmpty() ? Behaviors.stopped() : this;
+  }
+}

@@ -1,0 +1,201 @@
+package org.actornas.search.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigParseOptions;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.actornas.recurrent.corpus.TextFile;
+import org.actornas.search.config.HoconScan.Typed;
+import org.actornas.search.text.FailureText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses HOCON as editors save it, within the {@link ConfigLimits}, and collects warnings about
+ * {@link Typos}. Its methods report invalid text with a {@link ConfigException}.
+ */
+final class HoconReader {
+  private static final int MAX_WARNINGS = 20;
+
+  /** A number such as -.5, which Typesafe Config takes for a text. */
+  private static final Pattern SHORT_FRACTION = Pattern.compile("-\\.\\d+([eE][+-]?\\d+)?");
+
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The first warnings about the texts that were read. */
+  List<String> warnings() {
+    return warnings.size() <= MAX_WARNINGS
+        ? List.copyOf(warnings)
+        : Stream.concat(
+                warnings.stream().limit(MAX_WARNINGS),
+                Stream.of("warning: and %,d more".formatted(warnings.size() - MAX_WARNINGS)))
+            .toList();
+  }
+
+  /** Parses a file of the user, and the files that it includes. */
+  Config file(Path path) throws IOException {
+    return file(path, 0);
+  }
+
+  private Config file(Path path, int includes) throws IOException {
+    long size = Files.size(path);
+    if (size > ConfigLimits.FILE_MIB << 20) {
+      throw new IOException(
+          "%s has %,d bytes: expected a configuration of at most %d MiB"
+              .formatted(path, size, ConfigLimits.FILE_MIB));
+    }
+    return parse(TextFile.read(path), path.toString(), new Neighbours(path, includes, null));
+  }
+
+  /**
+   * Parses a text.
+   *
+   * @param origin the name of the text in messages
+   */
+  Config parse(String hocon, String origin, ConfigIncluder includer) {
+    // HOCON ends a line only at a line feed, so a comment would swallow all that follows it.
+    String text =
+        hocon.contains("\n") ? hocon.replaceAll("\r+\n|\r", "\n") : hocon.replaceAll("\\R", "\n");
+    return ConfigFactory.parseString(
+        checked(text, origin),
+        ConfigParseOptions.defaults().setOriginDescription(origin).setIncluder(includer));
+  }
+
+  /**
+   * Checks the nesting of a text, and collects its warnings. Returns the text with its numbers in a
+   * form that the parser knows.
+   */
+  String checked(String text, String origin) {
+    ConfigOrigin whole = ConfigOriginFactory.newSimple(origin);
+    List<Typed> fractions = new ArrayList<>();
+    try {
+      HoconScan.scan(
+          text,
+          typed -> {
+            Typos.in(typed)
+                .ifPresent(
+                    typo -> warn(ConfigProblem.place(whole.withLineNumber(typed.line())), typo));
+            if (!typed.isKey() && SHORT_FRACTION.matcher(typed.source()).matches()) {
+              fractions.add(typed);
+            }
+          });
+    } catch (HoconScan.TooDeepException e) {
+      throw new ConfigException.Parse(whole.withLineNumber(e.line), e.getMessage(), e);
+    }
+    fractions.sort(Comparator.comparingInt(Typed::offset));
+    StringBuilder result = new StringBuilder();
+    int copied = 0;
+    for (Typed fraction : fractions) {
+      String source = fraction.source();
+      boolean isArgument = fraction.path().endsWith(Typos.COMMAND);
+      result.append(text, copied, fraction.offset());
+      result.append(isArgument ? '"' + source + '"' : source.replace("-.", "-0."));
+      copied = fraction.offset() + source.length();
+    }
+    return result.append(text, copied, text.length()).toString();
+  }
+
+  void warn(String place, String sentence) {
+    warnings.add("warning: %s: %s".formatted(place, sentence));
+  }
+
+  /** Reads the files that a file includes. The library handles URLs and the class path. */
+  private final class Neighbours
+      implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+    private final Path including;
+    private final int includes;
+    private final @Nullable ConfigIncluder library;
+
+    Neighbours(Path including, int includes, @Nullable ConfigIncluder library) {
+      this.including = including;
+      this.includes = includes;
+      this.library = library;
+    }
+
+    @Override
+    public ConfigIncluder withFallback(ConfigIncluder fallback) {
+      return new Neighbours(including, includes, fallback);
+    }
+
+    @Override
+    public ConfigObject include(ConfigIncludeContext context, String what) {
+      File named =
+          new File(what).isAbsolute()
+              ? new File(what)
+              : new File(including.toFile().getParentFile(), what);
+      return find(named).orElseGet(() -> library(ConfigIncluder.class).include(own(context), what));
+    }
+
+    @Override
+    public ConfigObject includeFile(ConfigIncludeContext context, File what) {
+      return find(what)
+          .orElseGet(() -> library(ConfigIncluderFile.class).includeFile(own(context), what));
+    }
+
+    @Override
+    public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
+      return library(ConfigIncluderURL.class).includeURL(own(context), what);
+    }
+
+    @Override
+    public ConfigObject includeResources(ConfigIncludeContext context, String what) {
+      return library(ConfigIncluderClasspath.class).includeResources(own(context), what);
+    }
+
+    private <T> T library(Class<T> role) {
+      return role.cast(Objects.requireNonNull(library));
+    }
+
+    /** A text that the library reads has its own neighbours, not those of this file. */
+    private ConfigIncludeContext own(ConfigIncludeContext context) {
+      return context.setParseOptions(context.parseOptions().setIncluder(null));
+    }
+
+    private Optional<ConfigObject> find(File named) {
+      return (named.getName().matches(".*\\.(conf|json|properties)")
+              ? Stream.of("")
+              : Stream.of(".conf", ".json", ".properties"))
+          .map(ending -> new File(named + ending))
+          .filter(File::isFile)
+          .map(file -> read(file).root())
+          .reduce(ConfigObject::withFallback);
+    }
+
+    private Config read(File included) {
+      ConfigOrigin origin = ConfigOriginFactory.newSimple(including.toString());
+      if (includes == ConfigLimits.NESTING) {
+        throw new ConfigException.Parse(
+            origin,
+            "its includes are nested too deeply. Does %s include itself?".formatted(included));
+      }
+      try {
+        return included.getName().endsWith(".properties")
+            ? ConfigFactory.parseFile(included)
+            : file(included.toPath(), includes + 1);
+      } catch (IOException e) {
+        throw new ConfigException.Parse(origin, FailureText.of(e), e);
+      }
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package org.actornas.search.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValueFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A valid configuration.
+ *
+ * @param settings the typed settings
+ * @param merged the raw configuration behind the settings. It contains all {@code nas} keys and any
+ *     Akka keys that the user has set
+ * @param notes lines for the user: a note about each group of keys that is set but has no effect,
+ *     and a warning about each value that looks mistyped
+ */
+public record ResolvedConfig(SearchConfig settings, Config merged, List<String> notes) {
+
+  /**
+   * Fills in the values that depend on this machine or the working directory. Chooses TensorFlow's
+   * thread counts if they are 0, and makes paths {@link #absolute}.
+   *
+   * @param cores the number of cores of this machine
+   */
+  public ResolvedConfig on(int cores) {
+    SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
+    return with("nas.tensorflow.intra-op-threads", threads.intraOp())
+        .with("nas.tensorflow.inter-op-threads", threads.interOp())
+        .absolute();
+  }
+
+  /** Makes the paths {@code corpus.path} and {@code run.warm-start} absolute. */
+  public ResolvedConfig absolute() {
+    ResolvedConfig next = this;
+    if (!settings.corpus().isGlosses()) {
+      next = next.with("nas.corpus.path", absolute(Path.of(settings.corpus().path())));
+    }
+    Path earlier = settings.run().warmStart();
+    return earlier.toString().isEmpty() ? next : next.with("nas.run.warm-start", absolute(earlier));
+  }
+
+  private static String absolute(Path path) {
+    return path.toAbsolutePath().normalize().toString();
+  }
+
+  private ResolvedConfig with(String key, Object value) {
+    if (merged.getAnyRef(key).equals(value)) {
+      return this;
+    }
+    Config changed = merged.withValue(key, ConfigValueFactory.fromAnyRef(value, "this machine"));
+    return new ResolvedConfig(
+        SearchKeys.read(changed, new ArrayList<>()).orElseThrow(), changed, notes);
+  }
+
+  /**
+   * Returns where a key was set: {@code my.conf:12}, {@code preset/paper.conf:3}, or {@code --set
+   * KEY=...}.
+   */
+  public String source(String key) {
+    return ConfigProblem.place(merged.getValue(key).origin());
+  }
+
+  /**
+   * Whether a key has the same value in another configuration. In a list the digits count too,
+   * because a program gets its choices and arguments as they are written.
+   */
+  public boolean agreesWith(ResolvedConfig other, String key) {
+    return Objects.equals(settings.values().get(key), other.settings.values().get(key))
+        && (!(merged.getValue(key) instanceof ConfigList list)
+            || WrittenValue.hocon(list).equals(WrittenValue.hocon(other.merged.getValue(key))));
+  }
+
+  /** The user's Akka settings, which override Akka's defaults. */
+  public Config akka() {
+    return merged.hasPath("akka") ? merged.withOnlyPath("akka") : ConfigFactory.empty();
+  }
+
+  /** Returns this configuration as HOCON, with the comments of reference.conf. */
+  public String text() {
+    return text(merged);
+  }
+
+  /** Returns this configuration as one line of JSON. Numbers keep their digits. */
+  public String json() {
+    return WrittenValue.json(merged.root());
+  }
+
+  /**
+   * Returns the config.conf that reproduces a run. The run name is left empty, because the new run
+   * needs its own folder. The keys of {@code nas.cluster} are omitted, because they hold secrets.
+   * Akka's keys are omitted, because they can name code to execute.
+   */
+  public String runText() {
+    return text(withoutName().withoutPath("nas.cluster").withoutPath("akka"));
+  }
+
+  /**
+   * Returns the configuration of a search that is submitted to a cluster. The keys that each node
+   * sets for itself are omitted.
+   */
+  public String searchText() {
+    return text(NodeKeys.without(withoutName()));
+  }
+
+  private static String text(Config config) {
+    String text = ConfigText.of(config);
+    return config.hasPath("akka")
+        ? text
+            + config
+                .withOnlyPath("akka")
+                .root()
+                .render(ConfigRenderOptions.defaults().setOriginComments(false).setJson(false))
+        : text;
+  }
+
+  private Config withoutName() {
+    return merged.withValue("nas.run.id", ConfigValueFactory.fromAnyRef(""));
+  }
+}

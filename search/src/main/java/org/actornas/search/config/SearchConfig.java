@@ -1,0 +1,327 @@
+package org.actornas.search.config;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.actornas.checkpoint.Identity;
+import org.actornas.controller.policy.PolicySettings;
+import org.actornas.controller.search.ControllerSettings.Checkpoints;
+import org.actornas.controller.search.SearchSettings;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.recurrent.LanguageModelSettings;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.runs.Plan;
+import org.actornas.runs.Problem;
+import org.actornas.search.config.ProblemKind.Keys;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.SessionSettings;
+import org.actornas.worker.program.ProgramSettings;
+import org.slf4j.event.Level;
+
+/**
+ * All settings of a run. reference.conf describes them, and {@link SearchKeys} validates them.
+ *
+ * @param writtenSpace the decisions, or else those of a cell. A problem may have its own
+ * @param values the value of each key as text, except for the keys of {@code nas.cluster}
+ */
+public record SearchConfig(
+    Run run,
+    ConfiguredCorpus corpus,
+    SearchSpace writtenSpace,
+    LanguageModelSettings model,
+    Regularization regularization,
+    SearchSettings search,
+    PolicySettings policy,
+    Evaluation evaluation,
+    ScratchSettings scratch,
+    Study study,
+    Workers workers,
+    Checkpoints checkpoints,
+    float stalenessExponent,
+    Threads threads,
+    Log log,
+    ClusterConfig cluster,
+    Map<String, String> values) {
+  /** The keys that affect a search's results. */
+  private static final List<String> SEARCH =
+      List.of(
+          "nas.run.seed",
+          "nas.run.strategy",
+          "nas.corpus.vocabulary",
+          "nas.search-space",
+          "nas.model",
+          "nas.regularization",
+          "nas.search",
+          "nas.policy",
+          "nas.memory-buffer",
+          "nas.reconstruction",
+          "nas.evaluation",
+          "nas.weights");
+
+  /** The keys that affect a training run's results. */
+  private static final List<String> TRAINING =
+      List.of("nas.run.seed", "nas.corpus.vocabulary", "nas.from-scratch");
+
+  /** Additional keys that affect the results when a search trains candidates from scratch. */
+  private static final List<String> RETRAINING =
+      List.of("nas.from-scratch", "nas.study.retrain-epochs");
+
+  /** The key that says when a search ends. A resumed search may change its value. */
+  private static final String SEARCH_LIMIT = "nas.search.epochs";
+
+  /** The keys that say how a program runs. They change no result that exists. */
+  public static final Set<String> PROGRAM_CONDITIONS =
+      Set.of(
+          "nas.evaluation.timeout",
+          "nas.evaluation.attempts",
+          "nas.evaluation.max-output",
+          "nas.evaluation.working-directory",
+          "nas.evaluation.link-paths");
+
+  /** The keys that say when a training run ends. A resumed training run may change their values. */
+  private static final List<String> TRAINING_LIMITS =
+      List.of(
+          "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
+
+  /** The settings for the short training runs that compare a study's candidates. */
+  public ScratchSettings retraining() {
+    return scratch.within(new ScratchSettings.Limits(study.retrainEpochs(), 0, Optional.empty()));
+  }
+
+  /** What the search looks for. */
+  public Problem problem() {
+    return evaluation.kind().problem(this);
+  }
+
+  public SearchSpace space() {
+    return problem().space();
+  }
+
+  /** The corpus; empty if the search reads none. */
+  public Optional<ConfiguredCorpus> text() {
+    return evaluation.kind().reads(Keys.CORPUS) ? Optional.of(corpus) : Optional.empty();
+  }
+
+  /** The devices that TensorFlow must find. A user's program may use GPUs that it cannot. */
+  public List<Device> tensorFlowDevices() {
+    return text().isPresent() ? workers.devices() : List.of();
+  }
+
+  /** Whether the user's own program evaluates the architectures. */
+  public boolean hasCommand() {
+    return !evaluation.program().command().isEmpty();
+  }
+
+  /** Whether the program that evaluates the cells is {@code nas train}. */
+  public boolean trainsFromScratch() {
+    return text().isPresent() && evaluation.kind().reads(Keys.PROGRAM);
+  }
+
+  public Plan plan() {
+    return new Plan(problem(), run.strategy(), run.seed(), policy);
+  }
+
+  /** Whether the architectures are recurrent cells. */
+  public boolean searchesCells() {
+    return writtenSpace.equals(model.cells().space());
+  }
+
+  /**
+   * Identifies a run.
+   *
+   * @param id the name of the run and of its folder; empty to generate a name
+   * @param warmStart the folder of an earlier run to warm-start from; may be empty
+   */
+  public record Run(Path directory, String id, long seed, StrategyName strategy, Path warmStart) {
+    /** Describes the allowed ids in error messages. */
+    public static final String ID =
+        "at most 100 letters, digits, dots, hyphens and underscores, beginning with a letter or"
+            + " digit";
+
+    /**
+     * Whether a string is a valid id. A valid id can't escape the runs folder when used as a path.
+     */
+    public static boolean isId(String text) {
+      return text.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+    }
+  }
+
+  /**
+   * How architectures are evaluated.
+   *
+   * @param batch the number of parallel streams in the minibatch from which a reward is computed
+   * @param splitStreams the number of parallel streams used to score a whole split
+   * @param program how the user's program runs. The command is empty unless the kind reads it
+   * @param compareFromStep the step at which early stopping first compares an architecture with the
+   *     others. A value of 0 disables early stopping
+   * @param repeats how often a program evaluates each architecture; 0 for whenever it is proposed
+   */
+  public record Evaluation(
+      ProblemKind kind,
+      int batch,
+      int splitStreams,
+      ProgramSettings program,
+      int compareFromStep,
+      int repeats) {
+    /** Whether a program evaluates the architectures. */
+    public boolean isByProgram() {
+      return kind.reads(Keys.PROGRAM);
+    }
+  }
+
+  /** A study's settings for training from scratch and for permutation tests. */
+  public record Study(int retrainedCells, int retrainEpochs, int permutations) {}
+
+  /**
+   * The worker settings. {@code count} and {@code devices} apply only to this process. The other
+   * settings apply to all workers of the search.
+   */
+  public record Workers(
+      int count, List<Device> devices, int trainAtOnce, Duration leaseTimeout, Recovery recovery) {
+    public Workers {
+      devices = List.copyOf(devices);
+    }
+
+    /** How many workers across all nodes may train the shared weights at the same time. */
+    public int mostTrainingAtOnce() {
+      return trainAtOnce == 0 ? Integer.MAX_VALUE : trainAtOnce;
+    }
+
+    /** Returns the device for a zero-based worker index. */
+    public Device device(int worker) {
+      return devices.get(worker % devices.size());
+    }
+  }
+
+  /** How failures of workers are handled. */
+  public record Recovery(
+      int maxAttempts,
+      int stallTimeouts,
+      Duration retryDelay,
+      Duration maxRetryDelay,
+      Duration restartDelay) {}
+
+  /** TensorFlow's thread counts. A count of 0 lets {@link #chosen} decide. */
+  public record Threads(int intraOp, int interOp) {
+    /** The smallest hidden size at which multiple threads speed up an operation. */
+    private static final int LARGE = 200;
+
+    /** Replaces each 0 by a number of threads that suits this machine. */
+    Threads chosen(int hidden, int cores) {
+      if (intraOp == 0 && interOp == 0 && hidden >= LARGE && cores == 2) {
+        // Two shards of one thread are faster than two threads per operation.
+        return new Threads(1, 2);
+      }
+      int intra = intraOp == 0 ? (hidden < LARGE ? 1 : cores) : intraOp;
+      return new Threads(intra, interOp == 0 ? Math.min(intra, 2) : interOp);
+    }
+  }
+
+  /** The logging settings. File sizes are in bytes. */
+  public record Log(Level console, Level file, long maxFileSize, int maxFiles) {}
+
+  /** Returns a copy that uses the node's folders, devices, thread counts and log settings. */
+  public SearchConfig onNode(SearchConfig node, String id, int cores) {
+    String text = node.cluster().storage().corpusPath();
+    return new SearchConfig(
+        new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
+        text.isEmpty() ? corpus : new ConfiguredCorpus(text, corpus.reading()),
+        writtenSpace,
+        model,
+        regularization,
+        search,
+        policy,
+        evaluation,
+        scratch,
+        study,
+        new Workers(
+            node.workers().count(),
+            node.workers().devices(),
+            workers.trainAtOnce(),
+            workers.leaseTimeout(),
+            workers.recovery()),
+        checkpoints,
+        stalenessExponent,
+        node.threads().chosen(trainedHidden(), cores),
+        node.log(),
+        node.cluster(),
+        values);
+  }
+
+  /**
+   * Returns the search's identity: the corpus hash and the settings that affect its results. A run
+   * can be resumed only if its identity is unchanged.
+   */
+  public Identity searchOf(String corpusHash) {
+    Map<String, String> settings = searchSettings();
+    settings.remove(SEARCH_LIMIT);
+    if (search.candidates().retrained() > 0) {
+      Map<String, String> retraining = settings(RETRAINING);
+      retraining.keySet().removeAll(TRAINING_LIMITS);
+      settings.putAll(retraining);
+    }
+    return new Identity(corpusHash, settings, AddedKeys.texts()).ignoring(PROGRAM_CONDITIONS);
+  }
+
+  /**
+   * Returns a training run's identity: the corpus hash and the settings that affect its results.
+   */
+  public Identity trainingOf(String corpusHash) {
+    Map<String, String> settings = trainingSettings();
+    settings.keySet().removeAll(TRAINING_LIMITS);
+    return new Identity(corpusHash, settings, AddedKeys.texts());
+  }
+
+  /** The settings that determine a search's results and its length, keyed by name. */
+  public Map<String, String> searchSettings() {
+    Map<String, String> settings = settings(SEARCH);
+    if (trainsFromScratch()) {
+      settings.putAll(trainingSettings());
+    }
+    return settings;
+  }
+
+  /** The settings that determine a training run's results and its length, keyed by name. */
+  public Map<String, String> trainingSettings() {
+    return settings(TRAINING);
+  }
+
+  /**
+   * The settings that say how the text becomes tokens, keyed by name. They are no part of an
+   * identity, because the hash of the corpus covers their effect.
+   */
+  public Map<String, String> readingSettings() {
+    return settings(List.of("nas.corpus.tokens", "nas.corpus.text-field"));
+  }
+
+  /** The settings of some keys or groups of keys, keyed by name. */
+  public Map<String, String> settings(List<String> groups) {
+    Map<String, String> settings = new TreeMap<>(values);
+    settings.keySet().removeIf(key -> !Key.isIn(groups, key));
+    return settings;
+  }
+
+  /** The hidden size H of the model that is trained during the search. */
+  int trainedHidden() {
+    return trainsFromScratch() ? scratch.sizes().hidden() : model.hidden();
+  }
+
+  /**
+   * The settings of TensorFlow's sessions on a device.
+   *
+   * @throws IllegalStateException if the numbers of threads are still 0
+   */
+  public SessionSettings session(Device device) {
+    if (threads.intraOp() == 0 || threads.interOp() == 0) {
+      throw new IllegalStateException("TensorFlow's threads were not chosen: " + threads);
+    }
+    return new SessionSettings(device, threads.intraOp(), threads.interOp());
+  }
+}

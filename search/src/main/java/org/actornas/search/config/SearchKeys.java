@@ -1,0 +1,337 @@
+package org.actornas.search.config;
+
+import static org.actornas.search.config.Key.anyWhole;
+import static org.actornas.search.config.Key.choice;
+import static org.actornas.search.config.Key.command;
+import static org.actornas.search.config.Key.decisions;
+import static org.actornas.search.config.Key.duration;
+import static org.actornas.search.config.Key.file;
+import static org.actornas.search.config.Key.flag;
+import static org.actornas.search.config.Key.folder;
+import static org.actornas.search.config.Key.list;
+import static org.actornas.search.config.Key.real;
+import static org.actornas.search.config.Key.size;
+import static org.actornas.search.config.Key.text;
+import static org.actornas.search.config.Key.whole;
+import static org.actornas.search.config.Setting.constant;
+import static org.actornas.search.config.Setting.orWhereZero;
+import static org.actornas.search.config.Setting.record;
+
+import com.typesafe.config.Config;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.actornas.controller.policy.EntropyUse;
+import org.actornas.controller.policy.PolicySettings;
+import org.actornas.controller.policy.ReconstructionForm;
+import org.actornas.controller.search.Asynchrony;
+import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.Schedule;
+import org.actornas.controller.search.SearchSettings;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.recurrent.Cells;
+import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.recurrent.LanguageModelSettings;
+import org.actornas.recurrent.cell.Dropouts;
+import org.actornas.recurrent.cell.Penalties;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.corpus.Vocabulary;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.search.config.Key.Range;
+import org.actornas.tensorflow.Device;
+import org.actornas.worker.program.ProgramSettings;
+import org.slf4j.event.Level;
+
+/**
+ * Defines each configuration key of a search: its type, its allowed values, and the component of
+ * {@link SearchConfig} that it sets. {@link SearchRules} has the rules that involve two keys.
+ */
+final class SearchKeys {
+  private static final int MAX_SIZE = 65_536;
+
+  /**
+   * The maximum hidden size H of the policy's LSTM. Its weight matrix has the shape [2H, 4H] and
+   * must fit into a Java array.
+   */
+  private static final int MAX_POLICY = 16_000;
+
+  /** The maximum number of rotated log files. Each rotation renames all of them. */
+  private static final int MAX_LOG_FILES = 20;
+
+  private static final Setting<SearchConfig.Run> RUN =
+      record(
+          SearchConfig.Run.class,
+          folder("run.directory", "a folder"),
+          text("run.id", SearchConfig.Run.ID, id -> id.isEmpty() || SearchConfig.Run.isId(id)),
+          anyWhole("run.seed"),
+          choice("run.strategy", StrategyName.class),
+          file("run.warm-start"));
+
+  private static final Setting<ConfiguredCorpus> CORPUS =
+      record(
+          ConfiguredCorpus.class,
+          folder("corpus.path", "\"glosses\" or a folder or a file").as(Path::toString),
+          record(
+              Reading.class,
+              whole(
+                  "corpus.vocabulary.max-size",
+                  "0 for all words, or at least 3: <eos>, <unk> and a word",
+                  words -> words == 0 || words >= Vocabulary.LEAST),
+              choice("corpus.tokens", Reading.Tokens.class),
+              Key.text("corpus.text-field", "the name of a JSON field", any -> true)));
+
+  private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
+  private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");
+  private static final Key<Integer> HIDDEN = whole("model.hidden-size", 1, MAX_SIZE);
+
+  private static final Setting<LanguageModelSettings> MODEL =
+      record(
+          LanguageModelSettings.class,
+          HIDDEN,
+          orWhereZero(whole("model.embedding-size", 0, MAX_SIZE), HIDDEN),
+          record(
+              Cells.class,
+              NODES,
+              choice("search-space.node", NodeForm.class),
+              choice("search-space.output", CellOutput.class)),
+          whole("model.batch-size", 1, MAX_SIZE),
+          whole("model.bptt-steps", 1, MAX_SIZE),
+          real("model.initial-range", Range.POSITIVE));
+
+  private static final Setting<Regularization> REGULARIZATION =
+      record(
+          Regularization.class,
+          record(
+              Dropouts.class,
+              real("regularization.embedding-dropout", Range.BELOW_ONE),
+              real("regularization.input-dropout", Range.BELOW_ONE),
+              real("regularization.state-dropout", Range.BELOW_ONE),
+              real("regularization.output-dropout", Range.BELOW_ONE),
+              constant(0f)),
+          record(
+              Penalties.class,
+              real("regularization.l2", Range.NOT_NEGATIVE),
+              constant(0f),
+              constant(0f)),
+          real("regularization.max-hidden-norm", Range.POSITIVE),
+          real("regularization.max-gradient-norm", Range.POSITIVE));
+
+  private static final Setting<MemorySchedule> MEMORY =
+      record(
+          MemorySchedule.class,
+          whole("memory-buffer.first-epoch", 1),
+          whole("memory-buffer.samples-per-epoch", 1),
+          whole("memory-buffer.capacity", 1, 100_000_000),
+          whole("memory-buffer.replacements-per-epoch", 0),
+          whole("memory-buffer.reconstruct-from-epoch", 1),
+          whole("memory-buffer.reconstruct-samples", 1));
+
+  private static final Setting<SearchSettings> SEARCH =
+      record(
+          SearchSettings.class,
+          whole("search.epochs", 1),
+          record(
+              SearchSettings.SharedPhase.class,
+              whole("search.shared-minibatches", 1),
+              whole("search.minibatches-per-lease", 1),
+              record(
+                  SearchSettings.LearningRate.class,
+                  real("search.learning-rate.initial", Range.POSITIVE),
+                  real("search.learning-rate.decay", Range.UP_TO_ONE),
+                  whole("search.learning-rate.decay-after-epoch", 0))),
+          record(
+              SearchSettings.ControllerPhase.class,
+              whole("search.controller-steps", 1),
+              whole("policy.architectures-per-step", 1, MAX_SIZE),
+              real("search.reward-scale", Range.POSITIVE),
+              real("search.baseline-decay", Range.BELOW_ONE)),
+          record(
+              Asynchrony.class,
+              choice("search.schedule", Schedule.class),
+              whole("policy.max-lag", 0),
+              whole("policy.max-staleness", 0),
+              real("policy.max-importance-weight", Range.AT_LEAST_ONE)),
+          MEMORY,
+          record(
+              SearchSettings.Candidates.class,
+              whole("search.final-samples", 1),
+              whole("search.race-size", 1),
+              whole("search.retrained-cells", 0)));
+
+  private static final Setting<PolicySettings> POLICY =
+      record(
+          PolicySettings.class,
+          whole("policy.hidden-size", 1, MAX_POLICY),
+          real("policy.temperature", Range.POSITIVE),
+          real("policy.tanh-constant", Range.POSITIVE),
+          real("policy.initial-range", Range.POSITIVE),
+          real("policy.learning-rate", Range.POSITIVE),
+          record(
+              PolicySettings.EntropyTerm.class,
+              choice("policy.entropy-use", EntropyUse.class),
+              real("policy.entropy-weight", Range.NOT_NEGATIVE)),
+          record(
+              PolicySettings.ReconstructionTerm.class,
+              choice("reconstruction.loss", ReconstructionForm.class),
+              real("reconstruction.weight", Range.NOT_NEGATIVE)));
+
+  private static final Key<Integer> SCRATCH_HIDDEN = whole("from-scratch.hidden-size", 1, MAX_SIZE);
+
+  private static final Setting<ScratchSettings> SCRATCH =
+      record(
+          ScratchSettings.class,
+          record(
+              ScratchSettings.Sizes.class,
+              orWhereZero(whole("from-scratch.embedding-size", 0, MAX_SIZE), SCRATCH_HIDDEN),
+              SCRATCH_HIDDEN,
+              whole("from-scratch.batch-size", 1, MAX_SIZE),
+              whole("from-scratch.bptt-steps", 1, MAX_SIZE)),
+          real("from-scratch.initial-range", Range.POSITIVE),
+          record(
+              Regularization.class,
+              record(
+                  Dropouts.class,
+                  real("from-scratch.dropout.embedding", Range.BELOW_ONE),
+                  real("from-scratch.dropout.input", Range.BELOW_ONE),
+                  real("from-scratch.dropout.state", Range.BELOW_ONE),
+                  real("from-scratch.dropout.output", Range.BELOW_ONE),
+                  real("from-scratch.dropout.weights", Range.BELOW_ONE)),
+              record(
+                  Penalties.class,
+                  real("from-scratch.l2", Range.NOT_NEGATIVE),
+                  real("from-scratch.activation-regularization", Range.NOT_NEGATIVE),
+                  real("from-scratch.temporal-activation-regularization", Range.NOT_NEGATIVE)),
+              real("from-scratch.max-hidden-norm", Range.POSITIVE),
+              real("from-scratch.max-gradient-norm", Range.POSITIVE)),
+          record(
+              ScratchSettings.Descent.class,
+              real("from-scratch.learning-rate.initial", Range.POSITIVE),
+              real("from-scratch.learning-rate.decay", Range.UP_TO_ONE),
+              whole("from-scratch.learning-rate.decay-after-epoch", 0),
+              flag("from-scratch.learning-rate.decay-on-plateau"),
+              whole("from-scratch.average-after", 0)),
+          record(
+              ScratchSettings.Limits.class,
+              whole("from-scratch.epochs", 1),
+              whole("from-scratch.patience", 0),
+              duration("from-scratch.time-budget", Duration.ZERO)
+                  .as(budget -> Optional.of(budget).filter(time -> !time.isZero()))),
+          whole("from-scratch.score-streams", 1, MAX_SIZE),
+          anyWhole("run.seed"));
+
+  private static final Setting<SearchConfig.Workers> WORKERS =
+      record(
+          SearchConfig.Workers.class,
+          whole("workers.count", 1, 1024),
+          list(
+              "workers.devices",
+              "cpu or gpu:N, or a list of them such as [cpu, \"gpu:0\"]",
+              Device::new),
+          whole("workers.train-at-once", 0),
+          duration("workers.lease-timeout", Duration.ofSeconds(1)),
+          record(
+              SearchConfig.Recovery.class,
+              whole("workers.max-attempts", 1),
+              whole("workers.stall-timeouts", 2),
+              duration("workers.retry-delay", Duration.ofMillis(1)),
+              duration("workers.max-retry-delay", Duration.ofMillis(1)),
+              duration("workers.restart-delay", Duration.ofMillis(1))));
+
+  private static final Setting<SearchSpace> SPACE =
+      reader -> {
+        Optional<Integer> nodes = NODES.read(reader);
+        return DECISIONS
+            .read(reader)
+            .flatMap(
+                decisions ->
+                    decisions.isEmpty()
+                        ? nodes.map(RecurrentCell::space)
+                        : Optional.of(new SearchSpace(decisions)));
+      };
+
+  private static final Setting<SearchConfig> ALL =
+      record(
+          SearchConfig.class,
+          RUN,
+          CORPUS,
+          SPACE,
+          MODEL,
+          REGULARIZATION,
+          SEARCH,
+          POLICY,
+          record(
+              SearchConfig.Evaluation.class,
+              choice("evaluation.kind", ProblemKind.all(), ProblemKind::toString),
+              whole("evaluation.batch-size", 1, MAX_SIZE),
+              whole("evaluation.split-streams", 1, MAX_SIZE),
+              record(
+                  ProgramSettings.class,
+                  command("evaluation.command"),
+                  duration("evaluation.timeout", Duration.ofSeconds(1)),
+                  whole("evaluation.attempts", 1, 1000),
+                  size("evaluation.max-output", 1024),
+                  record(
+                      ProgramSettings.Folders.class,
+                      file("run.start-directory"),
+                      choice(
+                          "evaluation.working-directory", ProgramSettings.WorkingDirectory.class),
+                      flag("evaluation.link-paths"))),
+              whole("evaluation.compare-from-step", 0),
+              whole("evaluation.repeats", 0, 1000)),
+          SCRATCH,
+          record(
+              SearchConfig.Study.class,
+              whole("study.retrained-cells", 0),
+              whole("study.retrain-epochs", 1),
+              whole("study.permutations", 1)),
+          WORKERS,
+          record(
+              ControllerSettings.Checkpoints.class,
+              duration("checkpoint.interval", Duration.ofMillis(10)),
+              duration("checkpoint.max-age", Duration.ofMillis(10))),
+          real("weights.staleness-exponent", Range.NOT_NEGATIVE),
+          record(
+              SearchConfig.Threads.class,
+              whole("tensorflow.intra-op-threads", 0, 1024),
+              whole("tensorflow.inter-op-threads", 0, 1024)),
+          record(
+              SearchConfig.Log.class,
+              choice("log.console-level", Level.class),
+              choice("log.file-level", Level.class),
+              size("log.max-file-size", 64 * 1024),
+              whole("log.max-files", 1, MAX_LOG_FILES)),
+          ClusterKeys.ALL,
+          reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
+
+  private SearchKeys() {}
+
+  /**
+   * Reads everything under {@code nas}. The settings are valid only if {@code problems} is still
+   * empty afterwards.
+   */
+  static Optional<SearchConfig> read(Config config, List<ConfigProblem> problems) {
+    SettingsReader reader = new SettingsReader(config, problems);
+    Optional<SearchConfig> settings = ALL.read(reader);
+    SearchRules.check(reader);
+    ClusterKeys.compare(reader);
+    reader.rejectUnknownKeys();
+    return settings;
+  }
+
+  /** Returns the names of all keys that {@link #read} reads. */
+  static Set<String> names(Config config) {
+    SettingsReader reader = new SettingsReader(config.resolve(), new ArrayList<>());
+    var unused = ALL.read(reader);
+    return reader.knownKeys();
+  }
+}

@@ -1,0 +1,121 @@
+package org.actornas.search.config;
+
+import static org.actornas.search.config.Key.command;
+import static org.actornas.search.config.Key.decisions;
+
+import java.time.Duration;
+import java.util.List;
+import org.actornas.controller.search.Schedule;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Vocabulary;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.search.config.ProblemKind.Keys;
+
+/** Validation rules that involve two search configuration keys. */
+final class SearchRules {
+  private SearchRules() {}
+
+  /** Reports each broken rule to the {@link SettingsReader}. */
+  static void check(SettingsReader keys) {
+    NodeForm form =
+        keys.has("search-space.node", NodeForm.PLAIN) ? NodeForm.PLAIN : NodeForm.HIGHWAY;
+    keys.compare(
+        "model.hidden-size",
+        "model.embedding-size",
+        (Integer hidden, Integer embedding) ->
+            WeightsShape.tooLarge(
+                    Vocabulary.LEAST, embedding == 0 ? hidden : embedding, hidden, form)
+                .isEmpty(),
+        "too large with nas.model.embedding-size = %s: an array can't hold a block of the weights");
+    for (String streams :
+        List.of("model.batch-size", "evaluation.batch-size", "evaluation.split-streams")) {
+      for (String other : List.of("model.hidden-size", "model.bptt-steps")) {
+        keys.compare(
+            streams,
+            other,
+            (Integer count, Integer factor) -> count <= Integer.MAX_VALUE / factor,
+            "too large with nas." + other + " = %s: their product must be below 2^31");
+      }
+    }
+    keys.compare(
+        "evaluation.command",
+        "evaluation.kind",
+        (List<String> command, ProblemKind kind) -> command.isEmpty() == !kind.reads(Keys.COMMAND),
+        "does not fit nas.evaluation.kind = %s: set a command only with kind = command, which requires one");
+    keys.compare(
+        "search-space.decisions",
+        "evaluation.kind",
+        (List<Decision> decisions, ProblemKind kind) ->
+            decisions.isEmpty() || !kind.reads(Keys.CORPUS),
+        "does not fit nas.evaluation.kind = %s, which is for recurrent cells. Set it to command, with a program that evaluates these decisions");
+    keys.compare(
+        "run.strategy",
+        "evaluation.kind",
+        (StrategyName strategy, ProblemKind kind) ->
+            strategy != StrategyName.JAVA || kind.reads(Keys.JAVA),
+        "does not fit nas.evaluation.kind = %s: only a Java program that runs the search itself can bring a strategy");
+    keys.compare(
+        "run.strategy",
+        "evaluation.kind",
+        (StrategyName strategy, ProblemKind kind) ->
+            !strategy.learnsFromGradients() || kind.reads(Keys.SHARED_WEIGHTS),
+        "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared weights give");
+    keys.compare(
+        "evaluation.compare-from-step",
+        "policy.architectures-per-step",
+        (Integer from, Integer architectures) -> from == 0 || architectures == 1,
+        "expected 0 with nas.policy.architectures-per-step = %s: architectures can be stopped early only if each controller step has one");
+    keys.compare(
+        "evaluation.repeats",
+        "evaluation.kind",
+        (Integer repeats, ProblemKind kind) ->
+            repeats <= 1 || kind.reads(Keys.COMMAND) || kind.reads(Keys.JAVA),
+        "expected 1 with nas.evaluation.kind = %s: only your own program or Java method can be"
+            + " repeated");
+    if (keys.has("evaluation.kind", "scratch")) {
+      keys.compare(
+          "from-scratch.time-budget",
+          "evaluation.timeout",
+          (Duration budget, Duration timeout) -> budget.compareTo(timeout) < 0,
+          "expected less than nas.evaluation.timeout, which is %s: the timeout would kill each training run");
+    }
+    if (keys.has("search.schedule", Schedule.OVERLAPPED)) {
+      keys.compare(
+          "policy.max-lag",
+          "search.schedule",
+          (Integer lag, Schedule overlapped) -> lag > 0,
+          "expected at least 1 with nas.search.schedule = %s, which samples a step while others are"
+              + " under way");
+      keys.compare(
+          "policy.max-staleness",
+          "policy.max-lag",
+          (Integer staleness, Integer lag) -> staleness >= lag,
+          "expected at least nas.policy.max-lag, which is %s: most steps are that far behind");
+    }
+    for (String cells :
+        List.of("samples-per-epoch", "replacements-per-epoch", "reconstruct-samples")) {
+      keys.compare(
+          "memory-buffer." + cells,
+          "memory-buffer.capacity",
+          (Integer count, Integer capacity) -> count <= capacity,
+          "expected at most nas.memory-buffer.capacity, which is %s");
+    }
+    keys.compare(
+        "memory-buffer.reconstruct-from-epoch",
+        "memory-buffer.first-epoch",
+        (Integer from, Integer first) -> from > first,
+        "expected an epoch after nas.memory-buffer.first-epoch, which is %s: the buffer is empty until its end");
+    keys.compare(
+        "checkpoint.max-age",
+        "checkpoint.interval",
+        (Duration maxAge, Duration interval) -> maxAge.compareTo(interval) > 0,
+        "expected more than nas.checkpoint.interval, which is %s");
+    keys.compare(
+        "workers.max-retry-delay",
+        "workers.retry-delay",
+        (Duration longest, Duration first) -> longest.compareTo(first) >= 0,
+        "expected at least nas.workers.retry-delay, which is %s");
+  }
+}

@@ -1,0 +1,113 @@
+package org.actornas.search.logging;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.Disk;
+import org.slf4j.event.Level;
+
+/**
+ * The log files in a folder: those of one process, or of several nodes of a cluster.
+ *
+ * @param files the log files, in no particular order
+ */
+public record RecordedLog(List<Path> files) {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
+
+  /** A line of a log. */
+  public record Line(Instant time, JsonNode event) {}
+
+  /**
+   * Selects lines. An empty string matches everything.
+   *
+   * @param least the lowest level of the selected lines
+   * @param event the name of the event
+   * @param run the search that the line belongs to
+   * @param text a substring to match
+   */
+  public record Filter(Level least, String event, String worker, String run, String text) {
+    private boolean selects(JsonNode line) {
+      return isAtLeast(line.path("level").asText())
+          && is(event, line.path("event"))
+          && is(worker, line.path("worker"))
+          && is(run, line.path("run"));
+    }
+
+    private static boolean is(String wanted, JsonNode value) {
+      return wanted.isEmpty() || value.asText().equals(wanted);
+    }
+
+    private boolean isAtLeast(String level) {
+      return Stream.of(Level.values())
+          .filter(known -> known.name().equalsIgnoreCase(level))
+          .anyMatch(known -> known.toInt() >= least.toInt());
+    }
+  }
+
+  /** Finds the log files in a folder, which may not exist. */
+  public static RecordedLog in(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return new RecordedLog(List.of());
+    }
+    return new RecordedLog(
+        Disk.list(folder).stream()
+            .filter(file -> file.toString().endsWith(".jsonl"))
+            .filter(file -> Files.isRegularFile(file, NOFOLLOW_LINKS))
+            .toList());
+  }
+
+  /**
+   * Returns the most recent matching lines, in chronological order.
+   *
+   * @param after the exclusive lower bound on the time
+   */
+  public List<Line> newest(Filter filter, int limit, Instant after) throws IOException {
+    List<Line> lines = new ArrayList<>();
+    for (Path file : files) {
+      lines.addAll(newest(file, filter, limit, after));
+    }
+    lines.sort(Comparator.comparing(Line::time));
+    return List.copyOf(lines.subList(Math.max(0, lines.size() - limit), lines.size()));
+  }
+
+  private static List<Line> newest(Path file, Filter filter, int limit, Instant after)
+      throws IOException {
+    List<Line> lines = new ArrayList<>();
+    try (LinesFromEnd log = new LinesFromEnd(file)) {
+      for (Optional<String> text = log.next();
+          text.isPresent() && lines.size() < limit;
+          text = log.next()) {
+        Optional<Line> line = parse(text.get());
+        if (line.isPresent() && !line.get().time().isAfter(after)) {
+          break;
+        }
+        if (text.get().contains(filter.text())) {
+          line.filter(found -> filter.selects(found.event())).ifPresent(lines::add);
+        }
+      }
+    }
+    return lines;
+  }
+
+  /** Parses a line. Empty if the process is still writing it. */
+  private static Optional<Line> parse(String text) {
+    try {
+      JsonNode event = JSON.readTree(text);
+      return Optional.of(new Line(Instant.parse(event.path("time").asText()), event));
+    } catch (JsonProcessingException | DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+}

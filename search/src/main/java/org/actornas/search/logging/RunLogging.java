@@ -1,0 +1,235 @@
+package org.actornas.search.logging;
+
+import ch.qos.logback.classic.AsyncAppender;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.rolling.RollingFileAppender;
+import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
+import ch.qos.logback.core.spi.FilterReply;
+import ch.qos.logback.core.util.Duration;
+import ch.qos.logback.core.util.FileSize;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.text.Style;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.KeyValuePair;
+
+/**
+ * Logs to the console and to {@code logs/<node>.jsonl} in the run's folder. On a cluster, the file
+ * is in the node's folder instead.
+ *
+ * <p>A separate thread writes the file. No event is lost: logging blocks while the queue is full,
+ * and {@link #close} flushes the queue.
+ */
+public final class RunLogging implements AutoCloseable {
+  private static final String OWN = "org.actornas";
+
+  /** The key under which a log line stores the name of its run. */
+  public static final String RUN = "run";
+
+  /** The key under which an event stores the name of its search. */
+  private static final String SEARCH = "search";
+
+  /**
+   * Akka's key for the tags of an actor. Each actor of a search has the name of the search as its
+   * tag.
+   */
+  private static final String AKKA_TAGS = "akkaTags";
+
+  private static final int QUEUE = 8192;
+  private static final long MAX_WRITE_MILLIS = 5_000;
+
+  private final LoggerContext context;
+  private final Path file;
+
+  private RunLogging(LoggerContext context, Path file) {
+    this.context = context;
+    this.file = file;
+  }
+
+  /**
+   * Reconfigures logging for the whole process.
+   *
+   * @param directory the folder of the run or of the node
+   * @param shownElsewhere messages that the console leaves out, because the command shows the same
+   *     facts in another form
+   * @param console receives the lines of the console
+   */
+  public static RunLogging open(
+      SearchConfig.Log settings,
+      Path directory,
+      LogOrigin origin,
+      Style style,
+      Set<String> shownElsewhere,
+      Consumer<String> console) {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    context.reset();
+    context.start(); // an earlier run may have stopped the context, and close() needs it started
+    context.putProperty(RUN, origin.run());
+    Level consoleLevel = Level.convertAnSLF4JLevel(settings.console());
+    Level fileLevel = Level.convertAnSLF4JLevel(settings.file());
+    Path file = RunFile.LOGS.in(directory).resolve(origin.node() + ".jsonl");
+
+    ConsoleAppender screen =
+        new ConsoleAppender(
+            new ConsoleLine(style, ZoneId.systemDefault()), consoleLevel, shownElsewhere, console);
+    screen.setContext(context);
+    screen.start();
+
+    AsyncAppender background = new AsyncAppender();
+    background.setContext(context);
+    background.setQueueSize(QUEUE);
+    background.setDiscardingThreshold(0);
+    background.setMaxFlushTime(0);
+    background.addFilter(new OwnLevel(fileLevel));
+    background.addAppender(file(context, settings, file, origin));
+    background.start();
+
+    Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+    root.setLevel(Level.INFO);
+    root.addAppender(screen);
+    root.addAppender(background);
+    context
+        .getLogger(OWN)
+        .setLevel(fileLevel.isGreaterOrEqual(consoleLevel) ? consoleLevel : fileLevel);
+    return new RunLogging(context, file);
+  }
+
+  private static RollingFileAppender<ILoggingEvent> file(
+      LoggerContext context, SearchConfig.Log settings, Path file, LogOrigin origin) {
+    RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+    appender.setContext(context);
+    appender.setFile(file.toString());
+
+    // these two policies run on the thread that writes the file. Logback's time-based policies
+    // would need another thread, which may outlive the run.
+    NumberedFiles rolling = new NumberedFiles(file, settings.maxFiles());
+    rolling.start();
+    appender.setRollingPolicy(rolling);
+
+    SizeBasedTriggeringPolicy<ILoggingEvent> size = new SizeBasedTriggeringPolicy<>();
+    size.setContext(context);
+    size.setMaxFileSize(new FileSize(settings.maxFileSize()));
+    size.setCheckIncrement(Duration.buildByMilliseconds(0));
+    size.start();
+    appender.setTriggeringPolicy(size);
+
+    JsonLines lines = new JsonLines(origin);
+    lines.setContext(context);
+    lines.start();
+    appender.setEncoder(lines);
+    appender.start();
+    return appender;
+  }
+
+  /**
+   * Adds an observer of all the program's events, regardless of the console and file log levels.
+   */
+  public void observe(Appender<ILoggingEvent> observer) {
+    observer.setContext(context);
+    observer.start();
+    Logger own = context.getLogger(OWN);
+    own.addAppender(observer);
+    if (own.getEffectiveLevel().isGreaterOrEqual(Level.DEBUG)) {
+      own.setLevel(Level.DEBUG);
+    }
+  }
+
+  public Path file() {
+    return file;
+  }
+
+  /**
+   * Sets the default run name for subsequent log lines. Lines from another search keep that
+   * search's name.
+   */
+  public static void workOn(String run) {
+    ((LoggerContext) LoggerFactory.getILoggerFactory()).putProperty(RUN, run);
+  }
+
+  /**
+   * Whether the event needs to be labelled with the name of its search. No label is needed if the
+   * event's values contain the name, or if the process has a default run name.
+   */
+  static boolean isOfOneSearch(ILoggingEvent event) {
+    return isOwn(event)
+        && ofProcess(event).isEmpty()
+        && !runOf(event).isEmpty()
+        && searches(event).findAny().isEmpty();
+  }
+
+  private static String ofProcess(ILoggingEvent event) {
+    return event.getLoggerContextVO().getPropertyMap().getOrDefault(RUN, "");
+  }
+
+  /** Returns the search name from the event's key-value pairs, if present. */
+  private static Stream<String> searches(ILoggingEvent event) {
+    return Objects.requireNonNullElse(event.getKeyValuePairs(), List.<KeyValuePair>of()).stream()
+        .filter(pair -> pair.key.equals(SEARCH))
+        .map(pair -> String.valueOf(pair.value));
+  }
+
+  /** Returns the name of the event's run, or an empty string. */
+  public static String runOf(ILoggingEvent event) {
+    Map<String, String> context = event.getMDCPropertyMap();
+    return searches(event)
+        .findFirst()
+        .orElse(context.getOrDefault(RUN, context.getOrDefault(AKKA_TAGS, ofProcess(event))));
+  }
+
+  /** Whether the event comes from this application rather than a library. */
+  static boolean isOwn(ILoggingEvent event) {
+    return event.getLoggerName().startsWith(OWN);
+  }
+
+  /**
+   * Writes the queued events before the process is halted. Gives up after a few seconds, in case
+   * the disk does not respond.
+   */
+  public static void writeOut() {
+    Thread writing =
+        new Thread(((LoggerContext) LoggerFactory.getILoggerFactory())::stop, "last-log-lines");
+    writing.setDaemon(true);
+    writing.start();
+    try {
+      writing.join(MAX_WRITE_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Writes the queued events and stops logging. */
+  @Override
+  public void close() {
+    context.stop();
+  }
+
+  /** Accepts all events from libraries, and the program's own events at or above a given level. */
+  private static final class OwnLevel extends Filter<ILoggingEvent> {
+    private final Level least;
+
+    OwnLevel(Level least) {
+      this.least = least;
+      start();
+    }
+
+    @Override
+    public FilterReply decide(ILoggingEvent event) {
+      return isOwn(event) && !event.getLevel().isGreaterOrEqual(least)
+          ? FilterReply.DENY
+          : FilterReply.NEUTRAL;
+    }
+  }
+}

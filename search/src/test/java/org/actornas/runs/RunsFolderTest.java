@@ -1,0 +1,30 @@
+package org.actornas.runs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.actornas.search.config.Runs;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunsFolderTest {
+  @Test
+  void a_name_finds_exactly_the_runs_that_are_listed(@TempDir Path root) throws IOException {
+    for (String run : List.of("", "runs", "runs/a", "runs/study/b", "runs/x/y/deep", "other/c")) {
+      Files.createFile(Files.createDirectories(root.resolve(run)).resolve("history.jsonl"));
+    }
+    Files.createSymbolicLink(root.resolve("runs/link"), root.resolve("other"));
+    RunsFolder folder = Runs.below(root.resolve("runs"));
+
+    assertThat(folder.runs())
+        .allSatisfy(run -> assertThat(folder.run(run.name())).containsSame(run))
+        .extracting(Run::name)
+        .containsExactlyInAnyOrder("runs", "a", "study/b");
+    assertThat(
+            List.of("", ".", "..", "a/", "a/.", "study", "x/y/deep", "link/c", "a\0", "/" + root))
+        .allSatisfy(name -> assertThat(folder.run(name)).as(name).isEmpty());
+  }
+}

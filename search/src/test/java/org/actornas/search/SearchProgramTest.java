@@ -1,0 +1,33 @@
+package org.actornas.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.actornas.tensorflow.Device;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SearchProgramTest {
+  @Test
+  void several_programs_share_the_cores_unless_the_user_has_decided() {
+    assertThat(SearchProgram.threads(8, 3, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "2"));
+    assertThat(SearchProgram.threads(2, 4, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "1"));
+    assertThat(SearchProgram.threads(8, 1, Map.of())).isEmpty();
+    assertThat(SearchProgram.threads(8, 3, Map.of("OMP_NUM_THREADS", "8"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cpu, '', ''",
+    "cpu, '2,3', ''",
+    "gpu:1, '', 1",
+    "gpu:1, '2,3', 3",
+    "gpu:0, GPU-a1, GPU-a1"
+  })
+  void a_program_sees_only_the_gpu_of_its_worker(String device, String visible, String expected) {
+    assertThat(SearchProgram.environment(new Device(device), visible))
+        .containsEntry("NAS_DEVICE", device)
+        .containsEntry("CUDA_VISIBLE_DEVICES", expected);
+  }
+}

@@ -1,0 +1,157 @@
+package org.actornas.search.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TyposTest {
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          [False, 1] => "False" => Write false
+          [None, 1] => "None" => Write null
+          [{ bias = True }] => {"bias":"True"} => Write true
+          [.5, 1] => ".5" => Write 0.5
+          [5., 1] => 5 => Write 5.0
+          [007, 1] => 7 => Write "007"
+          [10_000, 1] => "10_000" => Write 10000
+          [1_024, 1] => "1_024" => Write 1024
+          [0.000_1, 1] => "0.000_1" => Write 0.0001
+          [1.e3, 1] => 1000 => Write 1.0e3
+          [inf, 1] => "inf" => Write a decimal number
+          ['adam', 1] => "'adam'" => Write "adam"
+          [(64, 32), (8,)] => "(64" => Write square brackets
+          [1 2 3] => "1 2 3" => Put commas between choices
+          [1; 2] => "1; 2" => Put commas between choices
+          ["a" "b", c] => "a b" => Put commas between choices
+          [[64] [32], [8]] => [64,32] => Put a comma between the brackets
+          "1,2,3" => "1,2,3" => write a list
+          ["adam, sgd"] => "adam, sgd" => write a list
+          [range(1, 10)] => "range(1" => List each choice
+          range(5) => "range(5)" => List each choice
+          [1..5] => "1..5" => List each choice
+          [1-5] => "1-5" => List each choice
+          [“adam”, 1] => "“adam”" => curly quotes
+          [−1, 1] => "−1" => U+2212 (minus sign)
+          [1，2] => "1，2" => U+FF0C (fullwidth comma)
+          [2], choices = [1] => 1 => only the last value counts
+          """)
+  void a_mistyped_choice_keeps_its_meaning_and_gets_a_warning(
+      String choices, String first, String advice) throws Exception {
+    ResolvedConfig config =
+        Configs.withDecisions(folder, "{ name = x, choices = " + choices + " }");
+
+    assertThat(config.settings().space().json(0, 0)).isEqualTo(first);
+    assertThat(config.notes())
+        .first()
+        .asString()
+        .startsWith("warning: " + folder.resolve("s.conf") + ":4: ")
+        .contains(advice);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[\"False\", \"None\", \".5\", \"007\", \"'a'\", \"a b\", \"1,2\", \"(1)\", \"“a”\"]",
+        "[none, 3x3, 64-32, 1cycle, conv_3, -1, 0, 0.5, 1e-3, ../data, größe]",
+        "[\n1 # True, [1 2\n2 // None\n]",
+        "[[64], [64, 32], { a = 1, b { c = [1] } }]",
+        "[\"only\"]"
+      })
+  void deliberate_texts_and_comments_get_no_warning(String choices) throws Exception {
+    assertThat(Configs.withDecisions(folder, "{ name = x, choices = " + choices + " }").notes())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          [python3 train.py] => is one argument
+          ["python3 train.py"] => is one argument
+          [p, "--lr 0.1"] => is one argument
+          ['python3', 'train.py'] => Write "python3"
+          sh -c "echo a" => loses its double quotes
+          "p “a b”" => curly quotes
+          """)
+  void a_mistyped_command_gets_a_warning(String command, String advice) throws Exception {
+    assertThat(Configs.withCommand(folder, command).notes()).first().asString().contains(advice);
+  }
+
+  @Test
+  void two_decisions_without_a_comma_get_a_warning() throws Exception {
+    assertThat(
+            Configs.withDecisions(folder, "{ name = a, choices = [1] } { name = b, choices = [1] }")
+                .notes())
+        .singleElement()
+        .asString()
+        .contains("is merged into one value");
+  }
+
+  @Test
+  void an_option_gets_the_warnings_of_a_file() throws Exception {
+    ResolvedConfig config =
+        Configs.file(folder, Configs.text("", "[p]"))
+            .assignment("search-space.decisions=[{ name = x, choices = [None, 1] }]")
+            .resolve();
+
+    assertThat(config.notes())
+        .singleElement()
+        .asString()
+        .startsWith("warning: --set search-space.decisions: None reaches the program as a text");
+  }
+
+  @Test
+  void an_error_comes_with_the_warnings_that_may_explain_it() {
+    assertThatThrownBy(() -> Configs.withDecisions(folder, "{ name = x, choices = range(1, 9) }"))
+        .hasMessageContaining("not a range or a formula");
+    assertThatThrownBy(() -> Configs.withDecisions(folder, "{ name = x[0], choices = [1] }"))
+        .hasMessageContaining("x[0] has brackets");
+    assertThatThrownBy(() -> Configs.file(folder, "nas.run.strategy = “random”").resolve())
+        .hasMessageContaining("s.conf:1: “random” has curly quotes");
+  }
+
+  private ResolvedConfig withCommandLine(String line) throws Exception {
+    return Configs.file(folder, Configs.text("{ name = x, choices = [1] }", "[p]"))
+        .assignment("evaluation.command=" + line.replace("\\n", "\n"))
+        .resolve();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          p --data "$HOME/d" => [p, --data, $HOME/d] => in double quotes
+          p data/*.csv => [p, data/*.csv] => matches no files
+          p a\\nq b => [p, a, q, b] => a line break
+          p # fast => [p, #, fast] => begins no comment
+          p t.py, --lr, 0.1 => [p, t.py,, --lr,, 0.1] => a comma stays
+          """)
+  void shell_syntax_in_a_command_is_passed_on_with_a_warning(
+      String line, String words, String advice) throws Exception {
+    ResolvedConfig config = withCommandLine(line);
+
+    assertThat(config.settings().evaluation().program().command()).hasToString(words);
+    assertThat(config.notes()).singleElement().asString().contains(advice);
+  }
+
+  @Test
+  void quoted_shell_syntax_and_a_continued_line_get_no_warning() throws Exception {
+    assertThat(withCommandLine("p '$A *' \"\\$B *, #\" \\* a#b 1,2 \\\n  c").notes()).isEmpty();
+  }
+}

@@ -1,0 +1,63 @@
+package org.actornas.web;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/** Finds the files of the web page on the class path. */
+final class Assets {
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "html", "text/html; charset=UTF-8",
+          "css", "text/css; charset=UTF-8",
+          "js", "text/javascript; charset=UTF-8",
+          "svg", "image/svg+xml");
+
+  /** Maps each library file to its artifact and its path within that artifact. */
+  private static final Map<String, Library> LIBRARIES =
+      Map.of(
+          "preact.js",
+              new Library(
+                  "org.mvnpm/htm",
+                  "/META-INF/resources/_static/htm/%s/preact/standalone.module.js"),
+          "echarts.js",
+              new Library(
+                  "org.webjars.npm/echarts",
+                  "/META-INF/resources/webjars/echarts/%s/dist/echarts.min.js"));
+
+  private record Library(String artifact, String path) {
+    /** Returns the file's resource path, which includes the library's version. */
+    String resource() throws IOException {
+      Properties maven = new Properties();
+      try (InputStream in =
+          Assets.class.getResourceAsStream("/META-INF/maven/" + artifact + "/pom.properties")) {
+        if (in == null) {
+          throw new IOException(artifact + " is not on the class path");
+        }
+        maven.load(in);
+      }
+      return path.formatted(maven.getProperty("version"));
+    }
+  }
+
+  /** A file and its media type. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Asset(String type, byte[] content) {}
+
+  private Assets() {}
+
+  /** Finds a file by its name; empty if the page has no such file. */
+  static Optional<Asset> named(String name) throws IOException {
+    String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+    if (type == null || !name.matches("[a-z0-9-]+\\.[a-z]+")) {
+      return Optional.empty();
+    }
+    Library library = LIBRARIES.get(name);
+    try (InputStream in =
+        Assets.class.getResourceAsStream(library == null ? name : library.resource())) {
+      return in == null ? Optional.empty() : Optional.of(new Asset(type, in.readAllBytes()));
+    }
+  }
+}

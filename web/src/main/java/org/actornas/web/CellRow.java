@@ -1,0 +1,64 @@
+package org.actornas.web;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.actornas.runs.RunSnapshot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of a run's history, as the page shows it.
+ *
+ * @param line the line number in history.jsonl, from 1
+ * @param result the reward and the named numbers of the trial, and how it ended
+ * @param report the result if a program has reported it, or else null
+ * @param value the value of the main objective
+ * @param meanValue the mean value of the architecture's repeats; NaN unless this row counts in it
+ * @param repeats the number of rows that count in {@code meanValue}; 0 unless this row does
+ */
+record CellRow(
+    int line,
+    String stage,
+    int epoch,
+    long step,
+    List<Integer> decisions,
+    double perplexity,
+    double reward,
+    double entropy,
+    String worker,
+    long policyVersion,
+    long weightsVersion,
+    @Nullable Report report,
+    double meanReward,
+    int repeats,
+    Report result,
+    double value,
+    double meanValue) {
+  /** The name of the number that has keys and parameters of its own in the released answers. */
+  static final String PERPLEXITY = "perplexity";
+
+  static CellRow of(int line, Trial trial, RunSnapshot record) {
+    Optional<Ranking.Entry> mean = record.ranking().meanOf(trial);
+    return new CellRow(
+        line,
+        trial.stage().label(),
+        trial.epoch(),
+        trial.step(),
+        IntStream.of(trial.architecture().decisions()).boxed().toList(),
+        trial.result().number(PERPLEXITY),
+        trial.reward(),
+        trial.origin().entropy(),
+        trial.origin().worker(),
+        trial.origin().policyVersion(),
+        trial.origin().weightsVersion(),
+        record.presentation().program().isPresent() ? trial.result() : null,
+        mean.map(entry -> entry.report().reward()).orElse(Double.NaN),
+        mean.map(Ranking.Entry::counted).orElse(0),
+        trial.result(),
+        record.objectives().of(trial),
+        mean.map(entry -> record.objectives().of(entry.trial())).orElse(Double.NaN));
+  }
+}

@@ -1,0 +1,94 @@
+package org.actornas.web;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.http.javadsl.model.ContentTypes;
+import akka.http.javadsl.model.HttpEntities;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.StatusCode;
+import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.server.AllDirectives;
+import akka.http.javadsl.server.Route;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
+import org.actornas.runs.UnreadableRunException;
+import org.actornas.runs.evidence.IncomparableRunsException;
+import org.actornas.runs.json.JsonText;
+
+/** Runs request handlers that may block, and reports failures as JSON with a message. */
+final class Requests extends AllDirectives {
+  private final Executor blocking;
+
+  /** Computes an answer from the parameters of a request. */
+  @FunctionalInterface
+  interface Answer<T> {
+    T of(Parameters parameters) throws Exception;
+  }
+
+  /** A run or a file does not exist. */
+  static final class MissingException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    MissingException(String message) {
+      super(message);
+    }
+  }
+
+  Requests(ActorSystem<?> system) {
+    blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+  }
+
+  Executor blocking() {
+    return blocking;
+  }
+
+  /** Creates a route that answers with a record as JSON. */
+  Route json(String path, Answer<?> answer) {
+    return path(path, () -> response(p -> file("application/json", JsonText.write(answer.of(p)))));
+  }
+
+  Route response(Answer<HttpResponse> answer) {
+    return response(answer, blocking);
+  }
+
+  Route response(Answer<HttpResponse> answer, Executor executor) {
+    return parameterMultiMap(
+        parameters ->
+            completeWithFuture(
+                CompletableFuture.supplyAsync(
+                    () -> answered(answer, new Parameters(parameters)), executor)));
+  }
+
+  private static HttpResponse answered(Answer<HttpResponse> answer, Parameters parameters) {
+    try {
+      return answer.of(parameters);
+    } catch (MissingException e) {
+      return failure(StatusCodes.NOT_FOUND, e);
+    } catch (UnreadableRunException
+        | IncomparableRunsException
+        | UnrepresentableArchitectureException e) {
+      return failure(StatusCodes.UNPROCESSABLE_CONTENT, e);
+    } catch (IllegalArgumentException e) {
+      return failure(StatusCodes.BAD_REQUEST, e);
+    } catch (Exception e) {
+      return failure(StatusCodes.INTERNAL_SERVER_ERROR, e);
+    }
+  }
+
+  private static HttpResponse failure(StatusCode status, Exception e) {
+    String message = e instanceof IOException ? e.toString() : String.valueOf(e.getMessage());
+    return file("application/json", JsonText.write(Map.of("message", message))).withStatus(status);
+  }
+
+  static HttpResponse file(String type, String content) {
+    return file(type, content.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static HttpResponse file(String type, byte[] content) {
+    return HttpResponse.create().withEntity(HttpEntities.create(ContentTypes.parse(type), content));
+  }
+}

@@ -1,0 +1,236 @@
+package org.actornas.web;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.SearchSettings;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Report.NamedNumber;
+import org.actornas.runs.Note;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.Run;
+import org.actornas.runs.RunOutline;
+import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.RunState;
+import org.actornas.runs.UnreadableRunException;
+import org.actornas.runs.json.ObjectiveRow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The overview of a run.
+ *
+ * @param columns the columns of epochs.csv
+ * @param yardstick a value that any useful result beats; null if none is known
+ * @param unigramPerplexity the value of the yardstick if it is a perplexity, or else NaN
+ * @param maxEntropy the entropy of a policy that chooses uniformly at random, in nats per
+ *     architecture
+ * @param numbers the names of the numbers that trials have besides the reward and the objective
+ * @param best the best architecture; null before the first evaluation
+ * @param trained its result after training from scratch; null if it has not been trained
+ * @param notes sentences about the results so far
+ * @param facts name-value pairs that describe the run
+ * @param texts the words for each of the {@code decisions}
+ * @param hasRepeats whether the mean of an architecture has several evaluations behind it
+ * @param hasCandidates whether the search ends with final candidates
+ * @param forms the forms in which architectures can be exported
+ */
+record RunDetails(
+    @JsonUnwrapped RunSummary summary,
+    @JsonUnwrapped Progress progress,
+    @JsonUnwrapped Terms terms,
+    Map<String, List<Double>> columns,
+    Presentation.@Nullable Yardstick yardstick,
+    double unigramPerplexity,
+    double maxEntropy,
+    @Nullable Best best,
+    @Nullable Object trained,
+    List<Note> notes,
+    List<List<String>> facts,
+    List<SearchSpace.Decision> decisions,
+    List<Texts> texts,
+    List<String> numbers,
+    boolean hasRepeats,
+    boolean hasCandidates,
+    boolean hasDrawings,
+    List<Presentation.Form> forms) {
+
+  /**
+   * The progress of a search.
+   *
+   * @param phase {@code controller}, {@code derivation} or {@code retraining}; empty until the
+   *     first controller step of the current epoch
+   * @param done the number of controller steps or candidates that are done in the phase
+   * @param fraction the elapsed share of the estimated total time, 0 to 1; NaN if unknown
+   */
+  record Progress(String phase, int done, int total, double fraction) {
+    static Progress of(RunSnapshot record, RunSummary summary) {
+      SearchSettings search = record.problem().schedule();
+      double fraction =
+          record.state() == RunState.FINISHED
+              ? 1
+              : summary.seconds() / (summary.seconds() + summary.remainingSeconds());
+      int planned = record.cellsToRetrain();
+      int scored = (int) record.candidates().count();
+      if (planned > 0 && scored == search.candidates().count()) {
+        return new Progress(Phase.RETRAINING.label(), record.retrained(), planned, fraction);
+      }
+      if (scored > 0) {
+        return new Progress(
+            Phase.DERIVATION.label(), scored, search.candidates().count(), fraction);
+      }
+      int current = record.epochs().size() + 1;
+      int steps =
+          (int)
+              record.history().stream()
+                  .filter(cell -> cell.epoch() == current)
+                  .mapToLong(Trial::step)
+                  .distinct()
+                  .count();
+      return new Progress(
+          steps > 0 ? Phase.CONTROLLER.label() : "", steps, search.controller().steps(), fraction);
+    }
+  }
+
+  /**
+   * A decision and its choices as text. A browser that parses the values would turn 1.0 into 1.
+   *
+   * @param label a name that no other decision has
+   * @param choices each choice as a person reads it
+   * @param json each choice as JSON
+   * @param group the name of its group of similar decisions; empty if it has none
+   */
+  record Texts(String label, List<String> choices, List<String> json, String group) {
+    static Texts of(SearchSpace space, int step, Presentation presentation) {
+      return new Texts(
+          space.label(step),
+          IntStream.range(0, space.choices(step)).mapToObj(i -> space.choice(step, i)).toList(),
+          IntStream.range(0, space.choices(step)).mapToObj(i -> space.json(step, i)).toList(),
+          presentation.group(step));
+    }
+  }
+
+  /**
+   * The best architecture. For repeats, its numbers are their means. {@link CellRow} describes the
+   * other components.
+   *
+   * @param measuredOn {@code whole-split}, {@code minibatch} or {@code program}
+   * @param repeats the number of evaluations that count in the result
+   */
+  record Best(
+      List<Integer> decisions,
+      String text,
+      double perplexity,
+      String measuredOn,
+      @Nullable Report report,
+      int repeats,
+      String stage,
+      Report result,
+      double value) {
+    static Best of(Ranking.Entry best, RunSnapshot record) {
+      CellRow row = CellRow.of(0, best.trial(), record);
+      String data = best.trial().stage() == Phase.DERIVATION ? "whole-split" : "minibatch";
+      return new Best(
+          row.decisions(),
+          best.architecture().text(),
+          row.perplexity(),
+          row.report() == null ? data : "program",
+          row.report(),
+          best.counted(),
+          row.stage(),
+          row.result(),
+          row.value());
+    }
+  }
+
+  static RunDetails of(Run run, Instant now) throws UnreadableRunException {
+    RunSnapshot record = run.read();
+    RunSummary summary = RunSummary.of(run, RunOutline.of(record, now));
+    SearchSpace space = record.problem().space();
+    Presentation presentation = record.presentation();
+    String objective = record.objectives().main().name();
+    Presentation.Yardstick yardstick = record.yardstick().orElse(null);
+    return new RunDetails(
+        summary,
+        Progress.of(record, summary),
+        Terms.of(ObjectiveRow.of(record.objectives()), presentation),
+        columns(record),
+        yardstick,
+        yardstick != null && objective.equals(CellRow.PERPLEXITY) ? yardstick.value() : Double.NaN,
+        space.maxEntropy(),
+        record.ranking().best().map(best -> Best.of(best, record)).orElse(null),
+        trained(run, presentation),
+        Note.about(record),
+        Terms.pairs(facts(record)),
+        space.decisions(),
+        IntStream.range(0, space.size()).mapToObj(i -> Texts.of(space, i, presentation)).toList(),
+        record.history().stream()
+            .flatMap(trial -> trial.result().numbers().stream().map(NamedNumber::name))
+            .filter(name -> !name.equals(objective))
+            .distinct()
+            .toList(),
+        record.history().stream()
+            .flatMap(trial -> record.ranking().meanOf(trial).stream())
+            .anyMatch(mean -> mean.evaluations() > 1),
+        record.problem().schedule().candidates().count() > 0,
+        presentation.forms().stream().anyMatch(form -> form.name().equals(RunPages.DRAWING)),
+        presentation.forms());
+  }
+
+  private static @Nullable Object trained(Run run, Presentation presentation)
+      throws UnreadableRunException {
+    try {
+      return presentation.trained(run.folder()).orElse(null);
+    } catch (IOException e) {
+      throw new UnreadableRunException(run.folder(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static Map<String, List<Double>> columns(RunSnapshot record) {
+    List<EpochsFile.Epoch> epochs = record.rankedEpochs();
+    Map<String, List<Double>> columns = new LinkedHashMap<>();
+    columns.put("epoch", epochs.stream().map(epoch -> (double) epoch.epoch()).toList());
+    for (Metric metric : Metric.values()) {
+      String name = metric.column(record.objectives());
+      columns.put(name, epochs.stream().map(epoch -> epoch.value(metric)).toList());
+    }
+    columns.put("seconds", epochs.stream().map(EpochsFile.Epoch::seconds).toList());
+    return columns;
+  }
+
+  private static Map<String, String> facts(RunSnapshot record) {
+    Map<String, String> facts = new LinkedHashMap<>(record.presentation().facts(record));
+    Optional<String> program = record.presentation().program();
+    if (program.isPresent()) {
+      int all = record.history().size();
+      long failed = all - record.history().stream().filter(record.objectives()::succeeded).count();
+      facts.put("program", program.get());
+      facts.put("evaluations", String.format(Locale.ROOT, "%,d", all));
+      facts.put("failed evaluations", String.format(Locale.ROOT, "%,d", failed));
+      facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
+    }
+    facts.put("seed", Long.toString(record.plan().seed()));
+    SearchSettings search = record.problem().schedule();
+    putUnlessZero(facts, "minibatches per epoch", search.shared().minibatches());
+    putUnlessZero(facts, "controller steps per epoch", search.controller().steps());
+    putUnlessZero(facts, "candidates at the end", search.candidates().count());
+    return facts;
+  }
+
+  private static void putUnlessZero(Map<String, String> facts, String name, int count) {
+    if (count > 0) {
+      facts.put(name, Integer.toString(count));
+    }
+  }
+}

@@ -1,0 +1,251 @@
+package org.actornas.web;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import akka.actor.typed.ActorSystem;
+import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.headers.RawHeader;
+import akka.http.javadsl.server.AllDirectives;
+import akka.http.javadsl.server.PathMatchers;
+import akka.http.javadsl.server.Route;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
+import org.actornas.protocol.transfer.DaemonThreads;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.Run;
+import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.RunsFolder;
+import org.actornas.runs.json.ObjectiveRow;
+import org.actornas.search.config.Runs;
+import org.actornas.web.Requests.MissingException;
+
+/**
+ * Serves the web page at {@code /}, its files in {@code /assets/} and its data in {@code /api/}.
+ * All endpoints are read-only. docs/openapi.yaml describes the requests.
+ */
+public final class RunPages extends AllDirectives {
+  /**
+   * The content security policy. A browser runs only scripts from the page's own files, and loads
+   * nothing from other machines.
+   */
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self'"
+          + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors"
+          + " 'none'";
+
+  /** The form of an architecture that is its drawing. */
+  static final String DRAWING = "svg";
+
+  private final Place place;
+  private final Path nodeLogs;
+  private final Path folder;
+  private final RunsFolder runs;
+  private final InstantSource clock;
+  private final Requests requests;
+  private final Executor reports = Executors.newSingleThreadExecutor(DaemonThreads.named("report"));
+
+  /**
+   * Describes this server to the page.
+   *
+   * @param folder the runs folder
+   * @param version the program's version and commit
+   * @param cluster whether a core node of a cluster serves the page
+   */
+  public record Place(String folder, String version, boolean cluster) {}
+
+  /** Computes an answer from a run. */
+  @FunctionalInterface
+  private interface RunAnswer {
+    Object of(RunSnapshot record, Parameters parameters) throws Exception;
+  }
+
+  /**
+   * @param folder the runs folder
+   * @param nodeLogs the log folder of this node. It also holds the log lines of runs on a cluster,
+   *     which have no log folder of their own
+   */
+  public RunPages(
+      ActorSystem<?> system, Path folder, Path nodeLogs, Place place, InstantSource clock) {
+    this.folder = folder;
+    this.nodeLogs = nodeLogs;
+    this.place = place;
+    this.runs = Runs.below(folder);
+    this.clock = clock;
+    this.requests = new Requests(system);
+  }
+
+  public Route route() {
+    return get(
+        () ->
+            concat(
+                pathEndOrSingleSlash(() -> asset("index.html")),
+                path(PathMatchers.segment("assets").slash(PathMatchers.segment()), this::asset),
+                pathPrefix("api", this::data)));
+  }
+
+  private Route data() {
+    return concat(
+        requests.json("place", parameters -> place),
+        requests.json("runs", parameters -> list(parameters.all("run"))),
+        requests.json(
+            "run", parameters -> RunDetails.of(run(parameters.required("run")), clock.instant())),
+        ofRun("cells", (record, parameters) -> new CellQuery(parameters, record).result()),
+        ofRun(
+            "cell", (record, parameters) -> CellView.of(architecture(parameters, record), record)),
+        ofRun("controller", (record, parameters) -> ControllerView.of(record)),
+        requests.json("memory", parameters -> MemoryView.of(run(parameters.required("run")))),
+        ofRun("effects", (record, parameters) -> EffectsView.of(record)),
+        requests.json("log", this::log),
+        path("drawing", () -> requests.response(this::drawing)),
+        path("export", () -> requests.response(this::export)),
+        // reports are slow, so they have no timeout. They are generated one at a time to limit
+        // memory use.
+        path("report", () -> withoutRequestTimeout(() -> requests.response(this::report, reports))),
+        path(
+            "changes",
+            () ->
+                completeOKWithFuture(
+                    CompletableFuture.supplyAsync(
+                        () -> Changes.of(runs, requests.blocking()), requests.blocking()),
+                    EventStreamMarshalling.toEventStream())));
+  }
+
+  private Route ofRun(String path, RunAnswer answer) {
+    return requests.json(
+        path, parameters -> answer.of(run(parameters.required("run")).read(), parameters));
+  }
+
+  /**
+   * @param terms for each objective, the terms of the first run that has it
+   */
+  private record RunList(List<RunSummary> runs, Collection<Terms> terms) {}
+
+  /** Summarizes the named runs that exist, or else all runs, the latest first. */
+  private RunList list(List<String> names) throws IOException {
+    List<Run> listed = new ArrayList<>();
+    if (names.isEmpty()) {
+      listed.addAll(runs.runs());
+      Collections.reverse(listed);
+    } else {
+      names.stream().distinct().forEach(name -> runs.run(name).ifPresent(listed::add));
+    }
+    List<RunSummary> summaries = new ArrayList<>();
+    // A plan takes longer to read than a summary, so only one is read for each objective.
+    Map<ObjectiveRow, Terms> terms = new LinkedHashMap<>();
+    for (Run run : listed) {
+      RunSummary summary = RunSummary.of(run, clock.instant());
+      summaries.add(summary);
+      if (summary.objective() != null) {
+        terms.computeIfAbsent(
+            summary.objective(), objective -> Terms.of(objective, presentation(run)));
+      }
+    }
+    return new RunList(summaries, terms.values());
+  }
+
+  private static Presentation presentation(Run run) {
+    try {
+      return run.plan().problem().presentation();
+    } catch (IOException e) {
+      return new Presentation() {}; // the list still shows the run, and its overview shows the
+      // error
+    }
+  }
+
+  private Run run(String name) throws MissingException {
+    return runs.run(name)
+        .orElseThrow(() -> new MissingException("%s has no run '%s'".formatted(folder, name)));
+  }
+
+  /**
+   * Reads a run's log, or this node's log if the request names no run. A run on a cluster has no
+   * log of its own, so its lines come from this node's log.
+   */
+  private LogView log(Parameters parameters) throws IOException, MissingException {
+    String name = parameters.text("run").orElse("");
+    if (name.isEmpty()) {
+      return LogView.read(nodeLogs, "", parameters);
+    }
+    Path run = run(name).folder();
+    Path own = RunFile.LOGS.in(run);
+    return Files.isDirectory(own, NOFOLLOW_LINKS)
+        ? LogView.read(own, "", parameters)
+        : LogView.read(nodeLogs, String.valueOf(run.getFileName()), parameters);
+  }
+
+  private static Architecture architecture(Parameters parameters, RunSnapshot record) {
+    return Parameters.parsed(
+        "decisions",
+        parameters.required("decisions"),
+        text -> {
+          Architecture architecture = Architecture.parse(text);
+          record.problem().space().require(architecture);
+          return architecture;
+        },
+        "the numbers of the choices of all %d decisions, separated by commas"
+            .formatted(record.problem().space().size()));
+  }
+
+  private static String written(RunSnapshot record, Parameters parameters, String form) {
+    return record
+        .presentation()
+        .write(form, architecture(parameters, record))
+        .orElseThrow(
+            () ->
+                new UnrepresentableArchitectureException(
+                    "The architectures of this run have no drawings and no other forms."));
+  }
+
+  private HttpResponse drawing(Parameters parameters) throws Exception {
+    RunSnapshot record = run(parameters.required("run")).read();
+    return Requests.file("image/svg+xml", written(record, parameters, DRAWING));
+  }
+
+  private HttpResponse export(Parameters parameters) throws Exception {
+    RunSnapshot record = run(parameters.required("run")).read();
+    String form = parameters.required("form");
+    String text = written(record, parameters, form);
+    String type = form.endsWith("json") ? "json" : form.equals("svg") ? "svg" : "txt";
+    return Requests.file("application/octet-stream", text)
+        .addHeader(
+            RawHeader.create(
+                "Content-Disposition",
+                "attachment; filename=\"%s-%s.%s\""
+                    .formatted(record.presentation().noun(), form, type)));
+  }
+
+  private HttpResponse report(Parameters parameters) throws Exception {
+    parameters.required("run");
+    List<Path> folders = new ArrayList<>();
+    for (String name : parameters.all("run")) {
+      folders.add(run(name).folder());
+    }
+    return Requests.file("text/html; charset=UTF-8", ReportPage.of(folders));
+  }
+
+  private Route asset(String name) {
+    return requests.response(
+        parameters -> {
+          Assets.Asset asset =
+              Assets.named(name)
+                  .orElseThrow(() -> new MissingException("the page has no file " + name));
+          return Requests.file(asset.type(), asset.content())
+              .addHeader(RawHeader.create("Content-Security-Policy", POLICY));
+        });
+  }
+}

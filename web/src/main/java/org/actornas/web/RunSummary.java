@@ -1,0 +1,105 @@
+package org.actornas.web;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.Run;
+import org.actornas.runs.RunOutline;
+import org.actornas.runs.UnreadableRunException;
+import org.actornas.runs.json.ObjectiveRow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run in the page's list.
+ *
+ * @param problem why the run can't be read; empty if it can
+ * @param epochs the number of finished epochs
+ * @param seconds the total duration of the finished epochs
+ * @param remainingSeconds the estimated time to the end; NaN if unknown
+ * @param curve the mean value of each epoch
+ * @param objective null if the run can't be read
+ * @param meanValue the mean value of the last finished epoch
+ * @param bestValue the value of the best final candidate, or of the best architecture if the search
+ *     has no such candidates
+ * @param byProgram whether a program evaluates the architectures
+ */
+record RunSummary(
+    String run,
+    String state,
+    String problem,
+    String strategy,
+    long seed,
+    String corpus,
+    int epochs,
+    int epochsPlanned,
+    double seconds,
+    double remainingSeconds,
+    String changed,
+    List<Double> curve,
+    @Nullable ObjectiveRow objective,
+    double meanValue,
+    double bestValue,
+    boolean byProgram) {
+
+  static RunSummary of(Run run, Instant now) {
+    try {
+      return of(run, run.outline(now));
+    } catch (UnreadableRunException e) {
+      double unknown = Double.NaN;
+      return new RunSummary(
+          run.name(),
+          "unreadable",
+          String.valueOf(e.getMessage()),
+          "",
+          0,
+          "",
+          0,
+          0,
+          unknown,
+          unknown,
+          run.changed().toString(),
+          List.of(),
+          null,
+          unknown,
+          unknown,
+          false);
+    }
+  }
+
+  static RunSummary of(Run folder, RunOutline run) {
+    return new RunSummary(
+        folder.name(),
+        run.state().label(),
+        "",
+        run.plan().strategy(),
+        run.plan().seed(),
+        run.plan().corpus(),
+        run.epochs().size(),
+        run.plan().epochs(),
+        run.elapsed().toMillis() / 1000.0,
+        run.remaining().map(Duration::toMillis).map(ms -> ms / 1000.0).orElse(Double.NaN),
+        folder.changed().toString(),
+        run.curve(),
+        ObjectiveRow.of(run.objectives()),
+        run.mean(),
+        run.best(),
+        run.objectives().span() == Objectives.Span.SEARCH);
+  }
+
+  /** The mean and the best value under the names of the two objectives that have such keys. */
+  @JsonAnyGetter
+  Map<String, Double> byName() {
+    Map<String, Double> values = new TreeMap<>();
+    for (String name : List.of(CellRow.PERPLEXITY, Objective.REWARD.name())) {
+      boolean isOwn = objective != null && objective.name().equals(name);
+      values.put("mean_" + name, isOwn ? meanValue : Double.NaN);
+      values.put("best_" + name, isOwn ? bestValue : Double.NaN);
+    }
+    return values;
+  }
+}

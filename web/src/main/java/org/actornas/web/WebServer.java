@@ -1,0 +1,79 @@
+package org.actornas.web;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.http.javadsl.Http;
+import akka.http.javadsl.ServerBinding;
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+
+/** Serves the page for the runs in a folder, without a cluster. */
+public final class WebServer implements AutoCloseable {
+  private final ActorSystem<Void> system;
+  private final String address;
+
+  private WebServer(ActorSystem<Void> system, String address) {
+    this.system = system;
+    this.address = address;
+  }
+
+  /**
+   * Starts a server.
+   *
+   * @param runs the folder of the runs
+   * @param port the port; 0 for any free port
+   * @param allowedHosts the host names of proxies
+   * @param version the program's version and commit
+   * @throws ExecutionException if the server can't listen at this address
+   */
+  public static WebServer start(
+      Path runs, String host, int port, List<String> allowedHosts, String version)
+      throws ExecutionException, InterruptedException {
+    ActorSystem<Void> system =
+        ActorSystem.create(
+            Behaviors.empty(),
+            "web",
+            ConfigFactory.parseResourcesAnySyntax("local-akka")
+                .withFallback(ConfigFactory.defaultReference())
+                .resolve());
+    Path folder = runs.toAbsolutePath().normalize();
+    RunPages pages =
+        new RunPages(
+            system,
+            folder,
+            folder,
+            new RunPages.Place(folder.toString(), version, false),
+            InstantSource.system());
+    try {
+      ServerBinding binding =
+          Http.get(system)
+              .newServerAt(host, port)
+              .bind(new KnownHosts(host, allowedHosts, "--allowed-host").only(pages.route()))
+              .toCompletableFuture()
+              .get();
+      return new WebServer(
+          system,
+          "http://%s:%d"
+              .formatted(
+                  host.contains(":") ? "[" + host + "]" : host, binding.localAddress().getPort()));
+    } catch (ExecutionException | InterruptedException e) {
+      system.terminate();
+      throw e;
+    }
+  }
+
+  /** The address for browsers. */
+  public String address() {
+    return address;
+  }
+
+  /** Stops the server and waits until it has ended. */
+  @Override
+  public void close() {
+    system.terminate();
+    system.getWhenTerminated().toCompletableFuture().join();
+  }
+}
