@@ -142,7 +142,8 @@ class RunPagesTest {
     assertThat(json("/api/controller?run=run-program").path("epochs")).hasSize(2);
     assertThat(json("/api/memory?run=run-enas").path("trained").path("index").asDouble())
         .isPositive();
-    assertThat(json("/api/memory?run=run-program").path("trained").isNull()).isTrue();
+    assertThat(json("/api/memory?run=run-program").path("trained").path("index").asDouble())
+        .isPositive();
     assertThat(json("/api/effects?run=run-program").path("cells").asInt()).isPositive();
   }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.actornas.analysis.evidence.ControllerTrace;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EvidenceReaderTest {
   @TempDir static Path shared;
   private static Path whole;
+  private static Path byProgram;
 
   @TempDir Path folder;
   private Path run;
@@ -36,6 +38,7 @@ class EvidenceReaderTest {
   @BeforeAll
   static void search() throws IOException {
     whole = SmallSearch.run(shared, "enas-memory");
+    byProgram = SmallSearch.runByProgram(shared);
   }
 
   @BeforeEach
@@ -146,6 +149,45 @@ class EvidenceReaderTest {
     Files.writeString(run.resolve("history.jsonl"), "");
 
     assertThatItIsRejected("history.jsonl has no candidates");
+  }
+
+  @Test
+  void a_programs_policy_is_traced_on_its_trials_without_inactive_decisions() throws Exception {
+    run = byProgram;
+
+    RunEvidence evidence = read();
+
+    ControllerTrace trace = evidence.traces().trained();
+    assertThat(trace.architectures())
+        .isEqualTo(evidence.trials().stream().map(Trial::architecture).distinct().toList())
+        .anyMatch(one -> one.decision(0) == 0);
+    for (int i = 0; i < trace.size(); i++) {
+      assertThat(Double.isNaN(trace.argmaxProbabilities()[i][1]))
+          .isEqualTo(trace.architectures().get(i).decision(0) == 0);
+    }
+  }
+
+  @Test
+  void a_programs_run_without_its_policy_is_read_with_a_warning() throws Exception {
+    run = SmallSearch.copy(byProgram, folder.resolve("program"));
+    Files.delete(run.resolve("checkpoints").resolve("policy.json"));
+
+    assertThat(read().traces()).isEqualTo(RunEvidence.Traces.NONE);
+    assertThat(warnings).singleElement().asString().contains("policy.json is missing");
+  }
+
+  @Test
+  void runs_of_different_problems_or_corpora_are_not_compared() throws IOException {
+    Path facts = run.resolve("run.json");
+    Files.writeString(facts, Files.readString(facts).replace("\"hash\" : \"", "\"hash\" : \"0"));
+    EvidenceReader reader = new EvidenceReader(warnings::add);
+
+    assertThatThrownBy(() -> ComparedRuns.read(List.of(whole, byProgram), Runs.PLANS, reader))
+        .hasMessage(
+            "runs with different evaluations can't be compared: %s has shared weights, %s has a program",
+            whole, byProgram);
+    assertThatThrownBy(() -> ComparedRuns.read(List.of(whole, run), Runs.PLANS, reader))
+        .hasMessageStartingWith("runs with different corpora can't be compared");
   }
 
   @Test

@@ -56,7 +56,7 @@ record Scale(double min, double max, double step, @JsonProperty boolean logarith
 
   /**
    * The spacing of the labels on a logarithmic axis, in orders of magnitude. There may not be room
-   * to label every power of 10, because a diverged search can reach perplexities of 1e300.
+   * to label every power of 10, because a diverged search can reach values of 1e300.
    */
   int decadesPerLabel() {
     return logarithmic ? (int) Math.ceil(Math.log10(max / min) / MOST_LABELS) : 1;
