@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.recurrent.scratch.EndReason;

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.protocol.status.NumberText;
 import org.actornas.recurrent.Quality;
 import org.actornas.recurrent.form.CellOutput;

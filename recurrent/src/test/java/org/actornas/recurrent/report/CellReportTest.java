@@ -20,7 +20,6 @@ import org.actornas.analysis.evidence.Provenance;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchTerms;
-import org.actornas.analysis.evidence.TrainedBest;
 import org.actornas.analysis.measure.Correlation;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.RunFindings;
