@@ -14,6 +14,8 @@ import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -35,7 +37,7 @@ class RunSnapshotTest {
                     new EpochsFile.Epoch(
                         epoch,
                         Map.of(
-                            Metric.MEAN_PERPLEXITY, 100.0 / epoch,
+                            Metric.MEAN_VALUE, 100.0 / epoch,
                             Metric.MEAN_ENTROPY, 5.0,
                             Metric.MINIBATCHES, 10.0,
                             Metric.EVALUATIONS, 0.0),
@@ -63,8 +65,7 @@ class RunSnapshotTest {
     return new Trial(
         new Trial.Position(stage, epoch, 0),
         Architecture.of(0, 0, 1),
-        perplexity,
-        1,
+        Objective.PERPLEXITY.report(perplexity, 1),
         new Trial.Origin(1, "w", 0, 0));
   }
 
@@ -96,10 +97,10 @@ class RunSnapshotTest {
     history.add(cell(Phase.CONTROLLER, 1, 30));
     history.add(cell(Phase.CONTROLLER, 2, 45));
     history.add(cell(Phase.CONTROLLER, 2, 40));
-    assertThat(record(1, history).best().orElseThrow().perplexity()).isEqualTo(40);
+    assertThat(Objectives.PERPLEXITY.of(record(1, history).best().orElseThrow())).isEqualTo(40);
 
     history.add(cell(Phase.DERIVATION, 4, 60));
-    assertThat(record(4, history).best().orElseThrow().perplexity()).isEqualTo(60);
+    assertThat(Objectives.PERPLEXITY.of(record(4, history).best().orElseThrow())).isEqualTo(60);
   }
 
   @Test

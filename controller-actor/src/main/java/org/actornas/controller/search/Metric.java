@@ -3,7 +3,6 @@ package org.actornas.controller.search;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.NumberText;
@@ -100,30 +99,6 @@ public enum Metric {
       epoch -> isReward(epoch.objectives()) ? epoch.bestValue() : Double.NaN),
   /** Architectures whose program failed. The mean reward leaves them out. */
   FAILED_EVALUATIONS("failed_evaluations", "", epoch -> epoch.statistics().count(Sum.FAILED));
-
-  // Transitional: these go when their callers have moved.
-  public static final Metric TRAIN_PERPLEXITY = TRAINING;
-  public static final Metric MEAN_PERPLEXITY = MEAN_VALUE;
-  public static final Metric BEST_PERPLEXITY = BEST_VALUE;
-  public static final Set<Metric> REWARDS = Set.of(MEAN_REWARD, BEST_REWARD);
-
-  public static List<Metric> ofStatus(boolean byProgram) {
-    return ofStatus(byProgram ? Objectives.REWARD : Objectives.PERPLEXITY);
-  }
-
-  public String column() {
-    return column(Objectives.PERPLEXITY);
-  }
-
-  public String heading() {
-    return heading(Objectives.PERPLEXITY);
-  }
-
-  public int decimals() {
-    return this == MEAN_VALUE || this == BEST_VALUE ? 2 : decimals;
-  }
-
-  // End of the transitional members.
 
   /** The mean of the main objective in an epoch. */
   public static Metric mean(Objectives objectives) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -52,8 +53,7 @@ class SummaryViewTest {
         new Trial(
             new Trial.Position(stage, 15, 0),
             Architecture.parse("0 0 1 0 2"),
-            perplexity,
-            0,
+            Objective.PERPLEXITY.report(perplexity, 0),
             new Trial.Origin(0, "w", 0, 0)));
   }
 
@@ -157,10 +157,8 @@ class SummaryViewTest {
     return new Trial(
         new Trial.Position(CONTROLLER, 1, 0),
         Architecture.of(1, Double.isNaN(reward) ? 0 : 1),
-        Double.NaN,
-        reward,
-        new Trial.Origin(0, "w", 0, 0),
-        Optional.of(Report.of(reward, List.of(new Report.NamedNumber("loss", -reward)))));
+        Report.of(reward, List.of(new Report.NamedNumber("loss", -reward))),
+        new Trial.Origin(0, "w", 0, 0));
   }
 
   @Test
@@ -296,8 +294,7 @@ class SummaryViewTest {
     return new Trial(
         new Trial.Position(DERIVATION, 15, 0),
         Architecture.parse(text),
-        perplexity,
-        0,
+        Objective.PERPLEXITY.report(perplexity, 0),
         new Trial.Origin(0, "w", 0, 0));
   }
 

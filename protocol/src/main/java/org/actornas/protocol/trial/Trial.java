@@ -1,8 +1,5 @@
 package org.actornas.protocol.trial;
 
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
 
@@ -34,64 +31,6 @@ public record Trial(Position position, Architecture architecture, Report result,
    * @param weightsVersion the version of the shared weights
    */
   public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {}
-
-  // Transitional: these go when their callers have moved.
-  public static final Comparator<Trial> BEST_FIRST =
-      (one, other) -> one.objectives().bestFirst().compare(one, other);
-
-  public Trial(
-      Position position,
-      Architecture architecture,
-      double perplexity,
-      double reward,
-      Origin origin) {
-    this(position, architecture, Objective.PERPLEXITY.report(perplexity, reward), origin);
-  }
-
-  public Trial(
-      Position position,
-      Architecture architecture,
-      double perplexity,
-      double reward,
-      Origin origin,
-      Optional<Report> report) {
-    this(
-        position,
-        architecture,
-        report.orElse(Objective.PERPLEXITY.report(perplexity, reward)),
-        origin);
-  }
-
-  public static List<Trial> best(List<Trial> all, int most) {
-    return all.isEmpty()
-        ? all
-        : all.get(0).objectives().rank(all).best(most).stream().map(Ranking.Entry::trial).toList();
-  }
-
-  private Objectives objectives() {
-    return result.numbers().size() == 1 && result.numbersByName().containsKey("perplexity")
-        ? Objectives.PERPLEXITY
-        : Objectives.REWARD;
-  }
-
-  public double perplexity() {
-    return report().isPresent() ? Double.NaN : Objective.PERPLEXITY.of(result);
-  }
-
-  public Optional<Report> report() {
-    return Optional.of(result).filter(any -> objectives().equals(Objectives.REWARD));
-  }
-
-  public String resultText() {
-    return (report().isPresent() ? "reward " : "")
-        + objectives().main().text(objectives().of(this));
-  }
-
-  public boolean succeeded() {
-    return objectives().succeeded(this);
-  }
-
-  // End of the transitional members.
 
   public Phase stage() {
     return position.stage();
