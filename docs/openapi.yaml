@@ -310,7 +310,7 @@ paths:
               schema:
                 type: object
                 unevaluatedProperties: false
-                required: [cells, effects]
+                required: [cells, effects, relative]
                 properties:
                   relative: {type: boolean, description: whether the effects are shares of the mean}
                   cells: {type: integer, description: number of distinct cells}

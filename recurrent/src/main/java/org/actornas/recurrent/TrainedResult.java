@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.report.TrainedBest;
 import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.json.JsonText;

@@ -94,7 +94,7 @@ public interface ReportAdditions {
   /**
    * Returns a publication's numbers for a table.
    *
-   * @param table {@code figure2-summary} or {@code table1}
+   * @param table "figure2-summary" or "table1"
    */
   default Published published(String table) {
     return Published.NONE;

@@ -114,9 +114,32 @@ class ForeignProblemTest {
       assertThat(browser.find("main").getText())
           .contains("r2", "wave")
           .doesNotContainPattern(FOREIGN_WORDS);
+      assertThat(browser.find("th[aria-sort=descending]").getText()).startsWith("r2");
+
+      browser.find(".architectures tbody a").click();
+      awaitView(browser, "R2 of this architecture", "It rises", "\"wave\": \"on\"");
+      browser.show(address + "#/runs");
+      awaitView(browser, "best r2", "1.000");
+      browser.show(address + "#/run/killed/overview");
+      awaitView(browser, "R2 1.000 as a final candidate", "Higher is better", "Training loss");
+      browser.show(address + "#/run/killed/controller");
+      awaitView(browser, "Entropy of each decision", "collapse index");
+      browser.show(address + "#/run/killed/decisions");
+      awaitView(browser, "The final candidates");
+      browser.show(address + "#/compare?run=killed&run=whole");
+      awaitView(browser, "Mean r2 of sampled architectures", "Open the report");
     } finally {
       server.destroyForcibly().waitFor();
     }
+  }
+
+  /** Waits until the page has some texts, and checks that it has no word of another problem. */
+  private static void awaitView(Browser browser, String... texts) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(browser.find("main").getText()).contains(texts));
+    assertThat(browser.find("main").getText()).doesNotContainPattern(FOREIGN_WORDS);
   }
 
   private static List<JsonNode> history(String run, String... ignored) throws IOException {

@@ -1,4 +1,4 @@
-package org.actornas.deploy.recurrent.report;
+package org.actornas.recurrent.report;
 
 /**
  * The result of training a run's best cell from scratch, as in its result.json.
