@@ -35,10 +35,6 @@ public class CellPresentation implements Presentation {
     this.program = program;
   }
 
-  public Cells cells() {
-    return cells;
-  }
-
   @Override
   public Optional<String> program() {
     return program;

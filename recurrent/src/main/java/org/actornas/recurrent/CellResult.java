@@ -1,6 +1,6 @@
 package org.actornas.recurrent;
 
-import static org.actornas.recurrent.RecurrentProblem.PERPLEXITY;
+import static org.actornas.protocol.trial.Objective.PERPLEXITY;
 
 import java.util.ArrayList;
 import java.util.List;

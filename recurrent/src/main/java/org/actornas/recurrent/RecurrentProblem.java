@@ -5,7 +5,6 @@ import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.recurrent.cell.Regularization;
@@ -39,8 +38,6 @@ public record RecurrentProblem(
     ScratchSettings retraining,
     long seed)
     implements Problem {
-  public static final Objective PERPLEXITY = new Objective("perplexity", Objective.Goal.MIN, 2);
-
   /**
    * How cells are evaluated.
    *
@@ -57,7 +54,7 @@ public record RecurrentProblem(
 
   @Override
   public Objectives objectives() {
-    return new Objectives(PERPLEXITY, Objectives.Span.STAGE);
+    return Objectives.PERPLEXITY;
   }
 
   @Override

@@ -175,8 +175,7 @@ public final class Run {
   }
 
   private List<Trial> results(Objectives objectives) throws IOException {
-    return HistoryFile.end(
-        RunFile.HISTORY.in(folder), trial -> RunOutline.isResult(objectives, trial));
+    return HistoryFile.end(RunFile.HISTORY.in(folder), objectives::isResult);
   }
 
   private RunSnapshot snapshot(RunState state, List<EpochsFile.Epoch> epochs, List<Trial> trials)

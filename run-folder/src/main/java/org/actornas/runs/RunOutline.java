@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 
@@ -15,8 +14,8 @@ import org.actornas.protocol.trial.Trial;
  * The facts about a run that a list of runs shows.
  *
  * @param epochs the finished epochs
- * @param best the value of the best architecture; NaN until there is a {@linkplain #isResult
- *     result}
+ * @param best the value of the best architecture; NaN until there is a {@linkplain
+ *     Objectives#isResult result}
  * @param remaining the estimated time until a running search ends
  */
 public record RunOutline(
@@ -50,7 +49,7 @@ public record RunOutline(
    * Outlines a finished search without its plan, which takes longer to read than all its other
    * files.
    *
-   * @param results the end of the history, with all its {@linkplain #isResult results}
+   * @param results the end of the history, with all its {@linkplain Objectives#isResult results}
    */
   static RunOutline finished(
       RunFacts facts, Objectives objectives, List<EpochsFile.Epoch> epochs, List<Trial> results) {
@@ -63,16 +62,11 @@ public record RunOutline(
         Optional.empty());
   }
 
-  /** Whether a trial's value still holds when the search has ended. */
-  static boolean isResult(Objectives objectives, Trial trial) {
-    return objectives.span() == Objectives.Span.SEARCH || trial.stage() != Phase.CONTROLLER;
-  }
-
   private static double best(Objectives objectives, Ranking ranking) {
     return ranking
         .best()
         .map(Ranking.Entry::trial)
-        .filter(trial -> isResult(objectives, trial))
+        .filter(objectives::isResult)
         .map(objectives::of)
         .orElse(Double.NaN);
   }

@@ -1,5 +1,6 @@
 package org.actornas.search;
 
+import java.util.Map;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
@@ -10,7 +11,9 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.Workload;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.program.ProgramSettings;
 
 /** The values of {@code evaluation.kind} that every installation has. */
 public final class ProblemKinds {
@@ -42,6 +45,26 @@ public final class ProblemKinds {
   public static final class Scratch extends ProblemKind {
     public Scratch() {
       super("scratch", Keys.PROGRAM, Keys.CORPUS);
+    }
+
+    @Override
+    public ProgramSettings program(SearchConfig config, Device device) {
+      ProgramSettings limits = config.evaluation().program();
+      return new ProgramSettings(
+          SearchProgram.training(config, device),
+          limits.timeout(),
+          limits.attempts(),
+          limits.maxOutput());
+    }
+
+    @Override
+    protected Map<String, String> settings(SearchConfig config) {
+      return config.trainingSettings();
+    }
+
+    @Override
+    protected int trainedHidden(SearchConfig config) {
+      return config.scratch().sizes().hidden();
     }
 
     @Override

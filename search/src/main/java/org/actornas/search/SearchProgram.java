@@ -25,17 +25,13 @@ public final class SearchProgram {
 
   /** Returns the settings for running the program on a device. */
   static ProgramSettings settings(SearchConfig config, Device device) {
-    ProgramSettings program = config.evaluation().program();
-    return config.trainsFromScratch()
-        ? new ProgramSettings(
-            training(config, device), program.timeout(), program.attempts(), program.maxOutput())
-        : program;
+    return config.evaluation().kind().program(config, device);
   }
 
   /**
    * Returns the command that trains the cell in {@code architecture.json}, or resumes its training.
    */
-  private static List<String> training(SearchConfig config, Device device) {
+  static List<String> training(SearchConfig config, Device device) {
     List<String> command = new ArrayList<>(List.of("nas", "train", "--json"));
     command.addAll(List.of("--architecture", Program.ARCHITECTURE));
     command.addAll(List.of("--out", ".", "--run-id", "training"));

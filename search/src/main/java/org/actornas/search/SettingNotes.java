@@ -235,7 +235,7 @@ public final class SettingNotes {
                     visible
                         .map(ids -> "CUDA_VISIBLE_DEVICES is " + ids)
                         .orElse("this machine has a GPU"),
-                    config.hasCommand() || config.trainsFromScratch()
+                    config.evaluation().kind().reads(Keys.PROGRAM)
                         ? ", so the program gets an empty CUDA_VISIBLE_DEVICES and sees no GPU"
                         : "")));
   }

@@ -18,8 +18,6 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TrainingJson;
 import org.actornas.deploy.terminal.TrainingScreen;
 import org.actornas.deploy.terminal.TrainingSummary;
-import org.actornas.deploy.training.CellTraining;
-import org.actornas.deploy.training.TrainingPlan;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
@@ -27,6 +25,8 @@ import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.training.CellTraining;
+import org.actornas.recurrent.training.TrainingPlan;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
@@ -281,8 +281,10 @@ final class TrainCommand implements Callable<Integer> {
             assignment.directory(),
             assignment.cell().architecture(),
             assignment.cell().nodeForm(),
-            config,
-            assignment.corpus());
+            config.scratch(),
+            config.session(config.workers().device(0)),
+            assignment.corpus(),
+            config.trainingOf(assignment.corpus().hash()));
     TrainingScreen rows =
         new TrainingScreen(
             out,

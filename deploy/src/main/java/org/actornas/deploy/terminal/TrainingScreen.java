@@ -1,5 +1,7 @@
 package org.actornas.deploy.terminal;
 
+import static org.actornas.protocol.trial.Objective.PERPLEXITY;
+
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -95,9 +97,9 @@ public final class TrainingScreen implements TrainingListener {
     return row(
             Integer.toString(epoch.epoch()),
             List.of(
-                NumberText.perplexity(epoch.perplexity().train()),
-                NumberText.perplexity(epoch.perplexity().valid()),
-                NumberText.perplexity(epoch.perplexity().best())),
+                PERPLEXITY.text(epoch.perplexity().train()),
+                PERPLEXITY.text(epoch.perplexity().valid()),
+                PERPLEXITY.text(epoch.perplexity().best())),
             NumberText.decimal(epoch.learningRate(), 3),
             String.format(Locale.ROOT, "%,.0f", epoch.tokensPerSecond()),
             Numbers.duration(Duration.ofMillis(Math.round(1000 * epoch.secondsSpent()))),

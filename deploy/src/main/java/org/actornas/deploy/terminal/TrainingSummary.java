@@ -1,5 +1,7 @@
 package org.actornas.deploy.terminal;
 
+import static org.actornas.protocol.trial.Objective.PERPLEXITY;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,7 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.Quality;
@@ -29,8 +30,8 @@ public record TrainingSummary(
 
   public List<String> lines(TerminalProbe probe) {
     List<String> lines = new ArrayList<>(probe.wrapped(List.of("trained from scratch   " + cell)));
-    lines.add(number("validation", NumberText.perplexity(result.validPerplexity())));
-    lines.add(number("test", NumberText.perplexity(result.testPerplexity())));
+    lines.add(number("validation", PERPLEXITY.text(result.validPerplexity())));
+    lines.add(number("test", PERPLEXITY.text(result.testPerplexity())));
     lines.add(number("epochs", Integer.toString(result.epochs())) + ended());
     lines.add("  files                " + RunFile.BEST.in(run));
     lines.addAll(probe.wrapped(doubts()));
@@ -78,7 +79,7 @@ public record TrainingSummary(
       return Optional.of(
           "Word frequencies alone reach a perplexity of %s, so the model has learned too little. %s"
               .formatted(
-                  NumberText.perplexity(result.unigramValidPerplexity()),
+                  PERPLEXITY.text(result.unigramValidPerplexity()),
                   result.ended().equals(EndReason.TIME_BUDGET.label())
                       ? "Raise nas.from-scratch.time-budget."
                       : Remedy.SHORT_TRAINING.sentence()));

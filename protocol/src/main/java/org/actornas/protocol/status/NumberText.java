@@ -11,11 +11,6 @@ public final class NumberText {
 
   private NumberText() {}
 
-  /** A perplexity, such as {@code 48.21}, {@code 1.23e+04} or {@code infinite}. */
-  public static String perplexity(double value) {
-    return decimal(value, 2);
-  }
-
   /**
    * Formats a number with the given number of decimal places. Values of {@value #LARGE} or more use
    * scientific notation. NaN, which means that there is no data, is shown as a hyphen.

@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /**
  * The share of words in each split that are not in the vocabulary, 0 to 1. The language model sees
- * all these words as {@code <unk>}, which is easy to predict. Unknown words therefore make a
- * perplexity less meaningful. NaN means that the run was made by an earlier version of the program,
- * which did not record the shares.
+ * all these words as {@code <unk>}, which is easy to predict. Unknown words therefore make a result
+ * less meaningful. NaN means that the run was made by an earlier version of the program, which did
+ * not record the shares.
  */
 public record UnknownWords(double train, double valid, double test) {
   /** The share of unknown words that triggers a warning. */

@@ -45,6 +45,11 @@ public record Objectives(Objective main, Span span) {
     return Double.isFinite(of(trial));
   }
 
+  /** Whether a trial's value still holds when the search has ended. */
+  public boolean isResult(Trial trial) {
+    return span == Span.SEARCH || trial.stage() != Phase.CONTROLLER;
+  }
+
   /** Orders single trials: complete ones, stopped ones, failed ones, each by their values. */
   public Comparator<Trial> bestFirst() {
     return Comparator.comparingInt((Trial trial) -> -trial.result().progress())

@@ -16,8 +16,8 @@ class NumberTextTest {
     "Infinity, infinite",
     "NaN, -"
   })
-  void a_perplexity_is_short_however_large_it_is(double value, String text) {
-    assertThat(NumberText.perplexity(value)).isEqualTo(text);
+  void a_number_is_short_however_large_it_is(double value, String text) {
+    assertThat(NumberText.decimal(value, 2)).isEqualTo(text);
   }
 
   @ParameterizedTest

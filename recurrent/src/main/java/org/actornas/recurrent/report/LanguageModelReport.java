@@ -1,11 +1,12 @@
 package org.actornas.recurrent.report;
 
+import static org.actornas.protocol.trial.Objective.PERPLEXITY;
+
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.protocol.status.NumberText;
 import org.actornas.recurrent.Quality;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.runs.CorpusFacts;
@@ -60,7 +61,7 @@ public final class LanguageModelReport extends CellReport {
       texts.put(
           Passage.REFERENCES,
           " Word frequencies alone give %s on the validation split."
-              .formatted(NumberText.perplexity(corpus.unigramPerplexity())));
+              .formatted(PERPLEXITY.text(corpus.unigramPerplexity())));
     }
     texts.put(Passage.TRAINING, "perplexity");
     texts.put(
@@ -77,8 +78,8 @@ public final class LanguageModelReport extends CellReport {
     return "After training from scratch for %s, the cell reaches a test perplexity of %s (validation %s).%s"
         .formatted(
             best.epochs() == 1 ? "1 epoch" : best.epochs() + " epochs",
-            NumberText.perplexity(best.testPerplexity()),
-            NumberText.perplexity(best.validPerplexity()),
+            PERPLEXITY.text(best.testPerplexity()),
+            PERPLEXITY.text(best.validPerplexity()),
             best.outOfTime()
                 ? " The time budget ended the training, so a longer one may give a better result."
                 : "");
@@ -101,7 +102,7 @@ public final class LanguageModelReport extends CellReport {
   @Override
   public Optional<String> doubt(double best) {
     return Quality.of(best, corpus.unigramPerplexity(), corpus.vocabulary())
-        .doubt(NumberText.perplexity(best));
+        .doubt(PERPLEXITY.text(best));
   }
 
   @Override

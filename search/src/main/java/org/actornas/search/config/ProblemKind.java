@@ -1,9 +1,12 @@
 package org.actornas.search.config;
 
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import org.actornas.runs.Problem;
+import org.actornas.tensorflow.Device;
+import org.actornas.worker.program.ProgramSettings;
 
 /**
  * A value of {@code evaluation.kind}. {@link ServiceLoader} finds the kinds on the class path, so a
@@ -40,6 +43,21 @@ public abstract class ProblemKind {
 
   /** Returns the problem of a valid configuration. This reads no file. */
   public abstract Problem problem(SearchConfig config);
+
+  /** How the program that evaluates architectures runs on a device. It may have no command. */
+  public ProgramSettings program(SearchConfig config, Device device) {
+    return config.evaluation().program();
+  }
+
+  /** The settings that affect the results besides those of every search, keyed by name. */
+  protected Map<String, String> settings(SearchConfig config) {
+    return Map.of();
+  }
+
+  /** The hidden size H of the model that is trained during the search. */
+  protected int trainedHidden(SearchConfig config) {
+    return config.model().hidden();
+  }
 
   public final boolean reads(Keys group) {
     return keys.contains(group);

@@ -119,11 +119,6 @@ public record SearchConfig(
     return !evaluation.program().command().isEmpty();
   }
 
-  /** Whether the program that evaluates the cells is {@code nas train}. */
-  public boolean trainsFromScratch() {
-    return text().isPresent() && evaluation.kind().reads(Keys.PROGRAM);
-  }
-
   public Plan plan() {
     return new Plan(problem(), run.strategy(), run.seed(), policy);
   }
@@ -169,12 +164,7 @@ public record SearchConfig(
       int splitStreams,
       ProgramSettings program,
       int compareFromStep,
-      int repeats) {
-    /** Whether a program evaluates the architectures. */
-    public boolean isByProgram() {
-      return kind.reads(Keys.PROGRAM);
-    }
-  }
+      int repeats) {}
 
   /** A study's settings for training from scratch and for permutation tests. */
   public record Study(int retrainedCells, int retrainEpochs, int permutations) {}
@@ -282,9 +272,7 @@ public record SearchConfig(
   /** The settings that determine a search's results and its length, keyed by name. */
   public Map<String, String> searchSettings() {
     Map<String, String> settings = settings(SEARCH);
-    if (trainsFromScratch()) {
-      settings.putAll(trainingSettings());
-    }
+    settings.putAll(evaluation.kind().settings(this));
     return settings;
   }
 
@@ -310,7 +298,7 @@ public record SearchConfig(
 
   /** The hidden size H of the model that is trained during the search. */
   int trainedHidden() {
-    return trainsFromScratch() ? scratch.sizes().hidden() : model.hidden();
+    return evaluation.kind().trainedHidden(this);
   }
 
   /**

@@ -1,5 +1,5 @@
 /** Trains cells from scratch and writes their checkpoints, logs and curves. */
 @NullMarked
-package org.actornas.deploy.training;
+package org.actornas.recurrent.training;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package org.actornas.deploy.training;
+package org.actornas.recurrent.training;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,14 +74,14 @@ public final class CellTraining {
         new TrainingCheckpoints(RunFile.TRAINING_CHECKPOINTS.in(plan.directory()), plan.identity());
     // load the checkpoint first, so that nothing is written if loading fails
     Optional<Restored<Checkpoint>> restored = checkpoints.load();
-    ScratchSettings settings = plan.config().scratch();
+    ScratchSettings settings = plan.settings();
     try (ScratchTrainer trainer =
             new ScratchTrainer(
                 settings,
                 plan.cell(),
                 plan.nodeForm(),
                 plan.corpus(),
-                plan.config().session(plan.config().workers().device(0)),
+                plan.session(),
                 new RunningClock(System::nanoTime, MAX_STEP));
         EventFile curves = curves(RunFile.CURVES.in(plan.directory()))) {
       LogEvent.TRAINING_STARTED.log(
