@@ -10,6 +10,7 @@ import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.corpus.Quality;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Note;
 import org.actornas.runs.Summary;

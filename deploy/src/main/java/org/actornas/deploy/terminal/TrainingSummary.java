@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.recurrent.Quality;
+import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings.Limits;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.recurrent.Quality;
+import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.runs.CorpusFacts;
 

@@ -1,7 +1,7 @@
 package org.actornas.recurrent.scratch;
 
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.recurrent.Quality;
+import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
 

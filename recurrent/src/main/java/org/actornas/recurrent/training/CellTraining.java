@@ -18,7 +18,7 @@ import org.actornas.controller.RunningClock;
 import org.actornas.controller.recorder.EventFile;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
-import org.actornas.recurrent.Quality;
+import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.drawing.CellDot;
 import org.actornas.recurrent.drawing.CellSvg;
 import org.actornas.recurrent.scratch.Checkpoint;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxHiddenNorm null for no limit
  * @param ended the label of an {@link org.actornas.recurrent.scratch.EndReason}
- * @param quality the label of a {@link org.actornas.recurrent.Quality}
+ * @param quality the label of a {@link org.actornas.recurrent.corpus.Quality}
  * @param parameters the number of weights
  */
 @JsonNaming(SnakeCaseStrategy.class)

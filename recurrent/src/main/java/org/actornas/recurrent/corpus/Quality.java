@@ -1,4 +1,4 @@
-package org.actornas.recurrent;
+package org.actornas.recurrent.corpus;
 
 import java.util.Optional;
 import org.actornas.protocol.log.Labelled;

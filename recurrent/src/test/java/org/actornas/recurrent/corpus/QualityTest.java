@@ -1,4 +1,4 @@
-package org.actornas.recurrent;
+package org.actornas.recurrent.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
