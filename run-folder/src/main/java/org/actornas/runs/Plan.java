@@ -12,6 +12,8 @@ public record Plan(Problem problem, StrategyName strategy, long seed, PolicySett
   @FunctionalInterface
   public interface Reader {
     /**
+     * Reads the file.
+     *
      * @throws IOException if the file is missing or invalid; the message says why
      */
     Plan read(Path config) throws IOException;

@@ -14,6 +14,8 @@ import org.actornas.protocol.trial.Ranking;
  */
 public record ValueTable(String title, List<Row> rows, List<String> notes) {
   /**
+   * A row of the table.
+   *
    * @param remark the text after the value; may be empty
    */
   public record Row(String name, double value, String remark) {}

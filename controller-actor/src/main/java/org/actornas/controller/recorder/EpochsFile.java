@@ -122,7 +122,7 @@ public final class EpochsFile {
     }
     Map<Metric, Double> values = new EnumMap<>(Metric.class);
     for (Metric metric : Metric.values()) {
-      int column = metric.ordinal() + 1;
+      int column = List.of(Metric.values()).indexOf(metric) + 1;
       values.put(metric, number(cells, column < TIMES ? column : column + 2));
     }
     return new Epoch((int) number(cells, 0), values, number(cells, TIMES));
