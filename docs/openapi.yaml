@@ -470,7 +470,7 @@ components:
         epoch: {type: integer}
         step: {type: integer}
         decisions: {$ref: "#/components/schemas/Decisions"}
-        perplexity: {$ref: "#/components/schemas/Number", description: the result's number of this name}
+        perplexity: {$ref: "#/components/schemas/Number", description: the value if the objective is the perplexity}
         reward: {$ref: "#/components/schemas/Number"}
         entropy: {$ref: "#/components/schemas/Number"}
         worker: {type: string}
@@ -515,7 +515,7 @@ components:
         problem: {type: string, description: why the run can't be read; empty if it can}
         strategy: {type: string}
         seed: {type: integer}
-        corpus: {type: string, description: the text; empty if the run has none}
+        corpus: {type: string, description: the text; empty if there is none or a program evaluates the architectures}
         epochs: {type: integer, description: number of finished epochs}
         epochs_planned: {type: integer}
         mean_perplexity:

@@ -119,6 +119,15 @@ class ArchitectureRulesTest {
           .mayNotAccessAnyLayer();
 
   @ArchTest
+  static final ArchRule only_the_commands_use_the_terminal =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("org.actornas.deploy.terminal", "org.actornas.deploy.command")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.actornas.deploy.terminal");
+
+  @ArchTest
   static final ArchRule the_worker_builds_no_graph =
       noClasses()
           .that()

@@ -74,7 +74,7 @@ final class CellQuery {
     return switch (name) {
       case "entropy" -> trial -> trial.origin().entropy();
       case "epoch" -> Trial::epoch;
-      case CellRow.PERPLEXITY -> trial -> trial.result().number(name);
+      case CellRow.PERPLEXITY -> trial -> CellRow.perplexity(trial, record);
       case "reward" -> Trial::reward;
       case "value" -> record.objectives()::of;
       default ->

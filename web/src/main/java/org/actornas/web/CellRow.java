@@ -40,6 +40,13 @@ record CellRow(
   /** The name of the number that has keys and parameters of its own in the released answers. */
   static final String PERPLEXITY = "perplexity";
 
+  /** The released key is only for the objective, not for a program's number of that name. */
+  static double perplexity(Trial trial, RunSnapshot record) {
+    return record.objectives().main().name().equals(PERPLEXITY)
+        ? record.objectives().of(trial)
+        : Double.NaN;
+  }
+
   static CellRow of(int line, Trial trial, RunSnapshot record) {
     Optional<Ranking.Entry> mean = record.ranking().meanOf(trial);
     return new CellRow(
@@ -48,7 +55,7 @@ record CellRow(
         trial.epoch(),
         trial.step(),
         IntStream.of(trial.architecture().decisions()).boxed().toList(),
-        trial.result().number(PERPLEXITY),
+        perplexity(trial, record),
         trial.reward(),
         trial.origin().entropy(),
         trial.origin().worker(),

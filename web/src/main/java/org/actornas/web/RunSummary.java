@@ -72,13 +72,14 @@ record RunSummary(
   }
 
   static RunSummary of(Run folder, RunOutline run) {
+    boolean byProgram = run.objectives().span() == Objectives.Span.SEARCH;
     return new RunSummary(
         folder.name(),
         run.state().label(),
         "",
         run.plan().strategy(),
         run.plan().seed(),
-        run.plan().corpus(),
+        byProgram ? "" : run.plan().corpus(),
         run.epochs().size(),
         run.plan().epochs(),
         run.elapsed().toMillis() / 1000.0,
@@ -88,7 +89,7 @@ record RunSummary(
         ObjectiveRow.of(run.objectives()),
         run.mean(),
         run.best(),
-        run.objectives().span() == Objectives.Span.SEARCH);
+        byProgram);
   }
 
   /** The mean and the best value under the names of the two objectives that have such keys. */

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.Untried;
@@ -65,10 +67,12 @@ public final class Ranking {
   public Entry add(Trial trial) {
     List<Trial> all = trials.computeIfAbsent(trial.architecture(), first -> new ArrayList<>());
     all.add(trial);
+    Entry before = entries.get(trial.architecture());
+    List<Trial> rivals = before == null ? all : List.of(before.trial(), trial);
     Entry entry =
         objectives.span() == Objectives.Span.SEARCH
             ? mean(all)
-            : new Entry(Collections.min(all, objectives.bestFirst()), all.size(), 1, false);
+            : new Entry(Collections.min(rivals, objectives.bestFirst()), all.size(), 1, false);
     Optional.ofNullable(entries.put(trial.architecture(), entry)).ifPresent(bestFirst::remove);
     bestFirst.add(entry);
     return entry;
@@ -123,10 +127,11 @@ public final class Ranking {
    * compared, later epochs come first, and in an epoch the final candidates.
    */
   public Comparator<Trial> trialsBestFirst() {
+    Map<Trial, Entry> known = new IdentityHashMap<>(); // a sort asks for each entry many times
+    Function<Trial, Entry> entry =
+        trial -> meanOf(trial).orElseGet(() -> new Entry(trial, 1, 1, false));
     return Comparator.comparingInt((Trial trial) -> -objectives.group(trial))
-        .thenComparing(
-            trial -> meanOf(trial).orElseGet(() -> new Entry(trial, 1, 1, false)),
-            bestFirst.comparator());
+        .thenComparing(trial -> known.computeIfAbsent(trial, entry), bestFirst.comparator());
   }
 
   /** Whether each architecture of the space has a trial. */

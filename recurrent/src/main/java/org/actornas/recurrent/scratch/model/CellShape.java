@@ -15,7 +15,7 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * One cell and the names and sizes of its weights. The shapes below use the symbols defined in
- * {@link org.actornas.worker.cell}.
+ * {@link org.actornas.recurrent.cell}.
  *
  * @param sizes the model's dimensions and its node form (highway or plain)
  */
