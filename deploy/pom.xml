@@ -14,6 +14,7 @@
 
   <properties>
     <coverage.floor>0.80</coverage.floor>
+    <coverage.recurrent-floor>0.88</coverage.recurrent-floor>
     <!-- no other module builds beside this one, so its tests run in two JVMs -->
     <forkCount>2</forkCount>
   </properties>
@@ -144,7 +145,7 @@
 
   <profiles>
     <profile>
-      <!-- The tests that run the nas command are here, so these modules have one floor for their coverage. -->
+      <!-- The tests that run the nas command are here, so the coverage of the upper modules is checked here. -->
       <id>coverage-floor</id>
       <activation>
         <property>
@@ -200,6 +201,22 @@
                       <check>
                         <rule>
                           <limit counter="LINE" minimum="${coverage.floor}"/>
+                        </rule>
+                      </check>
+                    </report>
+                    <report>
+                      <executiondata>
+                        <fileset dir=".." includes="*/target/jacoco.exec"/>
+                      </executiondata>
+                      <structure name="recurrent">
+                        <classfiles>
+                          <fileset dir="../recurrent/target/classes"/>
+                        </classfiles>
+                      </structure>
+                      <csv destfile="${project.build.directory}/coverage-recurrent.csv"/>
+                      <check>
+                        <rule>
+                          <limit counter="LINE" minimum="${coverage.recurrent-floor}"/>
                         </rule>
                       </check>
                     </report>

@@ -12,6 +12,11 @@
   <artifactId>recurrent</artifactId>
   <description>The paper's problem: text, the cell's graph, its training, drawings and exports</description>
 
+  <properties>
+    <!-- some tests of this module run the nas command, so deploy checks the coverage -->
+    <coverage.floor>0</coverage.floor>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.actornas</groupId>

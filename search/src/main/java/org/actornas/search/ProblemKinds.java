@@ -22,7 +22,7 @@ public final class ProblemKinds {
   /** Cells are evaluated in a language model with shared weights. */
   public static final class Shared extends ProblemKind {
     public Shared() {
-      super("shared", Keys.SHARED_WEIGHTS, Keys.CORPUS);
+      super("shared", Keys.SHARED_WEIGHTS, Keys.GRADIENTS, Keys.RETRAINING, Keys.CORPUS);
     }
 
     @Override

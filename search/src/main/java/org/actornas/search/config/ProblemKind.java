@@ -17,6 +17,10 @@ public abstract class ProblemKind {
   public enum Keys {
     /** The schedule of shared training, and the final candidates. */
     SHARED_WEIGHTS,
+    /** The strategies that need the gradients of choices. */
+    GRADIENTS,
+    /** Final candidates that are trained from scratch. */
+    RETRAINING,
     /** A text, on which TensorFlow trains recurrent cells. */
     CORPUS,
     /** The limits of a program or a Java method, and early stopping. */

@@ -60,8 +60,14 @@ final class SearchRules {
         "run.strategy",
         "evaluation.kind",
         (StrategyName strategy, ProblemKind kind) ->
-            !strategy.learnsFromGradients() || kind.reads(Keys.SHARED_WEIGHTS),
-        "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared weights give");
+            !strategy.learnsFromGradients() || kind.reads(Keys.GRADIENTS),
+        "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared weights give with kind = shared");
+    keys.compare(
+        "search.retrained-cells",
+        "evaluation.kind",
+        (Integer count, ProblemKind kind) ->
+            count == 0 || !kind.reads(Keys.SHARED_WEIGHTS) || kind.reads(Keys.RETRAINING),
+        "expected 0 with nas.evaluation.kind = %s, which trains nothing from scratch. In a study, set nas.study.retrained-cells = 0");
     keys.compare(
         "evaluation.compare-from-step",
         "policy.architectures-per-step",
