@@ -127,7 +127,8 @@ public final class Ranking {
    * compared, later epochs come first, and in an epoch the final candidates.
    */
   public Comparator<Trial> trialsBestFirst() {
-    Map<Trial, Entry> known = new IdentityHashMap<>(); // a sort asks for each entry many times
+    // a sort asks for each entry many times
+    IdentityHashMap<Trial, Entry> known = new IdentityHashMap<>();
     Function<Trial, Entry> entry =
         trial -> meanOf(trial).orElseGet(() -> new Entry(trial, 1, 1, false));
     return Comparator.comparingInt((Trial trial) -> -objectives.group(trial))
