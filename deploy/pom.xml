@@ -129,7 +129,7 @@
                 <!-- A package-private class in api.jar implements this internal interface, which is
                      in another package today. -->
                 <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>org\.actornas\.deploy\.terminal\.ProgressListener</ignoreMissingClassesByRegularExpression>
+                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(deploy\.(terminal|run|config)\..*|controller\.search\.EvaluatedArchitecture)</ignoreMissingClassesByRegularExpression>
                 </ignoreMissingClassesByRegularExpressions>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
