@@ -218,10 +218,10 @@ final class SubmittedRuns {
     if (parts.cursorBytes() + cells > MAX_LEASE_BYTES) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
-          "model.batch-size %d and model.hidden-size %d make a hidden state of %,d bytes. With search.minibatches-per-lease %d, a cluster can send at most %,d bytes. Lower one of these settings"
+          "model.batch-size %s and model.hidden-size %s make a hidden state of %,d bytes. With search.minibatches-per-lease %d, a cluster can send at most %,d bytes. Lower one of these settings"
               .formatted(
-                  config.model().batch(),
-                  config.model().hidden(),
+                  config.values().get("nas.model.batch-size"),
+                  config.values().get("nas.model.hidden-size"),
                   parts.cursorBytes(),
                   config.search().shared().minibatchesPerLease(),
                   MAX_LEASE_BYTES - cells));

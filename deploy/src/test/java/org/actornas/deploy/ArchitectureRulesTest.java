@@ -262,7 +262,7 @@ class ArchitectureRulesTest {
           "HistoryFile",
           "HostProtocol",
           "HostedSearch",
-          "JsonView",
+          "CellResult",
           "NodeStatus",
           "RunDetails",
           "RunFacts",

@@ -3,7 +3,7 @@ package org.actornas.runs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Ranking;
 
 /**

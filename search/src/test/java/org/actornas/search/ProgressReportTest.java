@@ -34,7 +34,7 @@ class ProgressReportTest {
 
   @BeforeEach
   void start() throws Exception {
-    Part part = new Part("text", new int[] {0, 1, 0});
+    Part part = new Part("text", new int[10_000]);
     SearchConfig config = new ConfigSources().resolve().settings();
     Corpus corpus = new Corpus("tiny", new Vocabulary(List.of("a", "b")), part, part, part);
     parts =

@@ -78,11 +78,14 @@ public final class MetricCatalogue {
 
     List<MetricSnapshot> metrics = new ArrayList<>();
     for (LogEvent event : LogEvent.values()) {
-      event.log(log, Collections.nCopies(event.keys().size(), 1).toArray());
+      if (event != LogEvent.SEARCH_FINISHED) { // each number of a result becomes a metric
+        event.log(log, Collections.nCopies(event.keys().size(), 1).toArray());
+      }
     }
+    LogEvent.SEARCH_FINISHED.log(log, 1, "1", 1, 1, "{}");
     registry.scrape().forEach(metrics::add);
     // a result has either a reward or a perplexity
-    LogEvent.SEARCH_FINISHED.log(log, 1, 1, 1, Optional.empty(), Optional.empty());
+    LogEvent.SEARCH_FINISHED.log(log, 1, "1", 1, Optional.empty(), Optional.empty());
     registry.scrape().forEach(metrics::add);
     logging.stop();
     return metrics;

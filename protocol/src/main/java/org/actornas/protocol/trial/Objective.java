@@ -2,7 +2,6 @@ package org.actornas.protocol.trial;
 
 import java.util.List;
 import org.actornas.protocol.log.Labelled;
-import org.actornas.protocol.status.NumberText;
 import org.actornas.protocol.work.Report;
 
 /**

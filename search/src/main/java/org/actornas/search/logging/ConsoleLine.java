@@ -11,7 +11,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import org.actornas.protocol.status.NumberText;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Style;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package org.actornas.protocol.status;
+package org.actornas.protocol.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

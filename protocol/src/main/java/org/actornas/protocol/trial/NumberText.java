@@ -1,4 +1,4 @@
-package org.actornas.protocol.status;
+package org.actornas.protocol.trial;
 
 import java.util.Locale;
 
