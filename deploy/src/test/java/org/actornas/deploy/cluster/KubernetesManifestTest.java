@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that the example manifests are self-consistent and match the node configuration. */
 class KubernetesManifestTest {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\?(NAS_[A-Z_]+)}");
-  private static final Path RESOURCES = Path.of("src", "main", "resources");
+  private static final Path RESOURCES = Path.of("..", "cluster-node", "src", "main", "resources");
 
   @ParameterizedTest
   @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})

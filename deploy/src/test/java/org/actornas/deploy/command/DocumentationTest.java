@@ -154,7 +154,8 @@ class DocumentationTest {
   @Test
   void each_key_in_the_text_exists() throws IOException {
     Config reference =
-        ConfigFactory.parseFile(Path.of("src", "main", "resources", "reference.conf").toFile())
+        ConfigFactory.parseFile(
+                Path.of("..", "search", "src", "main", "resources", "reference.conf").toFile())
             .resolve()
             .getConfig("nas");
     for (Path document : Manual.pages(ROOT)) {
