@@ -139,13 +139,18 @@ final class HttpInterfaces {
     description.path("paths").fieldNames().forEachRemaining(paths::add);
     inventory.listed("http").forEach(line -> paths.add(line.split(" ")[1]));
     Set<String> words = new TreeSet<>(Set.of(""));
-    try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        String source = Files.readString(file);
-        if (source.contains("Route route()")) {
-          WORD.matcher(source).results().forEach(word -> words.add(word.group(1)));
+    for (String module : List.of("web", "cluster-node")) {
+      try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String source = Files.readString(file);
+          if (source.contains("Route route()")) {
+            WORD.matcher(source).results().forEach(word -> words.add(word.group(1)));
+          }
         }
       }
+    }
+    if (!words.containsAll(List.of("status", "runs"))) {
+      throw new IllegalStateException("the sources of the routes were not found: " + words);
     }
     for (String parent : paths.stream().map(path -> path.replaceFirst("[^/]*$", "")).toList()) {
       words.forEach(word -> paths.add(parent + word));
