@@ -155,7 +155,7 @@ final class TrialSections {
         Gallery.of(
             "",
             study.say(
-                "Entropy: how undecided the policy was. Random choices have at most %s nats. Reward: the mean over the {nouns} of an epoch.",
+                "Entropy: how undecided the policy was. Random choices have %s nats. Reward: the mean over the {nouns} of an epoch.",
                 PageNumbers.small(space.maxEntropy())),
             Stream.concat(
                     EpochSections.entropy(study),

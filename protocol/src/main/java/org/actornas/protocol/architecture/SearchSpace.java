@@ -259,10 +259,28 @@ public record SearchSpace(List<Decision> decisions) {
   }
 
   /**
-   * The entropy of the architectures, in nats, if each decision is drawn uniformly. If some
-   * decisions have conditions, the true entropy is lower.
+   * The entropy of the architectures, in nats, if each decision is drawn uniformly. A decision
+   * counts with the probability that it is active.
    */
   public double maxEntropy() {
-    return decisions.stream().mapToDouble(decision -> Math.log(decision.choices().size())).sum();
+    double[] active = new double[size()];
+    for (int step = 0; step < active.length; step++) {
+      List<Condition> conditions = decisions.get(step).conditions();
+      // Several conditions can share an ancestor, which must count only once.
+      active[step] =
+          conditions.size() == 1
+              ? active[conditions.get(0).step()] * probability(conditions)
+              : probability(Requirements.of(decisions, conditions).conditions());
+    }
+    return IntStream.range(0, size())
+        .mapToDouble(step -> active[step] * Math.log(choices(step)))
+        .sum();
+  }
+
+  /** The probability that uniform choices meet conditions on different, active decisions. */
+  private double probability(List<Condition> conditions) {
+    return conditions.stream()
+        .mapToDouble(condition -> (double) condition.values().size() / choices(condition.step()))
+        .reduce(1, (a, b) -> a * b);
   }
 }

@@ -3,7 +3,9 @@ package org.actornas.protocol.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -68,6 +71,43 @@ class SearchSpaceTest {
         .allSatisfy(
             architecture ->
                 assertThatCode(() -> NETWORKS.require(architecture)).doesNotThrowAnyException());
+  }
+
+  @Test
+  void a_decision_adds_entropy_only_as_often_as_it_is_active() {
+    assertThat(NETWORKS.maxEntropy())
+        .isCloseTo((1 + 2.0 / 3) * Math.log(3) + (4.0 / 9 + 1) * Math.log(2), within(1e-12));
+  }
+
+  @Test
+  void an_ancestor_of_two_conditions_counts_once_in_the_entropy() {
+    List<Object> four = List.of(0, 1, 2, 3);
+    SearchSpace space =
+        new SearchSpace(
+            List.of(
+                new Decision("a", four),
+                new Decision("b", four, List.of(new Condition(0, Set.of(0, 1)))),
+                new Decision("c", four, List.of(new Condition(0, Set.of(1, 2, 3)))),
+                new Decision(
+                    "d",
+                    four,
+                    List.of(new Condition(1, Set.of(0, 1)), new Condition(2, Set.of(0))))));
+
+    // d needs a = 1, two choices of b and one choice of c
+    assertThat(space.maxEntropy())
+        .isCloseTo((1 + 0.5 + 0.75 + 0.25 * 0.5 * 0.25) * Math.log(4), within(1e-12));
+  }
+
+  @Test
+  @Timeout(10)
+  void the_entropy_of_a_long_chain_of_conditions_is_found_quickly() {
+    List<Decision> chain = new ArrayList<>(List.of(new Decision("d0", List.of(0, 1))));
+    for (int step = 1; step < 20_000; step++) {
+      chain.add(
+          new Decision("d" + step, List.of(0, 1), List.of(new Condition(step - 1, Set.of(1)))));
+    }
+
+    assertThat(new SearchSpace(chain).maxEntropy()).isCloseTo(2 * Math.log(2), within(1e-12));
   }
 
   @ParameterizedTest
