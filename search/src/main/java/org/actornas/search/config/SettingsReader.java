@@ -25,6 +25,12 @@ import java.util.stream.Stream;
 final class SettingsReader {
   private static final String ROOT = "nas";
 
+  /** Extends the message about an invalid value, for the keys whose values a user can add to. */
+  private static final Map<String, String> MORE_VALUES =
+      Map.of(
+          "evaluation.kind",
+          "; further kinds come from the class path, such as a jar in the distribution's lib/");
+
   private final Config config;
   private final Set<String> known = new LinkedHashSet<>();
   private final Map<String, Object> values = new HashMap<>();
@@ -88,6 +94,7 @@ final class SettingsReader {
         name,
         "expected "
             + key.expected()
+            + MORE_VALUES.getOrDefault(key.path(), "")
             + Spelling.suggestion(asWritten(name, value(name)), key.labels()));
     return Optional.empty();
   }
