@@ -13,6 +13,10 @@ import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.runs.Run;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 
 /**
@@ -70,14 +74,28 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     try {
       return file(file, ExitCode.UNREADABLE_RUN);
     } catch (CommandException e) {
-      if (Files.isDirectory(RunFile.EVALUATIONS.in(run))) {
+      if (hasOtherSpace(run)) {
         throw new CommandException(
             ExitCode.UNREADABLE_RUN,
-            "a program has evaluated the architectures of %s, but this command needs a recurrent cell. Its best architecture is in %s"
+            "%s did not search recurrent cells, but this command needs a recurrent cell. The run's best architecture is in %s"
                 .formatted(run, file),
             e);
       }
       throw e;
+    }
+  }
+
+  /** Whether the run's configuration describes a search for something other than cells. */
+  private static boolean hasOtherSpace(Path run) throws CommandException {
+    Path config = RunFile.CONFIG.in(run);
+    if (Run.isTraining(run) || !Files.isRegularFile(config)) {
+      return false;
+    }
+    try {
+      SearchConfig settings = new ConfigSources().run(config).resolve().settings();
+      return !settings.space().equals(settings.model().cells().space());
+    } catch (InvalidConfigException e) {
+      throw new CommandException(ExitCode.UNREADABLE_RUN, e);
     }
   }
 
