@@ -168,6 +168,7 @@ public final class SettingNotes {
                 .filter(this::isSetByUser)
                 .filter(key -> !Objects.equals(config.values().get(key), Defaults.VALUES.get(key)))
                 .filter(key -> !isInRunFile(key))
+                .filter(key -> !sizesTrainingFromScratch(key))
                 .map(key -> key.substring("nas.".length()))
                 .toList();
     if (!keys.isEmpty()) {
@@ -177,11 +178,26 @@ public final class SettingNotes {
 
   private boolean isSetByUser(String key) {
     String source = resolved.source(key);
-    if (key.equals("nas.from-scratch.hidden-size")
-        && source.equals(resolved.source("nas.model.hidden-size"))) {
-      return false; // its default is the value of the other key
+    if (key.equals("nas.from-scratch.hidden-size") && inheritsHiddenSize()) {
+      return false;
     }
     return Stream.of("reference.conf", "added-keys.conf", "preset/").noneMatch(source::startsWith);
+  }
+
+  /** Whether a key of the shared model also sets the size of the cells that train from scratch. */
+  private boolean sizesTrainingFromScratch(String key) {
+    return key.equals("nas.model.hidden-size")
+        && config.evaluation().kind().reads(Keys.CORPUS)
+        && inheritsHiddenSize();
+  }
+
+  /** Whether from-scratch.hidden-size has its default, which is model.hidden-size. */
+  private boolean inheritsHiddenSize() {
+    // Two keys on one line have the same source, so the values must agree too.
+    return resolved
+            .source("nas.from-scratch.hidden-size")
+            .equals(resolved.source("nas.model.hidden-size"))
+        && config.scratch().sizes().hidden() == config.model().hidden();
   }
 
   /** Whether a key comes from a file that sets most keys, as the config.conf of a run does. */
