@@ -689,7 +689,7 @@ components:
             epoch: {type: integer, description: "current epoch, from 1"}
             epochs: {type: integer}
             phase: {type: string, description: docs/architecture.md explains the phases}
-            done: {type: integer, description: minibatches, policy updates or candidates of the phase}
+            done: {type: integer, description: "minibatches, controller steps or candidates of the phase"}
             total: {type: integer}
             train_loss: {$ref: "#/components/schemas/Number", description: of the epoch so far, nats per token}
             mean_perplexity: {$ref: "#/components/schemas/Number", description: of the cells evaluated in the epoch}
@@ -713,6 +713,16 @@ components:
             objective:
               $ref: "#/components/schemas/Objective"
               description: its name is in the keys of its mean and its best value
+            limit:
+              type: object
+              description: what limits the speed; missing until the present workers have finished a task
+              additionalProperties: false
+              required: [cause, computing_share, another_worker_helps, text]
+              properties:
+                cause: {type: string, enum: [computing, transfer, policy, train-at-once, few-tasks, slowest-worker]}
+                computing_share: {type: number, description: "of the workers' time, from 0 to 1"}
+                another_worker_helps: {type: boolean}
+                text: {type: string, description: the same in words}
         workers:
           type: array
           items:

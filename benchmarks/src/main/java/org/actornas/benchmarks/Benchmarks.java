@@ -34,8 +34,23 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
-              + " ranking, race, search; pytorch, which needs PyTorch. Default: all but pytorch.")
-  private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.PYTORCH));
+              + " scaling, nodes, ranking, race, search; pytorch, which needs PyTorch; release, which needs"
+              + " --against. Default: all but pytorch and release.")
+  private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.PYTORCH, Part.RELEASE));
+
+  @Option(
+      names = "--against",
+      paramLabel = "NAS",
+      description = "The start script of another build, for release.")
+  private @Nullable Path against;
+
+  @Option(
+      names = "--team",
+      paramLabel = "TEAM",
+      description =
+          "A variant of workers instead of the usual ones, as 'WORKERS;MINIBATCHES OF EACH;SEED'."
+              + " Settings may follow, as ';key=value'. Can be repeated.")
+  private List<String> teams = new ArrayList<>();
 
   @Option(
       names = "--sizes",
@@ -88,12 +103,16 @@ public final class Benchmarks implements Callable<Integer> {
           "benchmarks: PyTorch was not found. Install the Debian packages python3-torch and libopenblas0-openmp.");
       return 1;
     }
+    if (parts.contains(Part.RELEASE) && (against == null || !Files.isExecutable(against))) {
+      err.println("benchmarks: release needs --against with the start script of another build.");
+      return 2;
+    }
     Files.createDirectories(directory);
     Map<String, String> conditions =
         BenchmarkMachine.conditions(System.getProperty("benchmarks.commit", "unknown"));
     List<Result> results = new ArrayList<>();
     for (Part part : EnumSet.copyOf(parts)) {
-      for (String variant : part == Part.STEP || part == Part.PYTORCH ? sizes : part.variants()) {
+      for (String variant : variants(part)) {
         say(part, variant);
         results.addAll(part.run(variant, rounds, threads, directory));
       }
@@ -101,6 +120,10 @@ public final class Benchmarks implements Callable<Integer> {
     if (parts.contains(Part.SEARCH)) {
       say(Part.SEARCH, "");
       results.add(SearchProcess.measure(epochs, directory));
+    }
+    if (parts.contains(Part.RELEASE) && against != null) {
+      say(Part.RELEASE, "");
+      results.addAll(ReleaseProcess.measure(against, directory));
     }
     StringBuilder markdown = new StringBuilder("Medians, with quartiles in brackets.\n\n");
     conditions.forEach((name, value) -> markdown.append("- %s: %s\n".formatted(name, value)));
@@ -114,6 +137,13 @@ public final class Benchmarks implements Callable<Integer> {
     Files.writeString(directory.resolve("results.md"), markdown);
     out.print(markdown);
     return 0;
+  }
+
+  private List<String> variants(Part part) {
+    if (part == Part.STEP || part == Part.PYTORCH) {
+      return sizes;
+    }
+    return part == Part.WORKERS && !teams.isEmpty() ? teams : part.variants();
   }
 
   private void say(Part part, String variant) {

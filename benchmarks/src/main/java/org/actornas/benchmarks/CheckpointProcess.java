@@ -164,7 +164,15 @@ final class CheckpointProcess {
             .toList();
     Outcome.Trained outcome = new Outcome.Trained(1, 1, 0, new StreamCursor(0, 35, new float[0]));
     pushes++;
-    this.<Answer>ask(to -> new Push(1, pushes, "worker", deltas, outcome, to));
+    this.<Answer>ask(
+        to ->
+            new Push(
+                1,
+                new WeightsProtocol.Source(pushes, "worker", false),
+                deltas,
+                List.of(),
+                outcome,
+                to));
   }
 
   private <T> T ask(Function<ActorRef<T>, WeightsProtocol> request) {

@@ -77,7 +77,7 @@ final class ControllerProcess {
     for (int i = 0; i < advantages.length; i++) {
       advantages[i] = i % 2 == 0 ? 0.1f : -0.1f;
     }
-    if (!policy.update(sampled, advantages, remembered).applied()) {
+    if (!policy.update(sampled, advantages, remembered, 1).applied()) {
       throw new IllegalStateException("An update was dropped, so its time is wrong.");
     }
   }

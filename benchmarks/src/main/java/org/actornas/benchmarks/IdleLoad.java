@@ -19,8 +19,7 @@ enum IdleLoad {
     ProductSettings settings(int workers) {
       return onlyTraining(ProductSettings.preset("demo"), workers * TASKS_PER_WORKER)
           .with("model.hidden-size", 16)
-          .with("search.minibatches-per-lease", 1)
-          .with("workers.train-at-once", 0);
+          .with("search.minibatches-per-lease", 1);
     }
   },
   /**
@@ -98,7 +97,7 @@ enum IdleLoad {
   }
 
   SearchConfig config(int workers) {
-    return settings(workers).resolve();
+    return settings(workers).onCluster();
   }
 
   abstract ProductSettings settings(int workers);
@@ -116,7 +115,6 @@ enum IdleLoad {
     return ProductSettings.preset("demo")
         .with("search.epochs", 4)
         .with("search.final-samples", 10)
-        .with("workers.train-at-once", 0)
         .with("search.schedule", load.name().toLowerCase(Locale.ROOT));
   }
 

@@ -20,9 +20,12 @@ enum Part {
   CHECKPOINT,
   IDLE,
   WORKERS,
+  SCALING,
+  NODES,
   RANKING,
   RACE,
-  SEARCH;
+  SEARCH,
+  RELEASE;
 
   /** Searches and recoveries take up to a minute each, so they have fewer rounds. */
   private static final int MAX_LONG_ROUNDS = 7;
@@ -30,7 +33,7 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, CONTROLLER, ACTORS, TRANSFER -> List.of("");
+      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, NODES -> List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
           List.of(
@@ -44,10 +47,13 @@ enum Part {
               "2 ALTERNATING",
               "2 OVERLAPPED",
               "2 SECONDS");
-      case WORKERS -> List.of("1", "2", "4");
+      case WORKERS ->
+          Stream.of(1, 2, 3)
+              .flatMap(seed -> Stream.of("1;4500;", "4;1250;", "16;560;").map(team -> team + seed))
+              .toList();
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
-      case SEARCH -> List.of();
+      case SEARCH, RELEASE -> List.of();
     };
   }
 
@@ -96,13 +102,15 @@ enum Part {
         String[] words = variant.split(" ");
         yield IdleProcess.measure(IdleLoad.valueOf(words[1]), Integer.parseInt(words[0]));
       }
-      case WORKERS -> WorkersProcess.measure(Integer.parseInt(variant));
+      case WORKERS -> WorkersProcess.measure(variant);
+      case SCALING -> ScalingProcess.measure();
+      case NODES -> NodesProcess.measure();
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case RACE -> {
         String[] words = variant.split(" ");
         yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));
       }
-      case SEARCH -> throw new IllegalArgumentException("nas runs the search itself");
+      case SEARCH, RELEASE -> throw new IllegalArgumentException("nas runs the search itself");
     };
   }
 

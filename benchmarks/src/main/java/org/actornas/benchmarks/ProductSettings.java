@@ -40,12 +40,25 @@ final class ProductSettings {
     return this;
   }
 
+  /** Chooses the paper's algorithm: one worker that trains by plain SGD. */
+  ProductSettings plain() {
+    return with("workers.count", 1)
+        .with("weights.momentum", "several-workers")
+        .with("search.minibatches-per-lease", 10);
+  }
+
   SearchConfig resolve() {
     try {
       return sources.resolve().on(Runtime.getRuntime().availableProcessors()).settings();
     } catch (InvalidConfigException e) {
       throw new IllegalArgumentException("The settings of a benchmark are not valid.", e);
     }
+  }
+
+  /** Resolves the settings as a cluster does, whose rounds follow the workers that are present. */
+  SearchConfig onCluster() {
+    SearchConfig config = resolve();
+    return config.onNode(config, "benchmark", Runtime.getRuntime().availableProcessors());
   }
 
   /** Creates the parts of a search on the bundled corpus. */

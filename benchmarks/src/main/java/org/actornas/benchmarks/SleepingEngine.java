@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
@@ -36,12 +37,13 @@ final class SleepingEngine implements Engine {
     sleep(SHORTEST_MILLIS + Math.floorMod(work.firstStep() * 7_919, SPREAD_MILLIS));
     List<BlockDelta> deltas = new ArrayList<>();
     for (BlockValue block : base) {
-      float[] nothing = new float[block.values().length];
+      int size = block.values().length;
+      float[] nothing = new float[work.inRound() ? HalfFloats.packedLength(size) : size];
       deltas.add(new BlockDelta(block.name(), block.version(), nothing));
     }
     StreamCursor from = work.cursor();
     Outcome.Trained outcome = new Outcome.Trained(5, work.architectures().size(), 0, from);
-    return new Training(outcome, deltas, base);
+    return new Training(outcome, deltas, work.inRound() ? List.of() : base, work.inRound());
   }
 
   @Override

@@ -103,8 +103,7 @@ final class TransferPeer {
         .onMessage(
             Push.class,
             push -> {
-              push.replyTo()
-                  .tell(new Pushed(push.request(), false, Map.of(), Map.of(), push.outcome(), 1));
+              push.replyTo().tell(new Pushed(push.request(), false, Map.of(), push.outcome(), 1));
               return Behaviors.same();
             })
         .build();

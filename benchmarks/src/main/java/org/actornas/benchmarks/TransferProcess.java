@@ -101,7 +101,17 @@ final class TransferProcess {
           Timed.warmed(
               "push of " + by,
               WARM_UPS,
-              () -> ask(store, to -> new Push(1, 1, "w", deltas, OUTCOME, to))));
+              () ->
+                  ask(
+                      store,
+                      to ->
+                          new Push(
+                              1,
+                              new WeightsProtocol.Source(1, "w", false),
+                              deltas,
+                              List.of(),
+                              OUTCOME,
+                              to))));
     } finally {
       store.terminate();
     }

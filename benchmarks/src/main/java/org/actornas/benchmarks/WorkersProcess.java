@@ -1,12 +1,9 @@
 package org.actornas.benchmarks;
 
-import static java.util.Objects.requireNonNull;
-
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -14,100 +11,99 @@ import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.weights.BlockDelta;
-import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
-import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.search.SearchParts;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
-import org.actornas.weights.block.BlockState;
-import org.actornas.weights.block.StalenessScaling;
+import org.actornas.weights.block.SharedWeights;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Replica;
 
 /**
- * Measures the perplexity that results when several equally fast workers train the shared weights.
- * In total, the workers train on as many minibatches as a search with the preset {@code demo}.
+ * Measures the perplexity that results when several equally fast workers train the shared weights
+ * with random cells. The learning rate follows the demo's schedule, stretched to the number of
+ * minibatches.
  *
- * <p>One engine computes the leases of all workers in turn, so the result is deterministic. The
- * effect is the same as if the workers trained at the same time. Each lease starts from the weights
- * that resulted from its worker's previous push. Deltas are merged as in the store.
+ * <p>One engine computes the leases of a round in turn, and the real store merges them. The result
+ * is the same as if the workers trained at the same time. A single worker trains by plain SGD.
  */
 final class WorkersProcess {
-  private static final int CELLS = 40;
-  private static final int MINIBATCHES = 60;
+  private static final int CELLS = 15;
+  private static final int MINIBATCHES = 20;
 
-  /**
-   * A block of the weights.
-   *
-   * @param recent the block's value after each worker's latest push, newest first
-   */
-  private record Block(BlockState state, Deque<BlockValue> recent) {}
-
-  private final SearchParts parts;
   private final SearchSettings settings;
+  private final Supernet supernet;
+  private final SharedWeights weights;
   private final SearchStrategy strategy;
   private final Engine engine;
-  private final StreamCursor[] cursors;
-  private final StalenessScaling scaling;
-  private final Map<BlockName, Block> blocks = new LinkedHashMap<>();
-  private int turn;
+  private final Deque<StreamCursor> cursors = new ArrayDeque<>();
+  private long tasks;
 
-  private WorkersProcess(SearchParts parts, SearchStrategy strategy, Engine engine, int workers) {
-    this.parts = parts;
+  private WorkersProcess(SearchParts parts, SearchStrategy strategy, Engine engine) {
     this.settings = parts.config().search();
+    this.supernet = parts.supernet().orElseThrow();
+    this.weights = parts.weights(Optional.empty());
     this.strategy = strategy;
     this.engine = engine;
-    this.scaling = new StalenessScaling(parts.config().stalenessExponent());
-    this.cursors =
-        IntStream.range(0, workers)
-            .mapToObj(worker -> cursor(worker, workers))
-            .toArray(StreamCursor[]::new);
-    Map<BlockName, BlockSize> sizes = parts.supernet().orElseThrow().blocks();
-    for (BlockValue value : ProductSettings.initialWeights(parts)) {
-      BlockState state = BlockState.initial(requireNonNull(sizes.get(value.name())), value);
-      blocks.put(value.name(), new Block(state, new ArrayDeque<>(List.of(value))));
-    }
   }
 
-  static List<Result> measure(int workers) throws Exception {
-    SearchParts parts =
-        ProductSettings.parts(
-            ProductSettings.preset("demo")
-                .with("run.strategy", "random")
-                .with("search.minibatches-per-lease", 5)
-                .resolve());
+  /**
+   * @param variant the number of workers, the number of minibatches of each, the seed, and then any
+   *     settings as key=value, separated by semicolons
+   */
+  static List<Result> measure(String variant) throws Exception {
+    List<String> words = List.of(variant.split(";"));
+    int workers = Integer.parseInt(words.get(0));
+    int each = Integer.parseInt(words.get(1));
+    ProductSettings settings =
+        ProductSettings.preset("demo")
+            .with("run.strategy", "random")
+            .with("run.seed", words.get(2));
+    if (workers == 1) {
+      settings.plain();
+    }
+    words.stream()
+        .skip(3)
+        .map(word -> word.split("=", 2))
+        .forEach(pair -> settings.with(pair[0], pair[1]));
+    SearchConfig config = settings.resolve();
+    SearchParts parts = new SearchParts(config, Path.of(""), config.problem().load());
     try (SearchStrategy strategy = parts.strategy(Optional.empty());
         Engine engine = parts.engine(Device.CPU, new AtomicLong())) {
-      WorkersProcess search = new WorkersProcess(parts, strategy, engine, workers);
-      search.train();
+      WorkersProcess search = new WorkersProcess(parts, strategy, engine);
+      search.train(
+          workers,
+          each,
+          workers > 1 || config.weights().momentum() == SearchConfig.Momentum.ALWAYS);
       return List.of(
-          Result.of("Shared training by several workers", workers + " worker(s)")
+          Result.of(
+                  "Shared training by several workers",
+                  "%d worker(s), seed %s".formatted(workers, words.get(2)))
+              .with("minibatches of each", each)
               .with("minibatches per lease", search.settings.shared().minibatchesPerLease())
-              .with("learning rate", search.settings.shared().learningRate().at(1))
-              .with("mean perplexity", search.meanPerplexity()));
+              .with(
+                  "strength of the momentum at the end",
+                  search.weights.snapshot().optimizer().trend().strength())
+              .with("median perplexity", search.medianPerplexity()));
     }
   }
 
-  /** Returns a worker's start position. The positions are evenly spaced in the text. */
-  private StreamCursor cursor(int worker, int workers) {
-    RecurrentSupernet net = (RecurrentSupernet) parts.supernet().orElseThrow();
-    long at = (long) net.streamLength() * worker / workers;
-    int start = (int) (at / net.model().steps()) * net.model().steps();
-    return new StreamCursor(worker, start, new float[0]);
-  }
-
-  private void train() {
+  private void train(int workers, int each, boolean inRounds) {
+    IntStream.range(0, Math.max(2, workers)).mapToObj(supernet::start).forEach(cursors::add);
+    int perLease = settings.shared().minibatchesPerLease();
     long step = 0;
-    for (int epoch = 1; epoch <= settings.epochs(); epoch++) {
-      List<Architecture> cells = sample(step, settings.shared().minibatches());
-      for (int from = 0; from < cells.size(); from += settings.shared().minibatchesPerLease()) {
-        int to = Math.min(from + settings.shared().minibatchesPerLease(), cells.size());
-        train(cells.subList(from, to), settings.shared().learningRate().at(epoch), step + from);
+    for (int done = 0; done < each; done += perLease) {
+      float rate = settings.shared().learningRate().at(1 + settings.epochs() * done / each);
+      int length = Math.min(perLease, each - done);
+      for (int worker = 0; worker < workers; worker++, step += length) {
+        lease(
+            new Work.TrainShared(
+                sample(step, length), cursors.removeFirst(), rate, step, inRounds));
       }
-      step += cells.size();
+      var unused = weights.mergeRound();
     }
   }
 
@@ -115,48 +111,34 @@ final class WorkersProcess {
     return strategy.propose(first, count).stream().map(SampledArchitecture::architecture).toList();
   }
 
-  /** Runs one training lease for the next worker in round-robin order. */
-  private void train(List<Architecture> cells, float learningRate, long step) {
-    int worker = turn;
-    turn = (turn + 1) % cursors.length;
-    List<BlockValue> base =
-        parts.supernet().orElseThrow().touchedBy(cells).stream()
-            .map(name -> requireNonNull(blocks.get(name)).recent.getLast())
-            .toList();
-    engine.install(base);
-    Work.TrainShared work = new Work.TrainShared(cells, cursors[worker], learningRate, step);
+  private void lease(Work.TrainShared work) {
+    List<BlockValue> base = pull(work.architectures());
     Engine.Training training = engine.train(work, base, () -> {});
-    cursors[worker] = training.outcome().next();
-    for (BlockDelta delta : training.deltas()) {
-      blocks.computeIfPresent(
-          delta.name(),
-          (name, block) ->
-              new Block(
-                  block.state.take(delta, "worker-" + worker, scaling).block(), block.recent));
-    }
-    for (Block block : blocks.values()) {
-      block.recent.addFirst(block.state.value());
-      if (block.recent.size() > cursors.length) {
-        block.recent.removeLast();
-      }
-    }
+    cursors.addLast(training.outcome().next());
+    var unused = weights.push(UnansweredPush.of(tasks++, training));
   }
 
-  /** The mean perplexity of freshly sampled cells on the validation split. */
-  private double meanPerplexity() {
-    engine.install(blocks.values().stream().map(block -> block.state.value()).toList());
+  private List<BlockValue> pull(List<Architecture> cells) {
+    List<BlockValue> blocks = weights.changedSince(new Replica().known(supernet.touchedBy(cells)));
+    engine.install(blocks);
+    return blocks;
+  }
+
+  /** The median perplexity of freshly sampled cells on a part of the validation split. */
+  private double medianPerplexity() {
     List<Architecture> cells = sample(Integer.MAX_VALUE, CELLS);
+    var unused = pull(cells);
     double[] logs = new double[CELLS];
     for (int minibatch = 0; minibatch < MINIBATCHES; minibatch++) {
+      // every sixth minibatch, so that they cover the demo's split
       List<Double> perplexities =
-          engine.evaluate(new Work.Evaluate(cells, minibatch), 0, () -> {}).numbers("perplexity");
+          engine
+              .evaluate(new Work.Evaluate(cells, 6L * minibatch), 0, () -> {})
+              .numbers("perplexity");
       for (int cell = 0; cell < CELLS; cell++) {
         logs[cell] += Math.log(perplexities.get(cell)) / MINIBATCHES;
       }
     }
-    return IntStream.range(0, CELLS)
-        .mapToDouble(cell -> Math.exp(logs[cell]))
-        .average()
-        .orElseThrow();
+    return Math.exp(Spread.of(logs).median());
   }
 }

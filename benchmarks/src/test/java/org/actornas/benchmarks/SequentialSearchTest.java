@@ -73,30 +73,36 @@ class SequentialSearchTest {
   @Test
   void three_workers_of_which_one_trains_at_a_time_give_the_result_of_the_plain_loop()
       throws Exception {
-    SearchParts parts = parts("workers.train-at-once=1");
+    SearchParts parts = parts("workers.count=3", "workers.train-at-once=1");
     SequentialSearch.Result loop = new SequentialSearch(parts).run();
-    int candidates = parts.config().search().candidates().count();
-    int steps = loop.history().size() - candidates;
 
     try (ActorSearch search = new ActorSearch(parts)) {
       Stream.of("worker-1", "worker-2", "worker-3").forEach(search::startWorker);
       search.awaitEnd();
-      SequentialSearch.Result reached = search.result();
-
-      assertThat(reached.history().subList(0, steps)).isEqualTo(loop.history().subList(0, steps));
-      // the order may differ, because the workers score the candidates concurrently
-      assertThat(reached.history()).containsExactlyInAnyOrderElementsOf(loop.history());
-      loop.weights()
-          .forEach((block, values) -> assertThat(reached.weights().get(block)).isEqualTo(values));
-      assertThat(reached.policy()).isEqualTo(loop.policy());
+      assertEqual(search.result(), loop);
     }
   }
 
   @Test
+  void rounds_of_three_give_the_same_result_with_one_worker_and_with_three() throws Exception {
+    SearchParts parts = parts("workers.count=3", "policy.steps-per-update=3");
+    SequentialSearch.Result inTurn = withOneWorker(parts);
+
+    try (ActorSearch search = new ActorSearch(parts)) {
+      Stream.of("worker-1", "worker-2", "worker-3").forEach(search::startWorker);
+      search.awaitEnd();
+
+      assertEqual(search.result(), inTurn);
+    }
+    assertThat(inTurn.policy().version()).isEqualTo(3 * 2);
+    assertThat(inTurn.history()).isNotEqualTo(new SequentialSearch(parts).run().history());
+  }
+
+  @Test
   void three_workers_evaluate_as_many_architectures_as_one() throws Exception {
-    // pushes arrive in random order; a low learning rate keeps the perplexities predictable
+    // a low learning rate keeps the perplexities predictable
     SearchParts parts =
-        parts("policy.max-lag=3", "search.learning-rate.initial=0.1", "workers.train-at-once=0");
+        parts("policy.max-lag=3", "search.learning-rate.initial=0.1", "workers.count=3");
 
     try (ActorSearch search = new ActorSearch(parts)) {
       Stream.of("worker-1", "worker-2", "worker-3").forEach(search::startWorker);
@@ -129,6 +135,7 @@ class SequentialSearchTest {
     ConfigSources sources = new ConfigSources();
     Stream.concat(
             Stream.of(
+                "weights.momentum=several-workers",
                 "model.hidden-size=6",
                 "model.batch-size=4",
                 "model.bptt-steps=5",

@@ -52,6 +52,10 @@ public final class SavedParts {
     return format;
   }
 
+  public boolean has(String name) {
+    return hashes.containsKey(name);
+  }
+
   /** The SHA-256 of a part. */
   public String hash(String name) throws DamagedFileException {
     String hash = hashes.get(name);

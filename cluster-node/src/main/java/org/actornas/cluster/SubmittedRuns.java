@@ -22,6 +22,7 @@ import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.weights.WeightsAddress;
+import org.actornas.protocol.work.Lease;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.OutOfMemoryEnd;
@@ -62,12 +63,6 @@ final class SubmittedRuns {
 
   private static final Duration TRANSFER_PIECE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TRANSFER_RETRY = Duration.ofMillis(500);
-
-  /**
-   * The maximum number of bytes that a lease can use for the hidden state and the cells to train.
-   * Akka limits messages to 256 KiB, of which 4 KiB are reserved for the rest of the lease.
-   */
-  private static final long MAX_LEASE_BYTES = (256L << 10) - 4096;
 
   /**
    * An upper bound on the size of a cell in a lease, assuming 25 cell nodes and one byte per
@@ -215,7 +210,7 @@ final class SubmittedRuns {
   private static void requireLeaseSize(SearchParts parts) throws SearchFailedException {
     SearchConfig config = parts.config();
     long cells = (long) config.search().shared().minibatchesPerLease() * BYTES_OF_A_CELL;
-    if (parts.cursorBytes() + cells > MAX_LEASE_BYTES) {
+    if (parts.cursorBytes() + cells > Lease.MAX_BYTES) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "model.batch-size %s and model.hidden-size %s make a hidden state of %,d bytes. With search.minibatches-per-lease %d, a cluster can send at most %,d bytes. Lower one of these settings"
@@ -224,7 +219,7 @@ final class SubmittedRuns {
                   config.values().get("nas.model.hidden-size"),
                   parts.cursorBytes(),
                   config.search().shared().minibatchesPerLease(),
-                  MAX_LEASE_BYTES - cells));
+                  Lease.MAX_BYTES - cells));
     }
   }
 

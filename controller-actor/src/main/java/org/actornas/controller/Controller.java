@@ -112,6 +112,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
   private record SaveEnded(RunRecorder.SaveEnded answer) implements Command {}
 
+  private final TimerScheduler<Command> timers;
   private final Partners partners;
   private final RunningClock clock;
   private final ControllerCore<ActorRef<WorkerProtocol>> core;
@@ -127,6 +128,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       LongSupplier nanoTime) {
     super(context);
     context.setLoggerName(Controller.class);
+    this.timers = timers;
     this.partners = partners;
     // Every tick reads the clock. If two readings are half a lease timeout apart,
     // the process must have been suspended.
@@ -232,7 +234,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       core.onRung(
           reached.lease(), reached.workerId(), reached.rung(), reached.report(), reached.replyTo());
     } else if (message instanceof WorkDone done) {
-      core.onDone(done.lease(), done.workerId(), done.outcome(), now());
+      core.onDone(done.lease(), done.workerId(), done.outcome(), done.transfer(), now());
     } else if (message instanceof WorkFailed failed) {
       core.onFailed(failed.lease(), failed.workerId(), failed.reason(), failed.lost(), now());
     } else if (message instanceof GetStatus question) {
@@ -283,6 +285,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       tell.worker().tell(tell.message());
     } else if (action instanceof ControllerAction.Watch<ActorRef<WorkerProtocol>> watch) {
       getContext().watchWith(watch.worker(), new WorkerGone(watch.workerId(), watch.worker()));
+    } else if (action instanceof ControllerAction.MergeRound<ActorRef<WorkerProtocol>>) {
+      partners.store().tell(new WeightsProtocol.MergeRound());
+    } else if (action instanceof ControllerAction.Wake<ActorRef<WorkerProtocol>> wake) {
+      timers.startSingleTimer("wake", new Tick(), wake.delay());
     } else if (action instanceof ControllerAction.Draw<ActorRef<WorkerProtocol>> draw) {
       askPolicy(strategy -> new Drawn(draw.from(strategy), strategy.version()));
     } else if (action instanceof ControllerAction.Learn<ActorRef<WorkerProtocol>> learn) {

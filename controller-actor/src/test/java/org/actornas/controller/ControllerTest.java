@@ -20,6 +20,7 @@ import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.controller.search.SmallSchedule;
+import org.actornas.controller.search.Team;
 import org.actornas.protocol.BufferProtocol;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.ControllerProtocol.GetStatus;
@@ -168,7 +169,8 @@ class ControllerTest {
       return false;
     }
     Lease lease = granted.lease();
-    controller.tell(new WorkDone(lease.id(), "w1", SmallSchedule.outcome(lease.work())));
+    controller.tell(
+        new WorkDone(lease.id(), "w1", SmallSchedule.outcome(lease.work()), Duration.ZERO));
     return true;
   }
 
@@ -237,7 +239,8 @@ class ControllerTest {
                     Objectives.PERPLEXITY,
                     id -> new StreamCursor(id, 0, new float[0]),
                     OptionalDouble.of(2000)),
-                new LeaseDesk.Rules("corpus-1", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 5),
+                new LeaseDesk.Rules(
+                    "corpus-1", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),
                 Optional.empty()),
             1,

@@ -20,6 +20,7 @@ import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
@@ -104,7 +105,8 @@ public final class ExampleNode {
             "",
             0,
             1,
-            false);
+            false,
+            Optional.of(new Limit(Limit.Cause.COMPUTING, 0.9)));
     return new SearchStatus(name, SearchStage.FINISHED, 0, 1, "", Optional.of(status), 60, 600);
   }
 }

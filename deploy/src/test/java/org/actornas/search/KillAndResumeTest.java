@@ -42,7 +42,14 @@ class KillAndResumeTest {
   @BeforeAll
   static void run_one_search_in_peace_and_kill_another() throws Exception {
     SmallSearch.Ended ended =
-        SmallSearch.nas(folder, "run", "--run-id", "whole", "--epochs", Integer.toString(EPOCHS));
+        SmallSearch.nas(
+            folder,
+            "run",
+            "--workers=2",
+            "--run-id",
+            "whole",
+            "--epochs",
+            Integer.toString(EPOCHS));
     assertThat(ended.code()).as(ended.err()).isZero();
     whole = folder.resolve("whole");
     killed = Files.move(killedAfterTwoEpochs("before"), folder.resolve("killed"));
@@ -286,6 +293,7 @@ class KillAndResumeTest {
         SmallSearch.arguments(
             folder,
             "run",
+            "--workers=2",
             "--run-id",
             id,
             "--epochs",
@@ -312,10 +320,10 @@ class KillAndResumeTest {
     return Files.readString(folder.resolve("output.txt"));
   }
 
-  /** Returns the history without its timings. */
+  /** Returns the history without its timings and the names of the workers. */
   private static List<String> history(Path run) throws IOException {
     return Files.readAllLines(run.resolve("history.jsonl")).stream()
-        .map(line -> line.replaceFirst(",\"time\":\"[^\"]*\"", ""))
+        .map(line -> line.replaceAll(",\"(time|worker)\":\"[^\"]*\"", ""))
         .toList();
   }
 
@@ -326,7 +334,7 @@ class KillAndResumeTest {
         .toList();
   }
 
-  /** SHA-256 of the policy and the weights in the last checkpoint. */
+  /** SHA-256 of the policy, the weights and their momentum in the last checkpoint. */
   private static JsonNode weights(Path run) throws IOException {
     List<Path> manifests =
         files(run, ".json").stream().filter(KillAndResumeTest::isManifest).toList();
@@ -337,7 +345,9 @@ class KillAndResumeTest {
                 .readTree(Files.readString(manifests.get(manifests.size() - 1)))
                 .path("parts");
     parts.remove("state");
-    assertThat(parts).hasSize(2);
+    assertThat(parts.fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrder("policy", "weights", "optimizer", "momentum");
     return parts;
   }
 

@@ -1,8 +1,10 @@
 package org.actornas.protocol;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.work.Lease.LeaseId;
@@ -55,8 +57,11 @@ public sealed interface ControllerProtocol extends WireMessage {
 
   /**
    * A worker reports the result of a lease. Not answered. Only the first result of a task counts.
+   *
+   * @param transfer how long the worker has waited for the store of weights since its last result
    */
-  record WorkDone(LeaseId lease, String workerId, Outcome outcome) implements ControllerProtocol {}
+  record WorkDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer)
+      implements ControllerProtocol {}
 
   /**
    * A worker gives back a lease that it could not complete. Not answered. The controller leases the
@@ -92,6 +97,7 @@ public sealed interface ControllerProtocol extends WireMessage {
    * @param checkpointSeconds the time since the last checkpoint. If there is no checkpoint yet, the
    *     time counts from the controller's start. The value is NaN if no controller is running
    * @param checkpointFails whether the last attempt to save a checkpoint failed
+   * @param limit what limits the speed; empty until the present workers have finished a task
    */
   record Status(
       Standing standing,
@@ -99,10 +105,29 @@ public sealed interface ControllerProtocol extends WireMessage {
       String lastFailure,
       double failureSeconds,
       double checkpointSeconds,
-      boolean checkpointFails)
+      boolean checkpointFails,
+      Optional<Limit> limit)
       implements WireMessage {
     public Status {
       workers = List.copyOf(workers);
+    }
+
+    /** The status of a search whose limit is unknown. */
+    public Status(
+        Standing standing,
+        List<WorkerStatus> workers,
+        String lastFailure,
+        double failureSeconds,
+        double checkpointSeconds,
+        boolean checkpointFails) {
+      this(
+          standing,
+          workers,
+          lastFailure,
+          failureSeconds,
+          checkpointSeconds,
+          checkpointFails,
+          Optional.empty());
     }
   }
 }

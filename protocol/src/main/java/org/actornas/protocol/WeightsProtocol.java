@@ -32,19 +32,17 @@ public sealed interface WeightsProtocol {
    * if a delta is invalid. In that case the store changes no block.
    *
    * @param request a number echoed in the answer
-   * @param taskId the task that the deltas come from. A second push of a task changes nothing
    * @param deltas the trained values minus the base values, for every block that the task used
    * @param sums the trained values (base plus delta) of the same blocks, each tagged with its base
    *     version. A store in the worker's process can use these values instead of adding the deltas
-   *     itself. Sums are never sent to other nodes
+   *     itself. Sums are never sent to other nodes, and a push of a round has none
    * @param outcome the outcome of the task. If a worker repeats the task, the store returns the
    *     first outcome. The reported outcome therefore always matches the deltas that the store has
    *     applied
    */
   record Push(
       long request,
-      long taskId,
-      String workerId,
+      Source source,
       List<BlockDelta> deltas,
       List<BlockValue> sums,
       Outcome.Trained outcome,
@@ -55,17 +53,29 @@ public sealed interface WeightsProtocol {
       sums = List.copyOf(sums);
     }
 
-    /** Creates a push that carries only the deltas, without precomputed {@code sums}. */
-    public Push(
-        long request,
-        long taskId,
-        String workerId,
-        List<BlockDelta> deltas,
-        Outcome.Trained outcome,
-        ActorRef<Answer> replyTo) {
-      this(request, taskId, workerId, deltas, List.of(), outcome, replyTo);
+    public long taskId() {
+      return source.taskId();
+    }
+
+    public String workerId() {
+      return source.workerId();
     }
   }
+
+  /**
+   * Where a push comes from.
+   *
+   * @param taskId the task that made the deltas. A second push of a task changes nothing
+   * @param inRound whether the deltas wait for {@link MergeRound}. If not, they are added at once
+   */
+  record Source(long taskId, String workerId, boolean inRound) {}
+
+  /**
+   * The controller ends a round, and the store applies the pushes that wait. Not answered. The
+   * controller and the store are on the same node, so this message arrives before the pulls of the
+   * next round.
+   */
+  record MergeRound() implements WeightsProtocol {}
 
   /**
    * The controller requests all weights for a checkpoint. Answered by {@link WeightsSnapshot}. The
@@ -92,11 +102,10 @@ public sealed interface WeightsProtocol {
   }
 
   /**
-   * Answer to {@link Push}. Every later pull returns the new values.
+   * Answer to {@link Push}.
    *
    * @param duplicate whether the task was pushed before. If so, the store has ignored these deltas
-   * @param versions the version of each pushed block after the push; empty for a duplicate
-   * @param shares the fraction of each delta that was applied; empty for a duplicate
+   * @param versions the new version of each block that now equals the worker's copy
    * @param outcome the outcome that the task's first push reported
    * @param storeVersion the number of pushes that the store has applied
    */
@@ -104,13 +113,11 @@ public sealed interface WeightsProtocol {
       long request,
       boolean duplicate,
       Map<BlockName, Long> versions,
-      Map<BlockName, Float> shares,
       Outcome.Trained outcome,
       long storeVersion)
       implements Answer {
     public Pushed {
       versions = Map.copyOf(versions);
-      shares = Map.copyOf(shares);
     }
   }
 

@@ -18,6 +18,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RunFacts;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.journal.JournalWeights;
 import org.actornas.weights.block.StalenessScaling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +64,7 @@ final class JournalImport {
           JournalWeights.read(
               files.weights(),
               supernet.get(),
-              new StalenessScaling(config.stalenessExponent()),
+              new StalenessScaling(config.weights().stalenessExponent()),
               finished.trainingTasks());
       files.save(parts.identity(), finished, policy, weights);
       LogEvent.SEARCH_IMPORTED.log(

@@ -12,6 +12,7 @@ import org.actornas.controller.policy.EntropyUse;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.LeaseDesk;
+import org.actornas.controller.search.Team;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
@@ -21,6 +22,7 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Problem;
@@ -175,7 +177,7 @@ public final class SearchParts {
             () ->
                 WeightsSnapshot.untrained(
                     supernet().map(Supernet::initialValues).orElse(List.of()))),
-        new StalenessScaling(config.stalenessExponent()));
+        new StalenessScaling(config.weights().stalenessExponent()));
   }
 
   public ControllerSettings controllerSettings() {
@@ -192,7 +194,7 @@ public final class SearchParts {
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
-            config.workers().mostTrainingAtOnce(),
+            team(),
             config.workers().recovery().maxAttempts(),
             config.workers().recovery().stallTimeouts()),
         config.checkpoints(),
@@ -204,6 +206,24 @@ public final class SearchParts {
                     random(),
                     config.evaluation().program()::allowsMoreTime))
             : Optional.empty());
+  }
+
+  private Team team() {
+    SearchConfig.Workers workers = config.workers();
+    // in a lease, an architecture is a list of varints with a tag and a length
+    long architectureBytes =
+        6
+            + problem.space().decisions().stream()
+                .mapToLong(decision -> decision.choices().size() <= 128 ? 1 : 5)
+                .sum();
+    return new Team(
+        workers.roundSize(),
+        workers.trainAtOnce(),
+        config.weights().momentum() == SearchConfig.Momentum.ALWAYS,
+        (int)
+            Math.min(
+                (long) workers.maxLeaseGrowth() * problem.schedule().shared().minibatchesPerLease(),
+                (Lease.MAX_BYTES - cursorBytes()) / architectureBytes));
   }
 
   /**

@@ -33,7 +33,8 @@ public final class SettingNotes {
   private static final String SHARED_WEIGHTS =
       """
       model regularization weights workers.train-at-once evaluation.batch-size
-      evaluation.split-streams policy.max-lag policy.max-staleness search.schedule
+      evaluation.split-streams policy.max-lag policy.max-staleness policy.steps-per-update
+      workers.max-lease-growth search.schedule
       search.shared-minibatches search.minibatches-per-lease search.learning-rate
       search.reward-scale search.final-samples search.race-size search.retrained-cells\
       """;

@@ -134,6 +134,7 @@ function Search({ overview, children }) {
       <p>${overview.message}</p>
       ${overview.run && children}
       <dl class="figures">${values.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
+      ${search?.limit && html`<p id="limit">${search.limit.text}</p>`}
       ${search?.last_failure && html`
         <p class="problem">${search.failure_seconds > 0
           ? `Last failure, ${duration(search.failure_seconds)} ago` : 'Failure'}: ${search.last_failure}</p>`}

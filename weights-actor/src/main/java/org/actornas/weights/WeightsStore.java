@@ -5,6 +5,8 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Pull;
@@ -14,11 +16,13 @@ import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
 import org.actornas.protocol.WeightsProtocol.TakeSnapshot;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.weights.block.MergedRound;
 import org.actornas.weights.block.SharedWeights;
+import org.slf4j.Logger;
 
 /**
- * The store of the shared weights. It handles pulls, pushes and snapshots in the order of their
- * arrival, so a pull reflects all earlier pushes. {@link SharedWeights} does the work.
+ * The store of the shared weights. It handles all messages in the order of their arrival, so a pull
+ * reflects all rounds that have ended. {@link SharedWeights} does the work.
  */
 public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
   private final SharedWeights weights;
@@ -42,6 +46,7 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
     return newReceiveBuilder()
         .onMessage(Pull.class, this::onPull)
         .onMessage(Push.class, this::onPush)
+        .onMessage(WeightsProtocol.MergeRound.class, merge -> onMergeRound())
         .onMessage(TakeSnapshot.class, this::onTakeSnapshot)
         .build();
   }
@@ -65,13 +70,20 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
       push.replyTo().tell(new Rejected(push.request(), fault.get()));
       return this;
     }
+    List<Float> scales =
+        push.deltas().stream().map(weights::scaleOf).filter(scale -> scale < 1f).toList();
     Pushed pushed = weights.push(push);
     if (pushed.duplicate()) {
       logIgnored(push, "the task was pushed before");
     } else {
-      logPushed(push, pushed);
+      logPushed(push, scales);
     }
     push.replyTo().tell(pushed);
+    return this;
+  }
+
+  private Behavior<WeightsProtocol> onMergeRound() {
+    weights.mergeRound().ifPresent(this::logMerged);
     return this;
   }
 
@@ -85,21 +97,26 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
         getContext().getLog(), push.taskId(), push.workerId(), reason);
   }
 
-  private void logPushed(Push push, Pushed pushed) {
+  private void logPushed(Push push, List<Float> scales) {
+    Logger log = getContext().getLog();
     LogEvent.WEIGHTS_PUSHED.log(
-        getContext().getLog(),
-        push.taskId(),
-        push.workerId(),
-        pushed.versions().size(),
-        pushed.storeVersion());
-    float smallest = pushed.shares().values().stream().min(Float::compare).orElse(1f);
-    if (smallest < 1f) {
+        log, push.taskId(), push.workerId(), push.deltas().size(), weights.version());
+    if (!scales.isEmpty()) {
       LogEvent.WEIGHTS_SCALED.log(
-          getContext().getLog(),
-          push.taskId(),
-          push.workerId(),
-          pushed.shares().values().stream().filter(share -> share < 1f).count(),
-          smallest);
+          log, push.taskId(), push.workerId(), scales.size(), Collections.min(scales));
+    }
+  }
+
+  private void logMerged(MergedRound round) {
+    Logger log = getContext().getLog();
+    LogEvent.ROUND_MERGED.log(
+        log, round.pushes(), round.rule().rate(), round.rule().momentum(), weights.version());
+    if (round.hasBraked()) {
+      LogEvent.MOMENTUM_LOWERED.log(
+          log,
+          (float) round.trend().recent(),
+          (float) round.trend().best(),
+          round.trend().strength());
     }
   }
 }

@@ -1,6 +1,7 @@
 package org.actornas.weights;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -13,6 +14,7 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -78,7 +80,14 @@ class WeightsStoreTest {
   void a_second_push_of_a_task_changes_nothing_and_returns_the_first_outcome() {
     WeightsProtocol.Pushed first = push(7, "a", delta(0, 0.5f));
     Outcome.Trained other = new Outcome.Trained(9, 1, 0, new StreamCursor(0, 99, new float[0]));
-    store.tell(new WeightsProtocol.Push(8, 7, "b", List.of(delta(0, 3f)), other, answers.ref()));
+    store.tell(
+        new WeightsProtocol.Push(
+            8,
+            new WeightsProtocol.Source(7, "b", false),
+            List.of(delta(0, 3f)),
+            List.of(),
+            other,
+            answers.ref()));
     WeightsProtocol.Pushed second = answers.expectMessageClass(WeightsProtocol.Pushed.class);
 
     assertThat(first.duplicate()).isFalse();
@@ -95,7 +104,12 @@ class WeightsStoreTest {
     for (long task = 1; task <= 2; task++) {
       store.tell(
           new WeightsProtocol.Push(
-              task, task, "a", deltas, List.of(sum), outcome(), answers.ref()));
+              task,
+              new WeightsProtocol.Source(task, "a", false),
+              deltas,
+              List.of(sum),
+              outcome(),
+              answers.ref()));
       answers.expectMessageClass(WeightsProtocol.Pushed.class);
       float[] values = pull(Map.of(EDGE, -1L)).changed().get(0).values();
 
@@ -109,21 +123,54 @@ class WeightsStoreTest {
 
   @Test
   void a_late_delta_is_scaled_down() {
-    assertThat(push(1, "a", delta(0, 0.5f)).shares()).containsEntry(EDGE, 1f);
+    assertThat(push(1, "a", delta(0, 0.5f)).versions()).containsEntry(EDGE, 1L);
 
     WeightsProtocol.Pushed late = push(2, "b", delta(0, 0.5f));
 
-    assertThat(late.shares()).containsEntry(EDGE, (float) Math.sqrt(0.5));
-    assertThat(late.versions()).containsEntry(EDGE, 2L);
+    assertThat(late.versions()).isEmpty();
+    assertThat(pull(Map.of(EDGE, -1L)).changed().get(0).values()[3])
+        .isCloseTo(-0.4f + 0.5f + 0.5f * (float) Math.sqrt(0.5), within(1e-6f));
+  }
+
+  @Test
+  void a_push_of_a_round_changes_the_weights_when_the_round_is_merged() {
+    BlockDelta packed = new BlockDelta(EDGE, 0, HalfFloats.pack(delta(0, 0.5f).values()));
+    store.tell(
+        new WeightsProtocol.Push(
+            5,
+            new WeightsProtocol.Source(1, "a", true),
+            List.of(packed),
+            List.of(),
+            outcome(),
+            answers.ref()));
+    answers.expectMessage(new WeightsProtocol.Pushed(5, false, Map.of(), outcome(), 0));
+    assertThat(pull(Map.of(EDGE, 0L)).changed()).isEmpty();
+
+    store.tell(new WeightsProtocol.MergeRound());
+
+    WeightsProtocol.Pulled pulled = pull(Map.of(EDGE, 0L, INPUT, 0L));
+    assertThat(pulled.changed()).extracting(BlockValue::name).containsExactly(EDGE);
+    assertThat(pulled.storeVersion()).isEqualTo(1);
   }
 
   @Test
   void a_wrong_push_is_rejected_with_a_reason_and_changes_nothing() {
     store.tell(
-        new WeightsProtocol.Push(21, 1, "a", List.of(delta(1, 0.5f)), outcome(), answers.ref()));
+        new WeightsProtocol.Push(
+            21,
+            new WeightsProtocol.Source(1, "a", false),
+            List.of(delta(1, 0.5f)),
+            List.of(),
+            outcome(),
+            answers.ref()));
     store.tell(
         new WeightsProtocol.Push(
-            22, 1, "a", List.of(new BlockDelta(EDGE, 0, new float[3])), outcome(), answers.ref()));
+            22,
+            new WeightsProtocol.Source(1, "a", false),
+            List.of(new BlockDelta(EDGE, 0, new float[3])),
+            List.of(),
+            outcome(),
+            answers.ref()));
 
     answers.expectMessage(
         new WeightsProtocol.Rejected(21, "a delta on version 1 of block edge-0-1, which is at 0"));
@@ -167,7 +214,13 @@ class WeightsStoreTest {
 
   private WeightsProtocol.Pushed push(long taskId, String worker, BlockDelta delta) {
     store.tell(
-        new WeightsProtocol.Push(2, taskId, worker, List.of(delta), outcome(), answers.ref()));
+        new WeightsProtocol.Push(
+            2,
+            new WeightsProtocol.Source(taskId, worker, false),
+            List.of(delta),
+            List.of(),
+            outcome(),
+            answers.ref()));
     WeightsProtocol.Pushed pushed = answers.expectMessageClass(WeightsProtocol.Pushed.class);
     assertThat(pushed.request()).isEqualTo(2);
     return pushed;

@@ -104,6 +104,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final ActorRef<WorkerProtocol> self;
   private final ActorRef<WeightsProtocol.Answer> storeReplies;
   private final WorkerCore core;
+  private final TransferTime transfer = new TransferTime();
 
   /** When the engine finished its last task; initially, when the worker started. */
   private long idleSince;
@@ -171,7 +172,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Received.class, received -> handle(() -> core.onMessage(received.message())))
-        .onMessage(Answered.class, answered -> handle(() -> core.onAnswer(answered.answer())))
+        .onMessage(Answered.class, answered -> handle(() -> onAnswer(answered.answer())))
         .onMessage(Drain.class, drain -> handle(core::drain))
         .onMessage(Due.class, due -> handle(due.reminder()))
         .onMessage(NearlyDone.class, soon -> handle(() -> core.onNearlyDone(soon.task())))
@@ -188,6 +189,11 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private Behavior<Command> handle(Runnable message) {
     message.run();
     return act() ? this : Behaviors.stopped();
+  }
+
+  private void onAnswer(WeightsProtocol.Answer answer) {
+    transfer.answered(answer.request(), partners.nanoTime().getAsLong());
+    core.onAnswer(answer);
   }
 
   private void onTrained(Trained done) {
@@ -246,6 +252,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       } else if (action instanceof WorkerAction.Compute compute) {
         compute(compute);
       } else if (action instanceof WorkerAction.Pull pull) {
+        transfer.asked(pull.request(), partners.nanoTime().getAsLong());
         partners.store().tell(new WeightsProtocol.Pull(pull.request(), pull.known(), storeReplies));
       } else if (action instanceof WorkerAction.Push push) {
         push(push);
@@ -268,7 +275,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       return new ControllerProtocol.ReachedRung(
           reached.lease(), description.id(), reached.rung(), reached.report(), self);
     } else if (action instanceof WorkerAction.Report report) {
-      return new ControllerProtocol.WorkDone(report.lease(), description.id(), report.outcome());
+      return new ControllerProtocol.WorkDone(
+          report.lease(), description.id(), report.outcome(), transfer.take());
     } else if (action instanceof WorkerAction.GiveBack back) {
       return new ControllerProtocol.WorkFailed(
           back.lease(), description.id(), back.reason(), back.lost());
@@ -277,13 +285,14 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void push(WorkerAction.Push push) {
+    transfer.asked(push.request(), partners.nanoTime().getAsLong());
     partners
         .store()
         .tell(
             new WeightsProtocol.Push(
                 push.request(),
-                push.taskId(),
-                description.id(),
+                new WeightsProtocol.Source(
+                    push.taskId(), description.id(), push.training().inRound()),
                 push.training().deltas(),
                 push.training().advanced(),
                 push.training().outcome(),

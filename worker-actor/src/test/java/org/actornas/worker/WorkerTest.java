@@ -119,8 +119,9 @@ class WorkerTest {
     assertThat(push.taskId()).isEqualTo(1);
     assertThat(push.workerId()).isEqualTo("worker-1");
     assertThat(push.deltas()).extracting(BlockDelta::name).containsExactly(pulled.get(0).name());
-    push.replyTo().tell(new Pushed(push.request(), true, Map.of(), Map.of(), push.outcome(), 10));
-    controller.expectMessage(new WorkDone(TRAINING.id(), "worker-1", push.outcome()));
+    push.replyTo().tell(new Pushed(push.request(), true, Map.of(), push.outcome(), 10));
+    controller.expectMessage(
+        new WorkDone(TRAINING.id(), "worker-1", push.outcome(), Duration.ZERO));
   }
 
   @Test
@@ -135,7 +136,8 @@ class WorkerTest {
           new WorkDone(
               lease(work).id(),
               "worker-1",
-              new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(perplexity, 1)), 100, 9)));
+              new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(perplexity, 1)), 100, 9),
+              Duration.ZERO));
     }
   }
 
@@ -318,7 +320,8 @@ class WorkerTest {
       return new Training(
           new Outcome.Trained(4, 1, 0, new StreamCursor(0, 30, new float[] {1})),
           List.of(new BlockDelta(block.name(), block.version(), block.values())),
-          List.of(block));
+          List.of(block),
+          false);
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
@@ -63,7 +64,8 @@ public record ClusterStatus(
       boolean checkpointFails,
       double elapsedSeconds,
       double remainingSeconds,
-      @Nullable ObjectiveRow objective) {
+      @Nullable ObjectiveRow objective,
+      @JsonInclude(NON_NULL) @Nullable LimitRow limit) {
 
     static Details of(Status status, SearchStatus search) {
       Standing now = status.standing();
@@ -82,7 +84,8 @@ public record ClusterStatus(
           status.checkpointFails(),
           search.elapsedSeconds(),
           search.remainingSeconds(),
-          ObjectiveRow.of(now.objectives()));
+          ObjectiveRow.of(now.objectives()),
+          status.limit().map(LimitRow::of).orElse(null));
     }
 
     public Standing standing() {
@@ -99,6 +102,15 @@ public record ClusterStatus(
       }
       return new Standing(
           epoch, epochs, phase, done, total, trainLoss, bufferCapacity, objectives, values);
+    }
+  }
+
+  /** What limits the speed of a search. */
+  public record LimitRow(
+      String cause, double computingShare, boolean anotherWorkerHelps, String text) {
+    static LimitRow of(Limit limit) {
+      return new LimitRow(
+          limit.cause().label(), limit.computing(), limit.anotherWorkerHelps(), limit.text());
     }
   }
 

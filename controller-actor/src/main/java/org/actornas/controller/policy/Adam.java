@@ -26,6 +26,7 @@ final class Adam {
 
   private final Placeholder<TFloat32> beta1Power; // []
   private final Placeholder<TFloat32> beta2Power; // []
+  private final Placeholder<TFloat32> learningRate; // []
   private final Operand<TFloat32> gradientNorm; // []
   private final Operand<TBool> taken; // []
   private final List<Op> steps = new ArrayList<>();
@@ -40,8 +41,8 @@ final class Adam {
       Ops tf,
       Variables variables,
       Map<Variable, Operand<TFloat32>> gradients,
-      Operand<TFloat32> loss,
-      float learningRate) {
+      Operand<TFloat32> loss) {
+    this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
     this.beta1Power = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
     this.beta2Power = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
     List<Operand<TFloat32>> halfSquares = new ArrayList<>();
@@ -61,7 +62,7 @@ final class Adam {
                   .handle(),
               beta1Power,
               beta2Power,
-              tf.constant(learningRate),
+              learningRate,
               tf.constant(BETA_1),
               tf.constant(BETA_2),
               tf.constant(EPSILON),
@@ -90,7 +91,8 @@ final class Adam {
    * @param fed a list to which this method adds its input tensors. The caller closes them after the
    *     run
    */
-  void addTo(Session.Runner runner, long step, List<Tensor> fed) {
+  void addTo(Session.Runner runner, long step, float rate, List<Tensor> fed) {
+    PolicyBatch.feed(runner, learningRate, TFloat32.scalarOf(rate), fed);
     // StrictMath gives the same bits on every JVM
     TFloat32 power1 = TFloat32.scalarOf((float) StrictMath.pow(BETA_1, (double) step));
     fed.add(power1);

@@ -93,7 +93,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
             tf.math.mul(
                 tf.constant(RECONSTRUCTION),
                 tf.math.mean(likelihoods, tf.constant(new int[] {0, 1}))));
-    this.adam = new Adam(tf, variables, variables.gradients(loss), loss, LEARNING_RATE);
+    this.adam = new Adam(tf, variables, variables.gradients(loss), loss);
 
     List<Operand<TInt32>> path = new ArrayList<>();
     Operand<TFloat32> point = embedding;
@@ -180,7 +180,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
       for (int step = 1; step <= TRAINING_STEPS; step++) {
         Session.Runner runner = session.runner().feed(choices, encoded).feed(this.scores, targets);
         List<Tensor> fed = new ArrayList<>();
-        adam.addTo(runner, step, fed);
+        adam.addTo(runner, step, LEARNING_RATE, fed);
         runner.run().close();
         fed.forEach(Tensor::close);
       }

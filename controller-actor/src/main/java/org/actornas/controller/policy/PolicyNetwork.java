@@ -119,14 +119,22 @@ public final class PolicyNetwork implements AutoCloseable {
    * @param advantages each architecture's reward minus the baseline
    * @param remembered the architectures from the memory buffer; may be empty. A policy without a
    *     reconstruction loss ignores them
+   * @param rateFactor the factor for the learning rate
    * @throws IllegalArgumentException if an advantage is missing, or if an architecture does not
    *     belong to the search space
    */
   public PolicyUpdate update(
-      List<Architecture> sampled, float[] advantages, List<Architecture> remembered) {
+      List<Architecture> sampled,
+      float[] advantages,
+      List<Architecture> remembered,
+      float rateFactor) {
     PolicyUpdate update =
         training.update(
-            session, version + 1, new Experience(sampled, advantages), reconstruction(remembered));
+            session,
+            version + 1,
+            rateFactor,
+            new Experience(sampled, advantages),
+            reconstruction(remembered));
     prepared = Optional.empty();
     if (update.applied()) {
       version++;

@@ -113,7 +113,7 @@ final class PolicyTrainingGraph {
       // TensorFlow cannot feed and fetch the same tensor.
       gradients.merge(variable, tf.identity(input), tf.math::add);
     }
-    this.adam = new Adam(tf, variables, gradients, loss, settings.learningRate());
+    this.adam = new Adam(tf, variables, gradients, loss);
   }
 
   /**
@@ -139,13 +139,17 @@ final class PolicyTrainingGraph {
    *     to reconstruct
    */
   PolicyUpdate update(
-      Session session, long step, Experience experience, Optional<Reconstruction> reconstruction) {
+      Session session,
+      long step,
+      float rateFactor,
+      Experience experience,
+      Optional<Reconstruction> reconstruction) {
     return batch.run(
         session,
         experience.architectures(),
         (runner, fed) -> {
           feed(runner, experience, reconstruction, fed);
-          adam.addTo(runner, step, fed);
+          adam.addTo(runner, step, rateFactor * settings.learningRate(), fed);
           runner.fetch(policyGradientLoss).fetch(meanEntropy);
           runner.fetch(adam.gradientNorm()).fetch(adam.taken());
         },

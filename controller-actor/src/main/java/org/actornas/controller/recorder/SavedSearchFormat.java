@@ -31,6 +31,7 @@ import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.OptimizerState;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 
@@ -39,7 +40,8 @@ import org.actornas.protocol.work.Outcome;
  * the policy's variables and the weight values. {@code policy} contains the variables of the
  * policy. {@code weights} contains the blocks of the shared weights one after another (float32,
  * little-endian, row-major). Large models spill over into {@code weights-2} and so on, so that
- * several threads can read them.
+ * several threads can read them. Once a round has been merged, {@code optimizer} is the JSON of the
+ * outer optimizer, and {@code momentum} has its blocks in the form of {@code weights}.
  */
 final class SavedSearchFormat {
   /** The version of the format. {@link Format10} is read too, and all others are rejected. */
@@ -48,6 +50,8 @@ final class SavedSearchFormat {
   static final String POLICY = "policy";
   private static final String STATE = "state";
   private static final String WEIGHTS = "weights";
+  private static final String OPTIMIZER = "optimizer";
+  private static final String MOMENTUM = "momentum";
 
   /** The approximate number of weights in one part. That many weights take up 64 MiB. */
   private static final int PART_SIZE = 1 << 24;
@@ -85,11 +89,16 @@ final class SavedSearchFormat {
 
   private record Block(BlockName name, long version, int size) {}
 
+  /** The part {@code optimizer}. */
+  private record Optimizer(List<Block> moments, OptimizerState.Trend trend) {}
+
   static Map<String, Content> parts(Identity identity, SavedSearch saved) throws IOException {
     Map<String, Content> parts = new HashMap<>();
-    List<BlockValue> blocks = saved.weights().blocks();
-    byPart(blocks.stream().map(BlockValue::values).toList(), values -> values.length)
-        .forEach((name, arrays) -> parts.put(name, Content.of(arrays)));
+    OptimizerState optimizer = saved.weights().optimizer();
+    if (!optimizer.equals(OptimizerState.NEW)) {
+      Optimizer json = new Optimizer(put(parts, MOMENTUM, optimizer.moments()), optimizer.trend());
+      parts.put(OPTIMIZER, Content.of(JSON.writeValueAsBytes(json)));
+    }
     parts.put(POLICY, Content.of(PolicyFile.bytes(saved.policy())));
     State state =
         new State(
@@ -99,21 +108,48 @@ final class SavedSearchFormat {
             saved.buffer(),
             new Weights(
                 saved.weights().version(),
-                blocks.stream()
-                    .map(block -> new Block(block.name(), block.version(), block.values().length))
-                    .toList(),
+                put(parts, WEIGHTS, saved.weights().blocks()),
                 saved.weights().lastPushes()),
             saved.files());
     parts.put(STATE, Content.of(JSON.writeValueAsBytes(state)));
     return parts;
   }
 
+  /** Adds the parts with the values of blocks, and returns the rest of the blocks. */
+  private static List<Block> put(Map<String, Content> parts, String name, List<BlockValue> blocks) {
+    byPart(name, blocks.stream().map(BlockValue::values).toList(), values -> values.length)
+        .forEach((part, arrays) -> parts.put(part, Content.of(arrays)));
+    return blocks.stream()
+        .map(block -> new Block(block.name(), block.version(), block.values().length))
+        .toList();
+  }
+
+  private static List<BlockValue> values(SavedParts parts, String name, List<Block> blocks)
+      throws IOException {
+    List<float[]> arrays =
+        parts.floats(byPart(name, blocks.stream().map(Block::size).toList(), size -> size));
+    List<BlockValue> values = new ArrayList<>();
+    for (Block block : blocks) {
+      values.add(new BlockValue(block.name(), block.version(), arrays.get(values.size())));
+    }
+    return values;
+  }
+
+  private static OptimizerState optimizer(SavedParts parts) throws IOException {
+    if (!parts.has(OPTIMIZER)) {
+      return OptimizerState.NEW;
+    }
+    Optimizer json = parts.json(OPTIMIZER, JSON, Optimizer.class);
+    return new OptimizerState(values(parts, MOMENTUM, json.moments()), json.trend());
+  }
+
   /** Divides the blocks among the parts, in order. */
-  private static <B> Map<String, List<B>> byPart(List<B> blocks, ToIntFunction<B> size) {
+  private static <B> Map<String, List<B>> byPart(
+      String firstPart, List<B> blocks, ToIntFunction<B> size) {
     Map<String, List<B>> parts = new LinkedHashMap<>();
     long before = 0;
     for (B block : blocks) {
-      String name = before < PART_SIZE ? WEIGHTS : WEIGHTS + "-" + (before / PART_SIZE + 1);
+      String name = before < PART_SIZE ? firstPart : firstPart + "-" + (before / PART_SIZE + 1);
       parts.computeIfAbsent(name, first -> new ArrayList<>()).add(block);
       before += size.applyAsInt(block);
     }
@@ -129,18 +165,13 @@ final class SavedSearchFormat {
   static SavedSearch read(Identity identity, SavedParts parts) throws IOException {
     State state = state(parts, identity.settings());
     state.identity().requireSame(identity);
-    List<float[]> values =
-        parts.floats(
-            byPart(state.weights().blocks().stream().map(Block::size).toList(), size -> size));
-    List<BlockValue> blocks = new ArrayList<>();
-    for (Block block : state.weights().blocks()) {
-      blocks.add(new BlockValue(block.name(), block.version(), values.get(blocks.size())));
-    }
+    List<BlockValue> blocks = values(parts, WEIGHTS, state.weights().blocks());
     return new SavedSearch(
         state.search(),
         new PolicySnapshot(state.policyVersion(), PolicyFile.variables(parts, POLICY)),
         state.buffer(),
-        new WeightsSnapshot(state.weights().version(), blocks, state.weights().lastPushes()),
+        new WeightsSnapshot(
+            state.weights().version(), blocks, state.weights().lastPushes(), optimizer(parts)),
         state.files());
   }
 

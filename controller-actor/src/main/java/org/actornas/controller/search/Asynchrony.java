@@ -5,7 +5,7 @@ package org.actornas.controller.search;
  * staleness of a step is the number of policy updates since its cells were sampled.
  *
  * @param schedule the order of shared training and controller steps
- * @param maxLag the limit L on how far sampling may run ahead of learning. A step may be sampled
+ * @param maxLag the limit L on how far sampling may run ahead of learning. Steps may be sampled
  *     only if at most L earlier steps still await their policy update. In {@link
  *     Schedule#ALTERNATING}, the staleness is then at most L. If L is 0, learning is strictly
  *     on-policy

@@ -54,6 +54,12 @@ public sealed interface ControllerAction<W> {
   /** Let the strategy learn; answered by {@link ControllerCore#onLearned}. */
   record Learn<W>(Results results, List<Architecture> remembered) implements ControllerAction<W> {}
 
+  /** Let the store merge the pushes of the round. No answer is expected. */
+  record MergeRound<W>() implements ControllerAction<W> {}
+
+  /** Call {@link ControllerCore#onTick} after a delay. A later delay replaces this one. */
+  record Wake<W>(Duration delay) implements ControllerAction<W> {}
+
   /** Add lines to the history. */
   record RecordHistory<W>(List<Trial> lines) implements ControllerAction<W> {}
 

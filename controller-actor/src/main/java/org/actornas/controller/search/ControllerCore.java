@@ -35,6 +35,7 @@ public final class ControllerCore<W> {
   private final boolean samplesOnDemand;
   private final Endings endings;
   private final LeaseDesk<W> desk;
+  private final Teamwork teamwork;
   private final SearchLog log;
   private final SearchHealth health;
   private final PhaseClock clock;
@@ -75,6 +76,7 @@ public final class ControllerCore<W> {
     this.samplesOnDemand = !settings.search().usesSharedWeights();
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
     this.endings = new Endings(settings.search(), state);
+    this.teamwork = new Teamwork(settings.leases().team(), settings.search(), state, log);
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
     this.health = new SearchHealth(log, settings.subject().guessing());
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
@@ -91,8 +93,19 @@ public final class ControllerCore<W> {
   /** Gives the lease desk access to the search. */
   private final class Tasks implements LeaseDesk.Search<W> {
     @Override
-    public Work workFor(Task task) {
-      return state.workFor(task);
+    public boolean mayTrain(String worker, Task task) {
+      return teamwork.round().admits(worker, task);
+    }
+
+    @Override
+    public Work lease(Task task, String worker) {
+      teamwork.count(desk.workerCount());
+      return teamwork.lease(task, worker, now);
+    }
+
+    @Override
+    public void lost(Task task) {
+      teamwork.round().lost(task);
     }
 
     @Override
@@ -116,7 +129,8 @@ public final class ControllerCore<W> {
         // Fail only this task, because failing the search would discard its result.
         Objective objective = state.objectives().main();
         Report diverged = objective.report(objective.worst(), 0);
-        onDone(lost.id(), lost.worker(), Outcome.Evaluated.of(List.of(diverged)), now);
+        onDone(
+            lost.id(), lost.worker(), Outcome.Evaluated.of(List.of(diverged)), Duration.ZERO, now);
       } else {
         fail(reason);
       }
@@ -156,14 +170,34 @@ public final class ControllerCore<W> {
     desk.renew(lease, workerId, ref, now);
   }
 
-  /** Handles a result. */
-  public void onDone(LeaseId lease, String workerId, Outcome outcome, long now) {
+  /**
+   * Handles a result.
+   *
+   * @param transfer how long the worker has waited for the store since its last result
+   */
+  public void onDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer, long now) {
     this.now = now;
     Optional<Task> task = desk.complete(lease, workerId, outcome);
     if (task.isPresent()) {
-      effort = effort.plus(outcome);
-      happened(SearchEvent.ofResult(task.get(), workerId, outcome));
+      desk.moved(now);
+      teamwork
+          .finished(new TaskResult(task.get(), workerId, outcome), transfer, now)
+          .forEach(this::count);
       proceed();
+    }
+  }
+
+  private void count(TaskResult result) {
+    effort = effort.plus(result.outcome());
+    happened(SearchEvent.ofResult(result.task(), result.worker(), result.outcome()));
+  }
+
+  private void endRoundIfOver() {
+    List<TaskResult> results =
+        stage == Stage.SEARCHING ? teamwork.round().endIfOver(now) : List.of();
+    if (!results.isEmpty()) {
+      actions.add(new ControllerAction.MergeRound<>());
+      results.forEach(this::count);
     }
   }
 
@@ -204,7 +238,7 @@ public final class ControllerCore<W> {
     proceed();
   }
 
-  /** Checks whether leases have expired and whether a checkpoint is due. */
+  /** Checks whether leases have expired, and whether a checkpoint or the end of a round is due. */
   public void onTick(long now) {
     this.now = now;
     desk.checkDeadlines(now);
@@ -221,7 +255,7 @@ public final class ControllerCore<W> {
     List<Architecture> cells = samples.stream().map(SampledArchitecture::architecture).toList();
     List<Double> entropies = samples.stream().map(SampledArchitecture::entropy).toList();
     switch (asked.purpose()) {
-      case TRAINING -> happened(new SearchEvent.TrainingSampled(cells));
+      case TRAINING -> happened(new SearchEvent.TrainingSampled(cells, teamwork.planLeases()));
       case STEP ->
           happened(
               new SearchEvent.StepSampled(
@@ -257,9 +291,11 @@ public final class ControllerCore<W> {
   /** The policy has learned from a step. */
   public void onLearned(Learned learned, long now) {
     this.now = now;
-    long step = requests.close(Next.Update.class).counter();
-    happened(new SearchEvent.PolicyUpdated(learned.update(), learned.meanWeight()));
-    log.policyUpdated(step, learned.update(), state);
+    Next.Update update = requests.close(Next.Update.class);
+    happened(
+        new SearchEvent.PolicyUpdated(
+            learned.update(), learned.meanWeight(), update.results().steps()));
+    log.policyUpdated(update.counter(), learned.update(), state);
     proceed();
   }
 
@@ -365,7 +401,8 @@ public final class ControllerCore<W> {
         trouble.orElse(desk.lastFailure()),
         trouble.isPresent() ? 0 : desk.sinceLastFailure(now).toSeconds(),
         checkpoints.age(now).toSeconds(),
-        trouble.isPresent());
+        trouble.isPresent(),
+        teamwork.limit());
   }
 
   /** The current epoch, from 1. */
@@ -400,9 +437,25 @@ public final class ControllerCore<W> {
    * asked for more architectures.
    */
   private void proceed() {
+    teamwork.count(desk.workerCount());
+    endRoundIfOver();
     askPolicy();
     desk.grant(now);
     askPolicy();
+    if (stage != Stage.SEARCHING || desk.isPaused()) {
+      teamwork.rest(now);
+    } else {
+      teamwork.observe(desk.busyCount(), requests.isOpen(), now);
+    }
+    if (stage == Stage.SEARCHING) {
+      teamwork
+          .round()
+          .deadline()
+          .ifPresent(
+              at ->
+                  actions.add(
+                      new ControllerAction.Wake<>(Duration.ofNanos(Math.max(1, at - now)))));
+    }
   }
 
   private void askPolicy() {
@@ -459,6 +512,7 @@ public final class ControllerCore<W> {
     actions.add(new ControllerAction.RecordEpoch<>(epoch, state.standing(), took));
     log.epochFinished(epoch, took);
     health.epochEnded(epoch);
+    teamwork.epochEnded(epoch.epoch());
     happened(new SearchEvent.EpochEnded());
     checkpoints.request();
   }

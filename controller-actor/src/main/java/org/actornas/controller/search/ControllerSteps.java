@@ -23,7 +23,7 @@ import org.actornas.protocol.work.Report;
  * The controller steps that have been sampled and still await their policy update. Rewards arrive
  * in any order. In the alternating schedule the policy learns in the order of sampling, so that the
  * result does not depend on the speed of workers. In the overlapped schedule it learns in the order
- * of arrival, so that it does not wait for a slow worker.
+ * of arrival, so that it does not wait for a slow worker. One update can learn from several steps.
  */
 final class ControllerSteps {
   private final Rewards rewards;
@@ -73,7 +73,7 @@ final class ControllerSteps {
   /**
    * An update that the policy can apply now.
    *
-   * @param staleness the number of policy updates since the cells were sampled
+   * @param staleness the number of policy updates since the oldest cells were sampled
    * @param baseline the baseline after the update
    */
   record Ready(Results results, long staleness, Baseline baseline) {}
@@ -136,20 +136,39 @@ final class ControllerSteps {
     return history;
   }
 
-  /** The step that the policy learns from next, if its rewards have arrived. */
-  private Optional<Step> next() {
-    return asynchrony.isOverlapped()
-        ? Optional.ofNullable(rewarded.peekFirst())
-        : steps.stream().findFirst().filter(oldest -> oldest.outcome.isPresent());
+  /** The steps that the policy learns from next; none if it must wait for rewards. */
+  private List<Step> next(int most, long policyVersion) {
+    if (asynchrony.isOverlapped()) {
+      return rewarded.stream()
+          .limit(most)
+          .takeWhile(step -> !isStale(step, policyVersion))
+          .toList();
+    }
+    List<Step> oldest = steps.subList(0, Math.min(most, steps.size()));
+    return oldest.stream().allMatch(step -> step.outcome.isPresent()) ? oldest : List.of();
   }
 
   /**
    * Returns the next update, if its rewards have arrived.
    *
+   * @param most the largest number of steps in the update
    * @param policyVersion the current version of the policy
    */
-  Optional<Ready> ready(Baseline baseline, long policyVersion) {
-    return next().map(step -> ready(step, baseline, step.staleness(policyVersion)));
+  Optional<Ready> ready(int most, Baseline baseline, long policyVersion) {
+    List<Step> due = next(most, policyVersion);
+    if (due.isEmpty()) {
+      return Optional.empty();
+    }
+    long staleness =
+        due.stream().mapToLong(step -> step.staleness(policyVersion)).max().orElseThrow();
+    List<Results> results = new ArrayList<>();
+    Baseline updated = baseline;
+    for (Step step : due) {
+      Ready one = ready(step, updated, staleness);
+      results.add(one.results());
+      updated = one.baseline();
+    }
+    return Optional.of(new Ready(Results.joined(results), staleness, updated));
   }
 
   private Ready ready(Step step, Baseline baseline, long staleness) {
@@ -197,9 +216,10 @@ final class ControllerSteps {
         .orElseGet(() -> Report.mean(repeats));
   }
 
-  /** Removes the next step, because the policy has learned from it. */
-  void updated() {
-    remove(next().orElseThrow());
+  /** Removes the next steps, because the policy has learned from them. */
+  void updated(int count) {
+    (asynchrony.isOverlapped() ? rewarded : steps)
+        .stream().limit(count).toList().forEach(this::remove);
   }
 
   /**
@@ -213,13 +233,16 @@ final class ControllerSteps {
     if (!asynchrony.isOverlapped()) {
       return dropped; // nothing to drop, because maxLag already limits the staleness
     }
-    for (Optional<Step> step = next();
-        step.isPresent() && step.get().staleness(policyVersion) > asynchrony.maxStaleness();
-        step = next()) {
-      remove(step.get());
-      dropped.add(new StaleStep(step.get().task, step.get().staleness(policyVersion)));
+    while (!rewarded.isEmpty() && isStale(rewarded.getFirst(), policyVersion)) {
+      Step step = rewarded.getFirst();
+      remove(step);
+      dropped.add(new StaleStep(step.task, step.staleness(policyVersion)));
     }
     return dropped;
+  }
+
+  private boolean isStale(Step step, long policyVersion) {
+    return step.staleness(policyVersion) > asynchrony.maxStaleness();
   }
 
   private void remove(Step step) {

@@ -68,8 +68,16 @@ final class Coverage {
     return settings.map(ControllerSettings.Distinct::repeats).orElse(1);
   }
 
-  /** Lists each element once for each repeat. */
-  <T> List<T> repeated(List<T> elements) {
+  /** Lists each architecture of a step once for each repeat. */
+  SearchEvent.StepSampled repeated(SearchEvent.StepSampled step) {
+    return new SearchEvent.StepSampled(
+        step.policyVersion(),
+        repeated(step.architectures()),
+        repeated(step.entropies()),
+        repeated(step.logProbabilities()));
+  }
+
+  private <T> List<T> repeated(List<T> elements) {
     return elements.stream().flatMap(one -> Collections.nCopies(repeats(), one).stream()).toList();
   }
 }

@@ -90,7 +90,7 @@ final class Derivation {
     return List.copyOf(open.values());
   }
 
-  /** The scored candidates, in the order of arrival. */
+  /** The scored candidates, in the order of the history. */
   List<Trial> scored() {
     return List.copyOf(scored);
   }
@@ -100,7 +100,7 @@ final class Derivation {
    *
    * @param candidates the final candidates; empty until they have been sampled
    * @param firstTask the number of the first task
-   * @param scored the scored candidates, in the order of arrival
+   * @param scored the scored candidates, in the order of the history
    */
   record Snapshot(
       Optional<SearchEvent.CandidatesSampled> candidates, long firstTask, List<Trial> scored) {}

@@ -64,7 +64,7 @@ final class FinalStages {
     return open;
   }
 
-  /** The scored candidates, in the order of arrival. */
+  /** The scored candidates, in the order of the history. */
   List<Trial> scored() {
     return derivation.scored();
   }

@@ -27,18 +27,14 @@ public final class LeaseDesk<W> {
    *
    * @param corpusHash the hash of the corpus that every worker must have read
    * @param leaseTimeout how long a lease lasts without being renewed
-   * @param trainAtOnce how many workers may train at the same time
+   * @param team the workers that train together
    * @param maxAttempts the attempt limit. The search fails once a single task has failed this many
    *     times
    * @param stallTimeouts how long the search may go without progress before it fails, as a multiple
    *     of {@code leaseTimeout}
    */
   public record Rules(
-      String corpusHash,
-      Duration leaseTimeout,
-      int trainAtOnce,
-      int maxAttempts,
-      int stallTimeouts) {}
+      String corpusHash, Duration leaseTimeout, Team team, int maxAttempts, int stallTimeouts) {}
 
   /**
    * The search that the tasks belong to.
@@ -46,8 +42,14 @@ public final class LeaseDesk<W> {
    * @param <W> the type of a worker's address, for example {@code ActorRef}
    */
   public interface Search<W> {
-    /** Returns the work for a task that is about to be leased. */
-    Work workFor(Task task);
+    /** Whether a worker may begin a training task now. */
+    boolean mayTrain(String worker, Task task);
+
+    /** Returns the work for a task that is leased now. */
+    Work lease(Task task, String worker);
+
+    /** Handles a task whose lease has ended without a result. */
+    void lost(Task task);
 
     /**
      * The oldest version of the shared weights that a new lease may use. It equals the number of
@@ -85,7 +87,7 @@ public final class LeaseDesk<W> {
     this.search = search;
     this.log = log;
     this.leases =
-        new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), rules.trainAtOnce());
+        new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), search::mayTrain);
     this.lastProgress = now;
   }
 
@@ -250,6 +252,7 @@ public final class LeaseDesk<W> {
 
   private void lost(Leases.Lost lost, String reason, long now) {
     log.leaseLost(lost, reason);
+    search.lost(lost.task());
     failed(
         "worker %s lost task %d (%s): %s"
             .formatted(lost.worker(), lost.id().taskId(), lost.task().kind(), reason),
@@ -303,7 +306,7 @@ public final class LeaseDesk<W> {
         new Lease(
             leased.id(),
             rules.leaseTimeout(),
-            search.workFor(leased.task()),
+            search.lease(leased.task(), worker.description.id()),
             leased.task().policyVersion(),
             search.weightsVersion());
     search.tell(worker.ref, new WorkerProtocol.LeaseGranted(lease));
@@ -314,6 +317,19 @@ public final class LeaseDesk<W> {
   public void close() {
     closed = true;
     workers.all().forEach(worker -> search.tell(worker.ref, new WorkerProtocol.SearchEnded()));
+  }
+
+  int workerCount() {
+    return workers.count();
+  }
+
+  /** The number of workers that have a lease. */
+  int busyCount() {
+    return leases.holders().size();
+  }
+
+  boolean isPaused() {
+    return paused;
   }
 
   /** The status of each worker. */
@@ -329,9 +345,12 @@ public final class LeaseDesk<W> {
     if (!workers.isWaiting(worker)) {
       return "it has not asked for work";
     }
-    return leases.mayTrain(worker) || !leases.hasWaitingTraining()
-        ? "no task is due"
-        : "workers.train-at-once is " + rules.trainAtOnce();
+    if (!leases.hasWaitingTraining()) {
+      return "no task is due";
+    }
+    return rules.team().isFullWith(workerCount() - 1)
+        ? "workers.train-at-once is " + rules.team().limit()
+        : "it waits for the next round";
   }
 
   /**

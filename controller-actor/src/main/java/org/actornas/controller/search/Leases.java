@@ -9,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.status.WorkerStatus;
@@ -36,7 +37,7 @@ public final class Leases {
   private final long term;
   private final long timeoutNanos;
   private final int maxFailures;
-  private final int trainAtOnce;
+  private final BiPredicate<String, Task> mayTrain;
   private final Map<Long, Entry> open = new LinkedHashMap<>();
 
   /**
@@ -85,13 +86,13 @@ public final class Leases {
    * @param term the leadership term, which is part of every lease
    * @param timeoutNanos how long a lease lasts without being renewed
    * @param maxFailures the number of failures after which a task is considered exhausted
-   * @param trainAtOnce how many workers may train at the same time, at least 1
+   * @param mayTrain whether a worker may begin a training task now
    */
-  public Leases(long term, long timeoutNanos, int maxFailures, int trainAtOnce) {
+  public Leases(long term, long timeoutNanos, int maxFailures, BiPredicate<String, Task> mayTrain) {
     this.term = term;
     this.timeoutNanos = timeoutNanos;
     this.maxFailures = maxFailures;
-    this.trainAtOnce = trainAtOnce;
+    this.mayTrain = mayTrain;
   }
 
   /** Appends a task to the queue for its kind. */
@@ -166,22 +167,10 @@ public final class Leases {
     if (!waitingSteps.isEmpty()) {
       return waitingSteps;
     }
-    return waitingTrainingTasks.isEmpty() || !mayTrain(worker)
+    return waitingTrainingTasks.isEmpty()
+            || !mayTrain.test(worker, entry(waitingTrainingTasks.first()).task)
         ? waitingOthers
         : waitingTrainingTasks;
-  }
-
-  /**
-   * Whether a worker may get a training task. True if the worker is already training, or if fewer
-   * than {@code trainAtOnce} workers are training.
-   */
-  boolean mayTrain(String worker) {
-    Set<String> training =
-        open.values().stream()
-            .filter(entry -> entry.task instanceof Task.Training)
-            .flatMap(entry -> entry.worker.stream())
-            .collect(Collectors.toSet());
-    return training.contains(worker) || training.size() < trainAtOnce;
   }
 
   boolean hasWaitingTraining() {

@@ -13,6 +13,7 @@ final class PolicyProgress {
   private final SearchSettings settings;
   private final ControllerSteps steps;
   private Baseline baseline;
+  private int stepsPerUpdate = 1;
   private long version;
   private int updatesInPhase;
   private long stepsInSearch;
@@ -39,6 +40,17 @@ final class PolicyProgress {
     return drawn < settings.controller().steps()
         && steps.size() <= settings.asynchrony().maxLag()
         && drawn <= paced;
+  }
+
+  void learnFrom(int stepsPerUpdate) {
+    this.stepsPerUpdate = stepsPerUpdate;
+  }
+
+  /** The number of steps to sample at once. The overlapped schedule spreads them over the epoch. */
+  int stepsToSample() {
+    return settings.asynchrony().isOverlapped()
+        ? 1
+        : Math.min(stepsPerUpdate, settings.controller().steps() - updatesInPhase - steps.size());
   }
 
   /** Adds a step whose cells have been sampled. */
@@ -69,14 +81,19 @@ final class PolicyProgress {
 
   /** Returns the next update if its rewards have arrived. */
   Optional<ControllerSteps.Ready> ready() {
-    return steps.ready(baseline, version);
+    return ready(stepsPerUpdate);
+  }
+
+  /** Returns the next update from at most this many steps, if their rewards have arrived. */
+  Optional<ControllerSteps.Ready> ready(int most) {
+    return steps.ready(most, baseline, version);
   }
 
   /** Counts an update that the policy has applied or dropped. */
   void updated(ControllerSteps.Ready ready, boolean applied) {
     baseline = ready.baseline();
-    steps.updated();
-    updatesInPhase++;
+    steps.updated(ready.results().steps());
+    updatesInPhase += ready.results().steps();
     updatesInSearch++;
     if (applied) {
       version++;
@@ -96,7 +113,7 @@ final class PolicyProgress {
    * A snapshot of the progress.
    *
    * @param version the number of updates that the policy has applied
-   * @param updatesInPhase the number of updates applied or dropped in this phase
+   * @param updatesInPhase the number of steps in the updates of this phase
    * @param stepsInSearch the number of controller steps sampled in the whole search
    * @param updatesInSearch the number of updates applied or dropped in the whole search
    */
@@ -131,7 +148,7 @@ final class PolicyProgress {
     return version;
   }
 
-  /** The number of updates in this phase, including dropped ones. */
+  /** The number of steps in the updates of this phase, including dropped updates. */
   int updatesInPhase() {
     return updatesInPhase;
   }

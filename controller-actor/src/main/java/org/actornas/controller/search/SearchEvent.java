@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.architecture.Architecture;
@@ -9,7 +10,8 @@ import org.actornas.protocol.work.Outcome;
 public sealed interface SearchEvent {
 
   /** The policy has sampled the cells for an epoch of shared training. */
-  record TrainingSampled(List<Architecture> architectures) implements SearchEvent {
+  record TrainingSampled(List<Architecture> architectures, int minibatchesPerLease)
+      implements SearchEvent {
     public TrainingSampled {
       architectures = List.copyOf(architectures);
     }
@@ -19,7 +21,7 @@ public sealed interface SearchEvent {
   record TrainingDone(long taskId, String worker, Outcome.Trained outcome) implements SearchEvent {}
 
   /**
-   * The policy has sampled the cells of a controller step.
+   * The policy has sampled the cells of one or more controller steps.
    *
    * @param policyVersion the version of the policy that sampled the cells
    * @param entropies the entropy of each cell, in nats
@@ -36,6 +38,21 @@ public sealed interface SearchEvent {
       entropies = List.copyOf(entropies);
       logProbabilities = List.copyOf(logProbabilities);
     }
+
+    /** Divides the cells among steps of this size. */
+    List<StepSampled> split(int size) {
+      List<StepSampled> steps = new ArrayList<>();
+      for (int from = 0; from < architectures.size(); from += size) {
+        int to = Math.min(from + size, architectures.size());
+        steps.add(
+            new StepSampled(
+                policyVersion,
+                architectures.subList(from, to),
+                entropies.subList(from, to),
+                logProbabilities.subList(from, to)));
+      }
+      return steps;
+    }
   }
 
   /** The cells of a controller step have been evaluated. */
@@ -47,8 +64,10 @@ public sealed interface SearchEvent {
    *
    * @param importanceWeight the mean importance weight of the cells; 1 if the policy has not
    *     changed since it sampled them
+   * @param steps the number of controller steps that the update has learned from
    */
-  record PolicyUpdated(PolicyUpdate update, double importanceWeight) implements SearchEvent {}
+  record PolicyUpdated(PolicyUpdate update, double importanceWeight, int steps)
+      implements SearchEvent {}
 
   /**
    * The memory buffer has stored the architectures sampled at the end of an epoch.

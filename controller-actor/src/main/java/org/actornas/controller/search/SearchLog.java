@@ -11,6 +11,7 @@ import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -59,6 +60,14 @@ public final class SearchLog {
 
   void leasingContinued() {
     log(LogEvent.LEASING_CONTINUED);
+  }
+
+  void leasesResized(int epoch, int minibatches) {
+    log(LogEvent.LEASES_RESIZED, epoch, minibatches);
+  }
+
+  void epochLimited(int epoch, Limit limit) {
+    log(LogEvent.EPOCH_LIMITED, epoch, limit.cause().label(), rounded(limit.computing()));
   }
 
   void phaseStarted(int epoch, Phase phase) {

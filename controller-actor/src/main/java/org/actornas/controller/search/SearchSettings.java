@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import java.util.OptionalInt;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.work.Work;
 
@@ -18,29 +19,52 @@ public record SearchSettings(
     Asynchrony asynchrony,
     MemorySchedule memory,
     Candidates candidates) {
+  /** A worker evaluates this many steps between two updates, so that it seldom waits for one. */
+  private static final int STEPS_PER_WORKER = 4;
+
+  /** The number of updates that an epoch keeps, however many workers there are. */
+  private static final int FEWEST_UPDATES = 12;
 
   /**
    * The settings for training the shared weights.
    *
    * @param minibatches the number of minibatches per epoch, S. Each minibatch trains its own cell.
    *     The number is 0 if a program evaluates the architectures
-   * @param minibatchesPerLease the number of minibatches in one lease of shared training
+   * @param minibatchesPerLease the number of minibatches in one lease of shared training. An
+   *     elastic {@link Team} may get longer leases
    * @param learningRate the learning rate of the shared weights
    */
   public record SharedPhase(int minibatches, int minibatchesPerLease, LearningRate learningRate) {}
 
   /**
-   * The settings for the controller steps. Each step samples cells, evaluates them and updates the
-   * policy.
+   * The settings for the controller steps. Each step samples cells and evaluates them, so that the
+   * policy can learn.
    *
-   * @param steps the number of policy updates per epoch, C
+   * @param steps the number of steps per epoch, C
    * @param architecturesPerStep the number of cells in a controller step. The policy update
    *     averages over them
    * @param rewardScale the scale of the rewards, 80 in the paper. The engine applies it
    * @param baselineDecay the decay of the moving average of the rewards, 0.95 in the paper
+   * @param stepsPerUpdate the number of steps that one policy update learns from; empty to follow
+   *     the number of workers
    */
   public record ControllerPhase(
-      int steps, int architecturesPerStep, float rewardScale, float baselineDecay) {}
+      int steps,
+      int architecturesPerStep,
+      float rewardScale,
+      float baselineDecay,
+      OptionalInt stepsPerUpdate) {}
+
+  /** The number of steps that one policy update learns from, for a team of this size. */
+  int stepsPerUpdate(int workers) {
+    if (!usesSharedWeights()) {
+      return 1;
+    }
+    int most = Math.max(1, controller.steps() / FEWEST_UPDATES);
+    return controller
+        .stepsPerUpdate()
+        .orElse(workers == 1 ? 1 : Math.min(STEPS_PER_WORKER * workers, most));
+  }
 
   /**
    * Returns the settings for a search whose architectures are evaluated by a program. There is no

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
@@ -19,7 +20,7 @@ import org.actornas.protocol.work.Work;
  *
  * <pre>
  *   SHARED ------> CONTROLLER ------> MEMORY ------> EPOCH_END ---> SHARED of the next epoch
- *   train S        C updates of       store cells     record the     or, after the last epoch,
+ *   train S        C steps of         store cells     record the     or, after the last epoch,
  *   minibatches    the policy                         epoch          DERIVATION ---> DONE
  * </pre>
  *
@@ -128,7 +129,9 @@ public final class SearchState {
       return update.get();
     }
     return stepIsDue()
-        ? draw(Next.Purpose.STEP, settings.controller().architecturesPerStep())
+        ? draw(
+            Next.Purpose.STEP,
+            policy.stepsToSample() * settings.controller().architecturesPerStep())
         : new Next.Wait();
   }
 
@@ -192,7 +195,7 @@ public final class SearchState {
 
   private Effects planTraining(SearchEvent.TrainingSampled event) {
     require(phase == firstPhase() && trainingIsDue(), event);
-    List<Task.Training> tasks = training.plan(event.architectures(), nextTask, policy.version());
+    List<Task.Training> tasks = training.plan(event, nextTask, policy.version());
     planned(tasks, event.architectures());
     endStepsIfDone();
     return Effects.ofTasks(tasks);
@@ -217,16 +220,12 @@ public final class SearchState {
     require(phase == Phase.CONTROLLER || phase == Phase.OVERLAPPED, event);
     require(stepIsDue(), event);
     coverage.tried(event.architectures());
-    Task.Evaluation task =
-        policy.drawn(
-            nextTask,
-            new SearchEvent.StepSampled(
-                event.policyVersion(),
-                coverage.repeated(event.architectures()),
-                coverage.repeated(event.entropies()),
-                coverage.repeated(event.logProbabilities())));
-    planned(List.of(task), event.architectures());
-    return Effects.ofTasks(List.of(task));
+    List<Task> tasks = new ArrayList<>();
+    for (SearchEvent.StepSampled step : event.split(settings.controller().architecturesPerStep())) {
+      tasks.add(policy.drawn(nextTask + tasks.size(), coverage.repeated(step)));
+    }
+    planned(tasks, event.architectures());
+    return Effects.ofTasks(tasks);
   }
 
   private Effects acceptReward(SearchEvent.RewardAccepted event) {
@@ -246,7 +245,7 @@ public final class SearchState {
   }
 
   private Effects finishUpdate(SearchEvent.PolicyUpdated event) {
-    Optional<ControllerSteps.Ready> ready = policy.ready();
+    Optional<ControllerSteps.Ready> ready = policy.ready(event.steps());
     require(ready.isPresent(), event);
     policy.updated(ready.get(), event.update().applied());
     statistics =
@@ -333,19 +332,35 @@ public final class SearchState {
   }
 
   /**
-   * Returns the work for an open task. It is the same for each lease of the task. The first lease
-   * of a training task assigns a free cursor to the task.
+   * Returns the work for an open task. Each lease of the task computes the same. The first lease of
+   * a training task assigns a free cursor to the task.
+   *
+   * @param inRound whether the store merges the result of training with the others of a round
    */
-  public Work workFor(Task task) {
+  public Work workFor(Task task, boolean inRound) {
     if (task instanceof Task.Training train) {
       return new Work.TrainShared(
-          train.architectures(), training.cursorOf(train), train.learningRate(), train.firstStep());
+          train.architectures(),
+          training.cursorOf(train),
+          train.learningRate(),
+          train.firstStep(),
+          inRound);
     } else if (task instanceof Task.Evaluation evaluation) {
       return new Work.Evaluate(evaluation.architectures(), evaluation.step());
     }
     return task instanceof Task.Scoring
         ? new Work.Score(task.architectures())
         : new Work.TrainFromScratch(task.architectures());
+  }
+
+  /** The training tasks that are not done, in the order of planning. */
+  Stream<Task.Training> openTraining() {
+    return training.open();
+  }
+
+  /** Sets the number of controller steps that one policy update learns from. At first it is 1. */
+  void learnFrom(int steps) {
+    policy.learnFrom(steps);
   }
 
   SuccessiveHalving earlyStopping() {
@@ -424,7 +439,7 @@ public final class SearchState {
 
   /** The tasks that are not done, in the order of planning. */
   public List<Task> openTasks() {
-    List<Task> open = new ArrayList<>(training.openTasks());
+    List<Task> open = new ArrayList<>(training.open().toList());
     open.addAll(policy.openTasks());
     open.addAll(finals.openTasks());
     open.sort(Comparator.comparingLong(Task::id));
@@ -432,7 +447,7 @@ public final class SearchState {
   }
 
   /**
-   * The number of training tasks that are done. The weight store has applied one update for each of
+   * The number of training tasks that are done. The weight store has applied the push of each of
    * them.
    */
   public long trainingTasksDone() {
@@ -457,7 +472,7 @@ public final class SearchState {
     return policy.version();
   }
 
-  /** The scored candidates, in the order of arrival. */
+  /** The scored candidates, in the order of the history. */
   public List<Trial> scored() {
     return finals.scored();
   }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.StreamCursor;
 
@@ -54,11 +55,13 @@ final class SharedTraining {
    * @param firstTask the number of the first task
    * @param policyVersion the version of the policy that sampled the cells
    */
-  List<Task.Training> plan(List<Architecture> cells, long firstTask, long policyVersion) {
+  List<Task.Training> plan(
+      SearchEvent.TrainingSampled sampled, long firstTask, long policyVersion) {
+    List<Architecture> cells = sampled.architectures();
     plannedEpochs++;
     List<Task.Training> tasks = new ArrayList<>();
-    for (int from = 0; from < cells.size(); from += settings.shared().minibatchesPerLease()) {
-      int to = Math.min(from + settings.shared().minibatchesPerLease(), cells.size());
+    for (int from = 0; from < cells.size(); from += sampled.minibatchesPerLease()) {
+      int to = Math.min(from + sampled.minibatchesPerLease(), cells.size());
       tasks.add(
           new Task.Training(
               firstTask + tasks.size(),
@@ -102,8 +105,8 @@ final class SharedTraining {
   }
 
   /** The tasks that are not done, in the order of planning. */
-  List<Task.Training> openTasks() {
-    return List.copyOf(open.values());
+  Stream<Task.Training> open() {
+    return open.values().stream();
   }
 
   /** The totals for this epoch so far. */
@@ -156,7 +159,7 @@ final class SharedTraining {
         tasksDone,
         tally,
         tallyAhead,
-        openTasks(),
+        open().toList(),
         cursors.snapshot());
   }
 

@@ -56,6 +56,10 @@ final class Workers<W> {
     return waiting.contains(id);
   }
 
+  int count() {
+    return known.size();
+  }
+
   boolean isAnyWaiting() {
     return !waiting.isEmpty();
   }

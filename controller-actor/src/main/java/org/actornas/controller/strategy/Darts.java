@@ -145,7 +145,7 @@ final class Darts implements SearchStrategy {
     double norm = Math.sqrt(Arrays.stream(gradient).map(g -> g * g).sum());
     boolean isFinite = Double.isFinite(norm);
     if (isFinite) {
-      descend(gradient);
+      descend(gradient, learningRate * results.rateFactor());
     }
     return new Learned(
         new PolicyUpdate(
@@ -178,7 +178,7 @@ final class Darts implements SearchStrategy {
   }
 
   /** One step of Adam. */
-  private void descend(double[] gradient) {
+  private void descend(double[] gradient, double rate) {
     version++;
     double correction1 = 1 - StrictMath.pow(BETA_1, (double) version);
     double correction2 = 1 - StrictMath.pow(BETA_2, (double) version);
@@ -187,7 +187,7 @@ final class Darts implements SearchStrategy {
       secondMoment[i] =
           (float) (BETA_2 * secondMoment[i] + (1 - BETA_2) * gradient[i] * gradient[i]);
       double scale = Math.sqrt(secondMoment[i] / correction2) + EPSILON;
-      logits[i] -= (float) (learningRate * firstMoment[i] / correction1 / scale);
+      logits[i] -= (float) (rate * firstMoment[i] / correction1 / scale);
     }
   }
 

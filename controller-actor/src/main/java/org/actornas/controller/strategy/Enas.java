@@ -55,7 +55,8 @@ record Enas(PolicyNetwork policy) implements SearchStrategy {
       double weight = weights.isEmpty() ? 1 : weights.get(k);
       advantages[k] = (float) (weight * results.advantages().get(k));
     }
-    PolicyUpdate update = policy.update(results.architectures(), advantages, remembered);
+    PolicyUpdate update =
+        policy.update(results.architectures(), advantages, remembered, results.rateFactor());
     return new Learned(
         update, weights.stream().mapToDouble(Double::doubleValue).average().orElse(1));
   }

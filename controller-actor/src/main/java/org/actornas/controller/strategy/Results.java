@@ -2,6 +2,7 @@ package org.actornas.controller.strategy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
 
@@ -18,13 +19,15 @@ import org.actornas.protocol.work.Report;
  * @param gradients the gradient of each architecture's loss with respect to the DARTS choice
  *     weights. Each gradient is empty unless the strategy {@linkplain
  *     StrategyName#learnsFromGradients learns from gradients}
+ * @param steps the number of controller steps that the architectures come from
  */
 public record Results(
     List<Architecture> architectures,
     List<Report> reports,
     List<Double> advantages,
     Optional<OffPolicy> offPolicy,
-    List<List<Double>> gradients) {
+    List<List<Double>> gradients,
+    int steps) {
 
   /**
    * The probabilities of the architectures under the older policy that sampled them.
@@ -43,6 +46,47 @@ public record Results(
     advantages = List.copyOf(advantages);
     gradients = List.copyOf(gradients);
     reports = List.copyOf(reports);
+  }
+
+  /** The results of one controller step. */
+  public Results(
+      List<Architecture> architectures,
+      List<Report> reports,
+      List<Double> advantages,
+      Optional<OffPolicy> offPolicy,
+      List<List<Double>> gradients) {
+    this(architectures, reports, advantages, offPolicy, gradients, 1);
+  }
+
+  /** Joins the results of several steps. Either all of them are off-policy, or none is. */
+  public static Results joined(List<Results> steps) {
+    return new Results(
+        all(steps, Results::architectures),
+        all(steps, Results::reports),
+        all(steps, Results::advantages),
+        steps
+            .get(0)
+            .offPolicy()
+            .map(
+                first ->
+                    new OffPolicy(
+                        all(steps, step -> step.offPolicy().orElseThrow().logProbabilities()),
+                        first.maxWeight())),
+        all(steps, Results::gradients),
+        steps.size());
+  }
+
+  private static <T> List<T> all(List<Results> steps, Function<Results, List<T>> part) {
+    return steps.stream().map(part).flatMap(List::stream).toList();
+  }
+
+  /**
+   * The factor for the learning rate of Adam. The mean gradient of n steps has 1/sqrt(n) of the
+   * noise, so one update with sqrt(n) times the rate moves as far as n updates (Malladi et al.,
+   * 2022, arXiv 2205.10287).
+   */
+  float rateFactor() {
+    return (float) Math.sqrt(steps);
   }
 
   /** Results of complete evaluations, without gradients. */

@@ -111,7 +111,7 @@ class ConditionalSpaceTest {
             AuxiliaryTask.RECONSTRUCTION)) {
       List<Architecture> cells =
           policy.sample(0, 4).stream().map(SampledArchitecture::architecture).toList();
-      assertThat(policy.update(cells, new float[] {1, 0, 0, -1}, cells).applied()).isTrue();
+      assertThat(policy.update(cells, new float[] {1, 0, 0, -1}, cells, 1).applied()).isTrue();
 
       // Adam has moments only for the variables that it has trained.
       Set<String> names = policy.snapshot().variables().keySet();
@@ -141,7 +141,7 @@ class ConditionalSpaceTest {
         for (int k = 0; k < 8; k++) {
           rewards[k] -= mean;
         }
-        policy.update(sampled, rewards, List.of());
+        policy.update(sampled, rewards, List.of(), 1);
       }
 
       assertThat(Math.exp(policy.trace(List.of(best)).get(0).logProbability())).isGreaterThan(0.5);

@@ -81,7 +81,7 @@ class LongSpaceTest {
   void training_sees_the_distributions_that_a_conditional_architecture_was_sampled_from() {
     try (PolicyNetwork network = open(Policies.settings(3), space(true), AuxiliaryTask.REWARD)) {
       List<Architecture> first = architectures(network.sample(0, 2));
-      assertThat(network.update(first, ADVANTAGES, List.of()).applied()).isTrue();
+      assertThat(network.update(first, ADVANTAGES, List.of(), 1).applied()).isTrue();
 
       List<SampledArchitecture> sampled = network.sample(2, 3);
       List<SampledArchitecture> traced = network.trace(architectures(sampled));

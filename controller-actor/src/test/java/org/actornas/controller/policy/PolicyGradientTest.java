@@ -53,7 +53,7 @@ class PolicyGradientTest {
                   .flatMapToDouble(PolicyGradientTest::squares)
                   .sum());
 
-      PolicyUpdate update = network.update(SAMPLED, ADVANTAGES, REMEMBERED);
+      PolicyUpdate update = network.update(SAMPLED, ADVANTAGES, REMEMBERED, 1);
 
       assertThat(update.applied()).isTrue();
       assertThat(update.policyGradientLoss())

@@ -195,7 +195,7 @@ class PolicyNetworkTest {
       // reconstructs cells that the following update does not use
       prepared.reconstruct(Policies.architectures(4, 7, 9));
       List<Architecture> sampled = architectures(prepared.sample(3, 3));
-      prepared.update(sampled, new float[] {1, -0.5f, 0.25f}, Policies.architectures(4, 2, 9));
+      prepared.update(sampled, new float[] {1, -0.5f, 0.25f}, Policies.architectures(4, 2, 9), 1);
 
       assertThat(prepared.snapshot()).isEqualTo(original.snapshot());
     }
@@ -205,7 +205,7 @@ class PolicyNetworkTest {
     for (int i = 0; i < updates; i++) {
       List<Architecture> sampled = architectures(network.sample(firstCounter + 3L * i, 3));
       network.update(
-          sampled, new float[] {1, -0.5f, 0.25f * i}, Policies.architectures(4, 2 * i, 9));
+          sampled, new float[] {1, -0.5f, 0.25f * i}, Policies.architectures(4, 2 * i, 9), 1);
     }
   }
 
@@ -245,7 +245,8 @@ class PolicyNetworkTest {
           network.update(
               Policies.architectures(4, 2, 1),
               new float[] {1, advantage},
-              Policies.architectures(4, 3, 2));
+              Policies.architectures(4, 3, 2),
+              1);
 
       assertThat(update.outcome()).isEqualTo(Outcome.DROPPED_NOT_FINITE);
       assertThat(network.snapshot()).isEqualTo(before);
@@ -269,7 +270,8 @@ class PolicyNetworkTest {
           network.update(
               Policies.architectures(4, 2, 1),
               new float[] {1, -1},
-              Policies.architectures(4, 3, 2));
+              Policies.architectures(4, 3, 2),
+              1);
 
       assertThat(update.policyGradientLoss()).isFinite();
       assertThat(update.outcome()).isEqualTo(Outcome.DROPPED_NOT_FINITE);
@@ -283,8 +285,8 @@ class PolicyNetworkTest {
     float[] advantages = {1, -1};
     try (PolicyNetwork with = Policies.network(AuxiliaryTask.NONE, SETTINGS, 4, 1);
         PolicyNetwork without = Policies.network(AuxiliaryTask.NONE, SETTINGS, 4, 1)) {
-      PolicyUpdate update = with.update(sampled, advantages, Policies.architectures(4, 3, 2));
-      without.update(sampled, advantages, List.of());
+      PolicyUpdate update = with.update(sampled, advantages, Policies.architectures(4, 3, 2), 1);
+      without.update(sampled, advantages, List.of(), 1);
 
       assertThat(update.reconstructionLoss()).isEmpty();
       assertThat(with.snapshot()).isEqualTo(without.snapshot());
@@ -299,8 +301,8 @@ class PolicyNetworkTest {
         PolicyNetwork memory = Policies.network(AuxiliaryTask.RECONSTRUCTION, settings, 4, 1)) {
       for (int i = 0; i < 3; i++) {
         List<Architecture> sampled = architectures(enas.sample(2L * i, 2));
-        enas.update(sampled, new float[] {1, -1}, List.of());
-        PolicyUpdate update = memory.update(sampled, new float[] {1, -1}, List.of());
+        enas.update(sampled, new float[] {1, -1}, List.of(), 1);
+        PolicyUpdate update = memory.update(sampled, new float[] {1, -1}, List.of(), 1);
         assertThat(update.reconstructionLoss()).isEmpty();
       }
 
@@ -316,12 +318,12 @@ class PolicyNetworkTest {
     try (PolicyNetwork network = Policies.network(SETTINGS, 4, 1)) {
       List<Architecture> sampled = Policies.architectures(4, 2, 1);
 
-      assertThatThrownBy(() -> network.update(List.of(), new float[0], List.of()))
+      assertThatThrownBy(() -> network.update(List.of(), new float[0], List.of(), 1))
           .hasMessageContaining("0 architectures");
-      assertThatThrownBy(() -> network.update(sampled, new float[3], List.of()))
+      assertThatThrownBy(() -> network.update(sampled, new float[3], List.of(), 1))
           .hasMessageContaining("2 architectures and 3 advantages");
       assertThatThrownBy(
-              () -> network.update(sampled, new float[2], Policies.architectures(5, 1, 1)))
+              () -> network.update(sampled, new float[2], Policies.architectures(5, 1, 1), 1))
           .hasMessageContaining("has 9 decisions: expected 7");
     }
   }
@@ -333,7 +335,7 @@ class PolicyNetworkTest {
     try (PolicyNetwork network = Policies.network(settings, 1, 1)) {
       List<Architecture> sampled = architectures(network.sample(0, 3));
 
-      PolicyUpdate update = network.update(sampled, new float[] {1, 0, -1}, sampled);
+      PolicyUpdate update = network.update(sampled, new float[] {1, 0, -1}, sampled, 1);
 
       assertThat(update.applied()).isTrue();
       assertThat(network.version()).isEqualTo(1);
@@ -345,7 +347,7 @@ class PolicyNetworkTest {
     try (PolicyNetwork network = Policies.network(SETTINGS, CellSpace.MAX_NODES, 1)) {
       List<Architecture> sampled = architectures(network.sample(0, 3));
 
-      assertThat(network.update(sampled, new float[] {1, 0, -1}, sampled).applied()).isTrue();
+      assertThat(network.update(sampled, new float[] {1, 0, -1}, sampled, 1).applied()).isTrue();
     }
   }
 

@@ -63,7 +63,7 @@ class ReconstructionLossTest {
       network.restore(new PolicySnapshot(0, variables));
 
       return network
-          .update(List.of(remembered), new float[1], List.of(remembered))
+          .update(List.of(remembered), new float[1], List.of(remembered), 1)
           .reconstructionLoss()
           .orElseThrow();
     }
@@ -88,7 +88,7 @@ class ReconstructionLossTest {
     for (int i = 0; i < updates; i++) {
       loss =
           network
-              .update(memory.subList(0, 1), new float[1], memory)
+              .update(memory.subList(0, 1), new float[1], memory, 1)
               .reconstructionLoss()
               .orElseThrow();
     }

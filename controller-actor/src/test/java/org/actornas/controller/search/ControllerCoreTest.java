@@ -143,7 +143,10 @@ class ControllerCoreTest {
     Lease again = waiting.lease();
     assertThat(again.taskId()).isEqualTo(lost.taskId());
     assertThat(again.attempt()).isEqualTo(2);
-    assertThat(again.work()).isEqualTo(lost.work());
+    assertThat(again.work())
+        .usingRecursiveComparison()
+        .ignoringFields("inRound")
+        .isEqualTo(lost.work());
     assertThat(core.status().workers()).extracting(WorkerStatus::id).containsExactly("w2", "w3");
   }
 
@@ -731,7 +734,7 @@ class ControllerCoreTest {
     }
 
     void answer(Lease lease, Outcome outcome) {
-      core.onDone(lease.id(), id, outcome, now);
+      core.onDone(lease.id(), id, outcome, Duration.ZERO, now);
       act();
     }
 
@@ -815,7 +818,7 @@ class ControllerCoreTest {
                 id -> new StreamCursor(id, 0, new float[0]),
                 OptionalDouble.of(2000)),
             new LeaseDesk.Rules(
-                "corpus-1", TIMEOUT, Integer.MAX_VALUE, MAX_ATTEMPTS, STALL_TIMEOUTS),
+                "corpus-1", TIMEOUT, new Team(0, 0, false, 1000), MAX_ATTEMPTS, STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),
             Optional.empty()),
         ++term,
@@ -856,7 +859,9 @@ class ControllerCoreTest {
       if (diskAnswers) {
         core.onSaved(now);
       }
-    } else if (!(action instanceof ControllerAction.Watch<FakeWorker>)) {
+    } else if (!(action instanceof ControllerAction.Watch<FakeWorker>
+        || action instanceof ControllerAction.MergeRound<FakeWorker>
+        || action instanceof ControllerAction.Wake<FakeWorker>)) {
       news.addLast(action);
     }
   }

@@ -49,14 +49,14 @@ class ControllerStepsTest {
     sample(12, 2);
 
     reward(12, 80);
-    assertThat(steps.ready(none, 7)).isEmpty();
+    assertThat(steps.ready(1, none, 7)).isEmpty();
     reward(10, 80);
     assertThat(taskOf(ready())).isEqualTo(10);
-    steps.updated();
-    assertThat(steps.ready(none, 7)).isEmpty();
+    steps.updated(1);
+    assertThat(steps.ready(1, none, 7)).isEmpty();
     reward(11, 80);
     assertThat(taskOf(ready())).isEqualTo(11);
-    steps.updated();
+    steps.updated(1);
     assertThat(taskOf(ready())).isEqualTo(12);
   }
 
@@ -69,7 +69,7 @@ class ControllerStepsTest {
     assertThat(ready().baseline().value()).isEqualTo(1.5);
     assertThat(ready().results().advantages()).containsExactly(-0.5, 0.5);
 
-    Ready later = steps.ready(none.next(0.5), 7).orElseThrow();
+    Ready later = steps.ready(1, none.next(0.5), 7).orElseThrow();
     assertThat(later.baseline().value()).isCloseTo(0.75 * 0.5 + 0.25 * 1.5, EXACTLY);
     assertThat(later.results().advantages().get(0)).isCloseTo(1 - 0.75, EXACTLY);
     assertThat(later.results().advantages().get(1)).isCloseTo(2 - 0.75, EXACTLY);
@@ -80,7 +80,7 @@ class ControllerStepsTest {
     sample(1, 0);
     reward(1, 80);
 
-    assertThat(steps.ready(none, 7)).isEqualTo(steps.ready(none, 7));
+    assertThat(steps.ready(1, none, 7)).isEqualTo(steps.ready(1, none, 7));
   }
 
   @Test
@@ -120,7 +120,7 @@ class ControllerStepsTest {
     assertThat(taskOf(ready())).isEqualTo(11);
     reward(10, 80);
     assertThat(taskOf(ready())).isEqualTo(11);
-    steps.updated();
+    steps.updated(1);
     assertThat(taskOf(ready())).isEqualTo(10);
     assertThat(steps.size()).isEqualTo(1);
   }
@@ -130,8 +130,8 @@ class ControllerStepsTest {
     sample(1, 0, 2.0, 4.0);
     reward(1, 80, 80);
 
-    assertThat(steps.ready(none, 7).orElseThrow().results().offPolicy()).isEmpty();
-    Ready later = steps.ready(none, 9).orElseThrow();
+    assertThat(steps.ready(1, none, 7).orElseThrow().results().offPolicy()).isEmpty();
+    Ready later = steps.ready(1, none, 9).orElseThrow();
     assertThat(later.staleness()).isEqualTo(2);
     assertThat(later.results().offPolicy())
         .contains(new Results.OffPolicy(List.of(-4.0, -8.0), 1.5));
@@ -147,11 +147,11 @@ class ControllerStepsTest {
     reward(1, 80);
     assertThat(steps.dropStale(13)).isEmpty();
 
-    steps.updated();
+    steps.updated(1);
 
     assertThat(steps.dropStale(12)).isEmpty();
     assertThat(steps.dropStale(13)).extracting(stale -> stale.task().id()).containsExactly(1L);
-    assertThat(steps.ready(none, 13)).isEmpty();
+    assertThat(steps.ready(1, none, 13)).isEmpty();
     assertThat(steps.openTasks()).extracting(Task::id).containsExactly(2L);
     reward(2, 80);
     assertThat(steps.dropStale(13)).extracting(StaleStep::staleness).containsExactly(6L);
@@ -193,6 +193,6 @@ class ControllerStepsTest {
   }
 
   private Ready ready() {
-    return steps.ready(none, 7).orElseThrow();
+    return steps.ready(1, none, 7).orElseThrow();
   }
 }

@@ -80,7 +80,7 @@ class ImpossibleEventsTest {
   private static List<SearchEvent> eventsOutside(Phase phase) {
     List<SearchEvent> events = new ArrayList<>();
     if (phase != Phase.SHARED) {
-      events.add(new SearchEvent.TrainingSampled(Cells.cells(0, MINIBATCHES)));
+      events.add(new SearchEvent.TrainingSampled(Cells.cells(0, MINIBATCHES), 2));
       events.add(
           new SearchEvent.TrainingDone(
               0, "w", new Outcome.Trained(4, 2, 0, new StreamCursor(0, 20, new float[0]))));
@@ -110,6 +110,6 @@ class ImpossibleEventsTest {
 
   private static SearchEvent updated() {
     return new SearchEvent.PolicyUpdated(
-        new PolicyUpdate(PolicyUpdate.Outcome.APPLIED, 1, OptionalDouble.empty(), 3, 1), 1);
+        new PolicyUpdate(PolicyUpdate.Outcome.APPLIED, 1, OptionalDouble.empty(), 3, 1), 1, 1);
   }
 }

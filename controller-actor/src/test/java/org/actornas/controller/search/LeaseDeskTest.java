@@ -24,7 +24,11 @@ class LeaseDeskTest {
 
   private final LeaseDesk<String> desk =
       new LeaseDesk<>(
-          new LeaseDesk.Rules("corpus-1", Duration.ofNanos(100), 2, 3, 5), 2, new Scribe(), LOG, 0);
+          new LeaseDesk.Rules("corpus-1", Duration.ofNanos(100), new Team(2, 2, false, 1000), 3, 5),
+          2,
+          new Scribe(),
+          LOG,
+          0);
 
   @Test
   void a_worker_gets_its_next_lease_before_it_is_done() {
@@ -83,7 +87,7 @@ class LeaseDeskTest {
 
     assertThat(desk.statuses())
         .extracting(WorkerStatus::idle)
-        .containsExactly("it has not asked for work", "", "");
+        .containsExactly("it has not asked for work", "", "workers.train-at-once is 2");
   }
 
   @Test
@@ -209,7 +213,15 @@ class LeaseDeskTest {
 
   private final class Scribe implements LeaseDesk.Search<String> {
     @Override
-    public Work workFor(Task task) {
+    public boolean mayTrain(String worker, Task task) {
+      return !worker.equals("c");
+    }
+
+    @Override
+    public void lost(Task task) {}
+
+    @Override
+    public Work lease(Task task, String worker) {
       return new Work.Evaluate(task.architectures(), 0);
     }
 

@@ -19,7 +19,8 @@ class LeasesTest {
   private static final long TIMEOUT = 100;
   private static final int MAX_ATTEMPTS = 3;
 
-  private final Leases leases = new Leases(INCARNATION, TIMEOUT, MAX_ATTEMPTS, Integer.MAX_VALUE);
+  private final Leases leases =
+      new Leases(INCARNATION, TIMEOUT, MAX_ATTEMPTS, (worker, task) -> true);
 
   @Test
   void tasks_are_leased_in_the_order_of_planning() {
@@ -32,8 +33,9 @@ class LeasesTest {
   }
 
   @Test
-  void a_limited_number_of_workers_trains_and_others_get_other_tasks() {
-    Leases one = new Leases(INCARNATION, TIMEOUT, MAX_ATTEMPTS, 1);
+  void a_worker_that_may_not_train_gets_other_tasks() {
+    Leases one =
+        new Leases(INCARNATION, TIMEOUT, MAX_ATTEMPTS, (worker, task) -> worker.equals("a"));
     one.add(training(0, 2));
     one.add(training(1, 2));
     one.add(training(2, 2));
@@ -41,27 +43,12 @@ class LeasesTest {
 
     assertThat(one.hasTaskFor("b")).isFalse();
     assertThat(one.grant("b", 0)).isEmpty();
-    // the worker that is already training may take the next training task
+
     assertThat(one.grant("a", 0).orElseThrow().id()).isEqualTo(id(1, 1));
     one.add(evaluation(3));
     assertThat(one.grant("b", 0).orElseThrow().id()).isEqualTo(id(3, 1));
     one.add(new Task.Scoring(4, evaluation(4).architectures(), 0));
     assertThat(one.grant("b", 0).orElseThrow().id()).isEqualTo(id(4, 1));
-  }
-
-  @Test
-  void another_worker_may_train_when_one_is_done_or_lost() {
-    Leases one = new Leases(INCARNATION, TIMEOUT, MAX_ATTEMPTS, 1);
-    one.add(training(0, 2));
-    one.add(training(1, 2));
-    one.grant("a", 0);
-    one.complete(id(0, 1), trained(2));
-
-    assertThat(one.grant("b", 0).orElseThrow().id()).isEqualTo(id(1, 1));
-    assertThat(one.hasTaskFor("a")).isFalse();
-    one.workerLost("b", Optional.empty());
-
-    assertThat(one.grant("a", 0).orElseThrow().id()).isEqualTo(id(1, 2));
   }
 
   @Test

@@ -180,6 +180,7 @@ class PolicyScheduleTest {
         new SearchEvent.PolicyUpdated(
             new PolicyUpdate(
                 PolicyUpdate.Outcome.DROPPED_NOT_FINITE, Double.NaN, OptionalDouble.empty(), 3, 1),
+            1,
             1));
 
     assertThat(search.state.policyVersion()).isZero();

@@ -69,7 +69,7 @@ class ProgramSearchTest {
                 Objectives.REWARD,
                 id -> new StreamCursor(id, 0, new float[0]),
                 OptionalDouble.empty()),
-            new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
+            new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
             Optional.empty()),
         1,
@@ -97,6 +97,7 @@ class ProgramSearchTest {
           next.lease().id(),
           id(next.worker()),
           Outcome.Evaluated.of(List.of(Report.of(reward, List.of()))),
+          Duration.ZERO,
           now);
       act();
       int busy = running.size();
@@ -229,7 +230,7 @@ class ProgramSearchTest {
           next.lease().work().architectures().stream()
               .map(architecture -> new Report(Double.NaN, List.of(), "it failed"))
               .toList();
-      core.onDone(next.lease().id(), id(0), Outcome.Evaluated.of(failures), now);
+      core.onDone(next.lease().id(), id(0), Outcome.Evaluated.of(failures), Duration.ZERO, now);
       act();
       request(0);
     }
@@ -292,6 +293,7 @@ class ProgramSearchTest {
         stopped.lease().id(),
         id(0),
         Outcome.Evaluated.of(List.of(Report.of(0.9, List.of()).asLast())),
+        Duration.ZERO,
         now);
 
     assertThat(Metric.BEST_REWARD.of(core.status().standing()).doubleValue()).isNaN();

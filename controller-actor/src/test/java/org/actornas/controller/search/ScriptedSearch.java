@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
@@ -101,7 +102,7 @@ public final class ScriptedSearch {
         epochs,
         new SearchSettings.SharedPhase(
             MINIBATCHES, 2, new SearchSettings.LearningRate(20, 0.5f, 2)),
-        new SearchSettings.ControllerPhase(STEPS, CELLS, 80, 0.95f),
+        new SearchSettings.ControllerPhase(STEPS, CELLS, 80, 0.95f, OptionalInt.of(1)),
         asynchrony,
         MEMORY,
         new SearchSettings.Candidates(CANDIDATES, 3, retrained));
@@ -202,7 +203,7 @@ public final class ScriptedSearch {
   }
 
   Work workFor(Task task) {
-    return state.workFor(task);
+    return state.workFor(task, false);
   }
 
   /** Leases a task and returns its result. */
@@ -233,7 +234,8 @@ public final class ScriptedSearch {
               update.remembered() == 0 ? OptionalDouble.empty() : OptionalDouble.of(20),
               3,
               1),
-          1);
+          1,
+          update.results().steps());
     } else if (next instanceof Next.EndEpoch end) {
       epochs.add(end.epoch());
       return new SearchEvent.EpochEnded();
@@ -245,7 +247,7 @@ public final class ScriptedSearch {
     List<Architecture> cells = Cells.cells(sample.firstCounter(), sample.count());
     List<Double> entropies = cells.stream().map(cell -> perplexity(cell) / 100).toList();
     return switch (sample.purpose()) {
-      case TRAINING -> new SearchEvent.TrainingSampled(cells);
+      case TRAINING -> new SearchEvent.TrainingSampled(cells, 2);
       case STEP ->
           new SearchEvent.StepSampled(
               policyVersion,
@@ -266,7 +268,7 @@ public final class ScriptedSearch {
 
   /** Returns the event for the result of a leased task. */
   SearchEvent resultOf(Task task) {
-    Work work = state.workFor(task);
+    Work work = state.workFor(task, false);
     Outcome outcome;
     if (work instanceof Work.TrainShared train) {
       int minibatches = train.architectures().size();

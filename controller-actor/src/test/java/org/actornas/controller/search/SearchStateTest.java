@@ -236,21 +236,22 @@ class SearchStateTest {
     ScriptedSearch search = ScriptedSearch.of(0, false, 1);
     search.step();
     Task first = search.state.openTasks().get(0);
-    assertThat(search.state.workFor(first))
+    assertThat(search.state.workFor(first, false))
         .isEqualTo(
             new Work.TrainShared(
                 first.architectures(), new StreamCursor(0, 0, new float[0]), 20f, 0))
-        .isEqualTo(search.state.workFor(first));
+        .isEqualTo(search.state.workFor(first, false));
 
     search.playTo(Phase.CONTROLLER);
     search.step();
     Task step = search.state.openTasks().get(0);
-    assertThat(search.state.workFor(step)).isEqualTo(new Work.Evaluate(step.architectures(), 0));
+    assertThat(search.state.workFor(step, false))
+        .isEqualTo(new Work.Evaluate(step.architectures(), 0));
 
     search.playTo(Phase.DERIVATION);
     search.step();
     Task candidate = search.state.openTasks().get(0);
-    assertThat(search.state.workFor(candidate))
+    assertThat(search.state.workFor(candidate, false))
         .isEqualTo(new Work.Score(candidate.architectures()));
   }
 
@@ -262,7 +263,7 @@ class SearchStateTest {
 
     List<Task> open = search.state.openTasks();
     search.workFor(open.get(0));
-    Work next = search.state.workFor(open.get(1));
+    Work next = search.state.workFor(open.get(1), false);
 
     assertThat(((Work.TrainShared) next).cursor())
         .isEqualTo(((SearchEvent.TrainingDone) done).outcome().next());

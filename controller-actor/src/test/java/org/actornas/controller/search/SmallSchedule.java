@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import java.util.OptionalInt;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -22,7 +23,7 @@ public final class SmallSchedule {
     return new SearchSettings(
         epochs,
         new SearchSettings.SharedPhase(3, minibatches, new SearchSettings.LearningRate(20, 1, 1)),
-        new SearchSettings.ControllerPhase(steps, cells, 80, 0.95f),
+        new SearchSettings.ControllerPhase(steps, cells, 80, 0.95f, OptionalInt.of(1)),
         new Asynchrony(Schedule.ALTERNATING, 0, 0, 2),
         new MemorySchedule(1, 5, 10, 5, 2, 4),
         candidates);

@@ -98,7 +98,7 @@ final class TableSearch {
         0,
         new ControllerSettings.Subject(
             Objectives.REWARD, id -> new StreamCursor(id, 0, new float[0]), OptionalDouble.empty()),
-        new LeaseDesk.Rules("", Duration.ofMinutes(1), Integer.MAX_VALUE, 3, 1000),
+        new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)
             .filter(times -> times > 0)
@@ -129,7 +129,12 @@ final class TableSearch {
           .map(rewards)
           .forEach(curve -> reports.add(Report.of(curve.get(curve.size() - 1), List.of())));
     }
-    core.onDone(program.lease().id(), "w" + program.worker(), Outcome.Evaluated.of(reports), 0);
+    core.onDone(
+        program.lease().id(),
+        "w" + program.worker(),
+        Outcome.Evaluated.of(reports),
+        Duration.ZERO,
+        0);
     act();
     request(program.worker());
   }

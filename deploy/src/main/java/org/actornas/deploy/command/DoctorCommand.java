@@ -26,7 +26,8 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InvalidConfigException, JsonProcessingException {
-    ResolvedConfig resolved = config.sources().resolve();
+    ResolvedConfig resolved =
+        config.sources().resolve().withWorkers(Runtime.getRuntime().availableProcessors());
     List<Check> checks = new ArrayList<>(Machine.checks(resolved));
     show(checks);
     // checked last, because TensorFlow takes seconds to load (a minute on first use)

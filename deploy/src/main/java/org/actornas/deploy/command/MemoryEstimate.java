@@ -47,7 +47,11 @@ final class MemoryEstimate {
     int workers = settings.workers().count();
     // The store needs room for two copies of the weights, because replaced blocks stay in the
     // heap for a while. Each worker holds two: the pulled blocks and the model's variables.
-    double floats = weights * (2 + 2.0 * workers) + step * workers;
+    // Rounds add two copies of the momentum, and sums of twice the size.
+    boolean usesRounds =
+        settings.weights().momentum() == SearchConfig.Momentum.ALWAYS
+            || settings.workers().roundSize() > 1;
+    double floats = weights * ((usesRounds ? 6 : 2) + 2.0 * workers) + step * workers;
     return (long) (FIXED + Float.BYTES * floats) + Corpus.BYTES_TO_READ_A_TOKEN * tokens;
   }
 }

@@ -44,7 +44,7 @@ final class ValidateCommand implements Callable<Integer> {
     err.flush();
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
-      out.println(resolved.json());
+      out.println(resolved.withWorkers(Runtime.getRuntime().availableProcessors()).json());
     } else if (!quiet) {
       out.print(resolved.text());
       err.println("The configuration is correct.");

@@ -110,6 +110,10 @@ public final class StatusView {
     if (!message.isEmpty()) {
       lines.add(FailureText.withShortHashes(message));
     }
+    ClusterStatus.LimitRow limit = status.search() == null ? null : status.search().limit();
+    if (limit != null) {
+      lines.add(limit.text());
+    }
     String failure = status.search() == null ? "" : status.search().lastFailure();
     if (!failure.isEmpty()) {
       lines.add("last failure: " + FailureText.withShortHashes(failure));

@@ -14,6 +14,7 @@ import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
@@ -61,7 +62,8 @@ class ClusterStatusTest {
             "the worker is gone",
             70,
             12,
-            true);
+            true,
+            Optional.of(new Limit(Limit.Cause.POLICY, 0.25)));
     NodeStatus node =
         new NodeStatus(
             "w",
@@ -105,7 +107,9 @@ class ClusterStatusTest {
                     + "'last_failure':'the worker is gone','failure_seconds':70.0,"
                     + "'checkpoint_seconds':12.0,'checkpoint_fails':true,"
                     + "'elapsed_seconds':60.0,'remaining_seconds':null,"
-                    + "'objective':{'name':'perplexity','label':'ppl','goal':'min','decimals':2,'span':'stage'}},"
+                    + "'objective':{'name':'perplexity','label':'ppl','goal':'min','decimals':2,'span':'stage'},"
+                    + "'limit':{'cause':'policy','computing_share':0.25,'another_worker_helps':false,"
+                    + "'text':'The workers compute 25 % of the time. They wait for the policy. Another worker would not help.'}},"
                     + "'workers':[{'id':'w-1','device':'cpu','tasks_done':3,"
                     + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
                     + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"

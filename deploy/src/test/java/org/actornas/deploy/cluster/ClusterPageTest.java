@@ -36,6 +36,15 @@ class ClusterPageTest {
       assertThat(browser.find(".figures div:last-child").getText())
           .matches("checkpoint\\n\\d+s ago");
       assertThat(browser.find(".figures").getText()).contains("mean ppl", "best ppl");
+      Awaitility.await("what limits the search")
+          .atMost(1, TimeUnit.MINUTES)
+          .ignoreExceptions()
+          .until(
+              () ->
+                  browser
+                      .find("#limit")
+                      .getText()
+                      .matches("The workers compute \\d+ % of the time.*Another worker would.*"));
       browser.press("Pause");
       browser.find("dialog input").sendKeys("another-token", Keys.ENTER);
       browser.awaitTexts("p.problem[role=status]", "the token is not this node's");

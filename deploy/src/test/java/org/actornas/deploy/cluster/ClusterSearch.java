@@ -54,7 +54,7 @@ record ClusterSearch(int epochs, List<String> settings) {
           search.minibatches-per-lease = %d
           search.controller-steps = %d
           memory-buffer.samples-per-epoch = %d
-          workers.train-at-once = 0
+          workers.max-lease-growth = 1
           workers.lease-timeout = %d s
           workers.stall-timeouts = 50
           %s

@@ -49,10 +49,13 @@ class MemoryEstimateTest {
 
   @Test
   void every_worker_needs_the_same_additional_memory() throws Exception {
-    long one = MemoryEstimate.bytes(settings("paper"), 10_000, 0);
+    long one = MemoryEstimate.bytes(settings("paper", "weights.momentum=always"), 10_000, 0);
     long two = MemoryEstimate.bytes(settings("paper", "workers.count=2"), 10_000, 0);
     long three = MemoryEstimate.bytes(settings("paper", "workers.count=3"), 10_000, 0);
 
     assertThat(two - one).isEqualTo(three - two).isGreaterThan(1L << 30);
+    assertThat(one - MemoryEstimate.bytes(settings("paper"), 10_000, 0))
+        .as("the memory of rounds")
+        .isGreaterThan(2L << 30);
   }
 }

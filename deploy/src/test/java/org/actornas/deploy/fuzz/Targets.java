@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -67,9 +68,9 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
-import org.actornas.search.JournalWeights;
 import org.actornas.search.StoredRuns;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.journal.JournalWeights;
 import org.actornas.weights.block.StalenessScaling;
 
 /** The fuzz targets: code that reads bytes from a socket or a disk. */
@@ -222,7 +223,7 @@ final class Targets {
             new SearchSettings(
                 1,
                 new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
-                new SearchSettings.ControllerPhase(1, 1, 80, 0.95f),
+                new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1)),
                 new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
                 new SearchSettings.Candidates(1, 1, 0)),
@@ -233,7 +234,7 @@ final class Targets {
                 id -> new StreamCursor(id, 0, new float[0]),
                 OptionalDouble.empty()),
             Optional.empty());
-    var unused = search.apply(new SearchEvent.TrainingSampled(CELLS));
+    var unused = search.apply(new SearchEvent.TrainingSampled(CELLS, 1));
     Path manifest;
     try (RunStorage storage = open(run)) {
       manifest =

@@ -32,9 +32,9 @@ final class Invariants {
         workers.stream().flatMap(worker -> worker.lease().stream()).toList();
     InvariantViolation.unless(
         held.stream().allMatch(lease -> isRenewed.test(lease.id())), "an overdue lease: %s", held);
+    int limit = plan.settings().leases().team().limit();
     long training = held.stream().filter(lease -> lease.kind().equals("train-shared")).count();
-    InvariantViolation.unless(
-        training <= plan.settings().leases().trainAtOnce(), "too many train: %s", workers);
+    InvariantViolation.unless(limit == 0 || training <= limit, "too many train: %s", workers);
   }
 
   /**
@@ -104,7 +104,7 @@ final class Invariants {
     SearchState state = plan.restored(saved.search());
     int steps = plan.search().epochs() * plan.search().controller().steps();
     same("phase", state.phase(), Phase.DONE);
-    same("updates", state.updatesInSearch(), (long) steps);
+    same("steps that the policy has learned from", state.baseline().rewards(), (long) steps);
     same(
         "candidates",
         state.scored().stream().map(Trial::step).sorted().toList(),

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.Asynchrony;
 import org.actornas.controller.search.ControllerSettings;
@@ -13,6 +14,7 @@ import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.controller.search.SearchState;
+import org.actornas.controller.search.Team;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
@@ -47,7 +49,11 @@ record SearchPlan(ControllerSettings settings) {
                     1 + (int) world.below(3),
                     new SearchSettings.LearningRate(1, 1, 1)),
                 new SearchSettings.ControllerPhase(
-                    1 + (int) world.below(4), 1 + (int) world.below(2), 80, 0.95f),
+                    1 + (int) world.below(4),
+                    1 + (int) world.below(2),
+                    80,
+                    0.95f,
+                    OptionalInt.of(1 + (int) world.below(3))),
                 asynchrony(world),
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
                 new SearchSettings.Candidates(
@@ -59,13 +65,18 @@ record SearchPlan(ControllerSettings settings) {
             new LeaseDesk.Rules(
                 CORPUS,
                 Duration.ofNanos(World.TIMEOUT),
-                world.coin() ? Integer.MAX_VALUE : 1 + (int) world.below(2),
+                team(world),
                 2 + (int) world.below(4),
                 STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(
                 Duration.ofNanos(1 + world.below(2 * World.TIMEOUT)),
                 Duration.ofNanos(World.TIMEOUT * (1 + world.below(5)))),
             Optional.empty()));
+  }
+
+  private static Team team(World world) {
+    int limit = (int) world.below(4);
+    return new Team(world.coin() ? 0 : limit, limit, world.coin(), 1000);
   }
 
   private static Asynchrony asynchrony(World world) {

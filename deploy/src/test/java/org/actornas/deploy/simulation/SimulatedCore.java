@@ -20,6 +20,7 @@ import org.actornas.controller.search.SearchLog;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.controller.search.Task;
 import org.actornas.controller.strategy.Learned;
+import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
@@ -181,6 +182,10 @@ final class SimulatedCore {
     } else if (action instanceof ControllerAction.Learn<SimulatedWorker>) {
       policyVersion++;
       answer(c -> c.onLearned(learned(), world.now()));
+    } else if (action instanceof ControllerAction.MergeRound<SimulatedWorker>) {
+      var unused = weights.mergeRound();
+    } else if (action instanceof ControllerAction.Wake<SimulatedWorker> wake) {
+      later(wake.delay().toNanos(), () -> tell(c -> c.onTick(world.now())));
     } else if (action instanceof ControllerAction.RecordHistory<SimulatedWorker> record) {
       history.addAll(record.lines());
     } else if (action instanceof ControllerAction.RecordEpoch<SimulatedWorker> record) {
@@ -249,9 +254,11 @@ final class SimulatedCore {
             .filter(lease -> isRenewed(lease, World.TIMEOUT + TICK))
             .map(LeaseId::taskId)
             .collect(Collectors.toSet());
-    boolean allTrain = plan.settings().leases().trainAtOnce() == Integer.MAX_VALUE;
+    if (!plan.settings().leases().team().isElastic() && !plan.isOverlapped()) {
+      return false; // a task looks open while its result waits for that of an earlier task
+    }
     return plan.restored(search).openTasks().stream()
-        .filter(task -> allTrain || !(task instanceof Task.Training))
+        .filter(task -> !(task instanceof Task.Training))
         .anyMatch(task -> !held.contains(task.id()));
   }
 
@@ -294,8 +301,8 @@ final class SimulatedCore {
     Push push =
         new Push(
             trained.request(),
-            trained.taskId(),
-            worker.description().id(),
+            new WeightsProtocol.Source(
+                trained.taskId(), worker.description().id(), trained.training().inRound()),
             trained.training().deltas(),
             trained.training().advanced(),
             trained.training().outcome(),

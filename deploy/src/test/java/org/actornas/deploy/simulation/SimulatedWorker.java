@@ -13,6 +13,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
@@ -153,6 +154,11 @@ final class SimulatedWorker {
   private void onMessage(WorkerProtocol message) {
     if (message instanceof WorkerProtocol.LeaseGranted granted) {
       Work work = granted.lease().work();
+      if (work instanceof Work.TrainShared train) { // workers may have come or gone since
+        work =
+            new Work.TrainShared(
+                train.architectures(), train.cursor(), train.learningRate(), train.firstStep());
+      }
       Work before = works.putIfAbsent(granted.lease().taskId(), work);
       InvariantViolation.unless(
           before == null || before.equals(work), "%s has become %s", before, work);
@@ -173,7 +179,7 @@ final class SimulatedWorker {
     } else if (action instanceof WorkerAction.Renew renew) {
       send((Object) renew, () -> cluster.core().onRenew(renew.lease(), this));
     } else if (action instanceof WorkerAction.Report report) {
-      send(report, c -> c.onDone(report.lease(), id, report.outcome(), world.now()));
+      send(report, c -> c.onDone(report.lease(), id, report.outcome(), Duration.ZERO, world.now()));
     } else if (action instanceof WorkerAction.GiveBack back) {
       InvariantViolation.unless(!back.reason().contains("has seen"), "%s: %s", this, back.reason());
       send(back, c -> c.onFailed(back.lease(), id, back.reason(), back.lost(), world.now()));
@@ -265,7 +271,9 @@ final class SimulatedWorker {
     float[] moved = new float[before.values().length];
     int first = (int) train.firstStep();
     Arrays.fill(moved, first, first + minibatches, 1);
-    BlockDelta delta = new BlockDelta(before.name(), before.version(), moved);
+    BlockDelta delta =
+        new BlockDelta(
+            before.name(), before.version(), train.inRound() ? HalfFloats.pack(moved) : moved);
     return new Engine.Training(
         new Outcome.Trained(
             number,
@@ -273,8 +281,11 @@ final class SimulatedWorker {
             0,
             new StreamCursor(train.cursor().id(), end, new float[] {number})),
         List.of(delta),
-        List.of(
-            new BlockValue(before.name(), before.version(), delta.addedTo(before.values(), 1))));
+        train.inRound()
+            ? List.of()
+            : List.of(
+                new BlockValue(before.name(), before.version(), delta.addedTo(before.values(), 1))),
+        train.inRound());
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import org.actornas.buffer.state.BufferState;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
@@ -30,7 +31,9 @@ import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchLog;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchSnapshot;
+import org.actornas.controller.search.Team;
 import org.actornas.controller.strategy.Learned;
+import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WorkerProtocol;
@@ -41,6 +44,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
@@ -54,9 +58,9 @@ import org.actornas.weights.block.StalenessScaling;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * A single-threaded search with one worker. Controller, weights, buffer and files are real. The
- * neural networks are replaced by simple arithmetic on their inputs, so a lost or repeated task
- * changes the result.
+ * A single-threaded search with one worker, whose rounds have two tasks. Controller, weights,
+ * buffer and files are real. The neural networks are replaced by simple arithmetic on their inputs,
+ * so a lost or repeated task changes the result.
  */
 final class StepwiseSearch implements AutoCloseable {
   private static final ActorRef<Answer> NOBODY = TestInbox.<Answer>create().getRef();
@@ -68,8 +72,8 @@ final class StepwiseSearch implements AutoCloseable {
       new ControllerSettings(
           new SearchSettings(
               2,
-              new SearchSettings.SharedPhase(3, 2, new SearchSettings.LearningRate(1, 1, 1)),
-              new SearchSettings.ControllerPhase(1, 1, 80, 0.95f),
+              new SearchSettings.SharedPhase(3, 1, new SearchSettings.LearningRate(1, 1, 1)),
+              new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1)),
               new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
               new MemorySchedule(1, 2, 3, 1, 2, 2),
               new SearchSettings.Candidates(2, 1, 1)),
@@ -77,7 +81,7 @@ final class StepwiseSearch implements AutoCloseable {
           0,
           new ControllerSettings.Subject(
               Objectives.PERPLEXITY, SUPERNET::start, OptionalDouble.of(2000)),
-          new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), 1, 1, 1),
+          new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), new Team(2, 2, true, 1000), 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
           Optional.empty());
 
@@ -158,7 +162,7 @@ final class StepwiseSearch implements AutoCloseable {
       Outcome outcome = work(lease);
       controller.onTick(++now); // saves a checkpoint between the push and the result
       act();
-      controller.onDone(lease.id(), WORKER.id(), outcome, ++now);
+      controller.onDone(lease.id(), WORKER.id(), outcome, Duration.ZERO, ++now);
       act();
     }
     return last.orElseThrow();
@@ -193,9 +197,9 @@ final class StepwiseSearch implements AutoCloseable {
     Push push =
         new Push(
             1,
-            lease.taskId(),
-            WORKER.id(),
+            new WeightsProtocol.Source(lease.taskId(), WORKER.id(), true),
             blocks.stream().map(block -> delta(block, change)).toList(),
+            List.of(),
             new Outcome.Trained(change, train.architectures().size(), 0, next),
             NOBODY);
     return weights.push(push).outcome();
@@ -204,7 +208,7 @@ final class StepwiseSearch implements AutoCloseable {
   private static BlockDelta delta(BlockValue block, float change) {
     float[] values = new float[block.values().length];
     Arrays.fill(values, change);
-    return new BlockDelta(block.name(), block.version(), values);
+    return new BlockDelta(block.name(), block.version(), HalfFloats.pack(values));
   }
 
   // ---- controller actions
@@ -236,6 +240,8 @@ final class StepwiseSearch implements AutoCloseable {
       controller.onRemembered(buffer.sample(remember.counter(), remember.count()), ++now);
     } else if (action instanceof ControllerAction.Learn<String> learn) {
       controller.onLearned(learn(learn), ++now);
+    } else if (action instanceof ControllerAction.MergeRound<String>) {
+      var unused = weights.mergeRound();
     } else if (action instanceof ControllerAction.RecordHistory<String> record) {
       storage.files().history(record.lines());
     } else if (action instanceof ControllerAction.RecordEpoch<String> record) {

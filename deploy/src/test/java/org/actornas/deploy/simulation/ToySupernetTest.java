@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
@@ -207,7 +208,13 @@ class ToySupernetTest {
       StreamCursor next =
           new StreamCursor(from.id(), from.position() + 32, new float[] {2 * from.carry()[0]});
       remote.tell(
-          new Push(2, task, "worker", deltas, new Outcome.Trained(1, 1, 0, next), answers.ref()));
+          new Push(
+              2,
+              new WeightsProtocol.Source(task, "worker", false),
+              deltas,
+              List.of(),
+              new Outcome.Trained(1, 1, 0, next),
+              answers.ref()));
       return answers.expectMessageClass(Pushed.class, PATIENCE);
     }
 
@@ -243,7 +250,7 @@ class ToySupernetTest {
         new SearchSettings(
             1,
             new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
-            new SearchSettings.ControllerPhase(1, 1, 80, 0.95f),
+            new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1)),
             new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
             new MemorySchedule(1, 3, 5, 2, 2, 2),
             new SearchSettings.Candidates(1, 1, 0)),

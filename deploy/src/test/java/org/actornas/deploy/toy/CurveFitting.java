@@ -143,6 +143,7 @@ public final class CurveFitting extends ProblemKind {
       int steps = work.architectures().size();
       StreamCursor next = new StreamCursor(work.cursor().id(), position, new float[0]);
       return advance(
+          work,
           new Outcome.Trained(loss / steps, steps, 0, next),
           base,
           name -> new float[] {weights[BLOCKS.indexOf(name)]});

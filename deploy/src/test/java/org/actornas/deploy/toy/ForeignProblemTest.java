@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.search.config.ProblemKind;
@@ -76,9 +77,10 @@ class ForeignProblemTest {
   }
 
   @Test
-  void the_summary_has_the_terms_of_the_curve_and_their_fit() {
+  void the_summary_has_the_terms_of_the_curve_and_their_fit() throws IOException {
     assertThat(summary.substring(summary.indexOf("Search finished")).replaceAll(" +", " "))
-        .contains("line on", "wave on", "R2 of the final candidates", "best 1.000")
+        .contains("line on", "wave on", "R2 of the final candidates", "best " + bestFit())
+        .containsPattern("best (0\\.99\\d|1\\.000)")
         .doesNotContainPattern(FOREIGN_WORDS);
   }
 
@@ -110,7 +112,7 @@ class ForeignProblemTest {
           .untilAsserted(
               () ->
                   assertThat(browser.find(".architectures td:nth-child(2)").getText())
-                      .contains("1.000"));
+                      .contains(bestFit()));
       assertThat(browser.find("main").getText())
           .contains("r2", "wave")
           .doesNotContainPattern(FOREIGN_WORDS);
@@ -119,9 +121,13 @@ class ForeignProblemTest {
       browser.find(".architectures tbody a").click();
       awaitView(browser, "R2 of this architecture", "It rises", "\"wave\": \"on\"");
       browser.show(address + "#/runs");
-      awaitView(browser, "best r2", "1.000");
+      awaitView(browser, "best r2", bestFit());
       browser.show(address + "#/run/killed/overview");
-      awaitView(browser, "R2 1.000 as a final candidate", "Higher is better", "Training loss");
+      awaitView(
+          browser,
+          "R2 " + bestFit() + " as a final candidate",
+          "Higher is better",
+          "Training loss");
       browser.show(address + "#/run/killed/controller");
       awaitView(browser, "Entropy of each decision", "collapse index");
       browser.show(address + "#/run/killed/decisions");
@@ -131,6 +137,18 @@ class ForeignProblemTest {
     } finally {
       server.destroyForcibly().waitFor();
     }
+  }
+
+  /** The highest R squared of a final candidate, as users see it. */
+  private static String bestFit() throws IOException {
+    return String.format(
+        Locale.ROOT,
+        "%.3f",
+        history("killed").stream()
+            .filter(line -> line.get("stage").asText().equals("derivation"))
+            .mapToDouble(line -> line.findValue("r2").asDouble())
+            .max()
+            .orElseThrow());
   }
 
   /** Waits until the page has some texts, and checks that it has no word of another problem. */

@@ -130,6 +130,16 @@ public enum LogEvent implements Labelled {
       "An epoch is over. The values are those of its row in epochs.csv, with four digits."
           + " Empty columns are omitted. `perplexity` is the mean over the cells evaluated in the"
           + " controller phase. `reconstruction_loss` is `none` if no update used that loss."),
+  EPOCH_LIMITED(
+      Level.DEBUG,
+      List.of("epoch", "cause", "computing"),
+      "What limits the speed of the search at the end of an epoch. `computing` is the share of their"
+          + " time that the workers compute."),
+  LEASES_RESIZED(
+      Level.INFO,
+      List.of("epoch", "minibatches"),
+      "From now on, a lease of shared training has this many minibatches, so that moving the weights"
+          + " is a small part of it."),
   TRAINING_UNSTABLE(
       Level.WARN,
       List.of("epoch", "dropped", "minibatches"),
@@ -262,15 +272,25 @@ public enum LogEvent implements Labelled {
   WEIGHTS_PUSHED(
       Level.DEBUG,
       List.of("task", "worker", "blocks", "version"),
-      "The store applied the deltas of a task. `blocks` is the number of changed blocks,"
-          + " and `version` the number of pushes so far."),
+      "The store took the deltas of a task. `blocks` is the number of changed blocks,"
+          + " and `version` the number of pushes applied so far. A push of a round is applied when the"
+          + " round ends."),
   WEIGHTS_SCALED(
       Level.DEBUG,
       List.of("task", "worker", "blocks", "smallest_scale"),
-      "Other workers changed some blocks after this worker pulled them; `blocks` says how"
-          + " many. So the store merged the deltas of these blocks, and applied only a part of"
-          + " each. `smallest_scale` is the smallest fraction applied. The fraction is measured by"
-          + " projecting the applied change onto the delta, so it can be negative."),
+      "Some blocks changed after this worker pulled them; `blocks` says how many. So the store"
+          + " takes only a part of each delta. `smallest_scale` is the smallest of these parts."),
+  ROUND_MERGED(
+      Level.DEBUG,
+      List.of("pushes", "rate", "momentum", "version"),
+      "The store applied the pushes of a round in one step of its outer optimizer. `version` is the"
+          + " number of pushes applied so far."),
+  MOMENTUM_LOWERED(
+      Level.WARN,
+      List.of("loss", "best_loss", "strength"),
+      "The loss of shared training has risen far above its best value. The store has cleared its"
+          + " momentum, and goes on with less. `strength` is the share of the usual momentum that is"
+          + " left. If the warning repeats, lower `search.learning-rate.initial`."),
   WEIGHTS_PUSH_IGNORED(
       Level.INFO,
       List.of("task", "worker", "reason"),

@@ -10,8 +10,8 @@ import org.actornas.protocol.work.Report.NamedNumber;
  * @param epoch the current epoch, from 1
  * @param epochs the number of epochs of the search
  * @param phase the current phase, such as {@code shared} or {@code controller}
- * @param done the number of steps completed in this phase. A step is a minibatch, an update or a
- *     candidate, depending on the phase
+ * @param done the number of steps completed in this phase. A step is a minibatch, a controller step
+ *     or a candidate, depending on the phase
  * @param total the number of steps of this phase
  * @param trainLoss the mean training loss of this epoch so far
  * @param bufferCapacity the capacity of the memory buffer; 0 if the strategy has none

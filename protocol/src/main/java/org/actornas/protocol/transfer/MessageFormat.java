@@ -34,10 +34,9 @@ import org.actornas.protocol.work.StreamCursor;
  * <pre>
  * kind        fields
  * 1 Pull      blocks
- * 2 Push      taskId:int64 workerId:UTF outcome blocks
+ * 2 Push      taskId:int64 workerId:UTF inRound:bool outcome blocks
  * 3 Pulled    storeVersion:int64 blocks
  * 4 Pushed    storeVersion:int64 duplicate:bool outcome blocks
- *             shares:int32 { name:UTF share:float32 }*
  * 5 Rejected  reason:UTF
  *
  * blocks  := count:int32 { name:UTF version:int64 }*
@@ -66,6 +65,7 @@ final class MessageFormat {
     Output out = new Output();
     out.writeLong(push.taskId());
     out.writeUTF(push.workerId());
+    out.writeBoolean(push.source().inRound());
     out.writeOutcome(push.outcome());
     out.writeInt(push.deltas().size());
     for (BlockDelta delta : push.deltas()) {
@@ -91,11 +91,7 @@ final class MessageFormat {
       out.writeBoolean(pushed.duplicate());
       out.writeOutcome(pushed.outcome());
       out.writeVersions(pushed.versions());
-      out.writeInt(pushed.shares().size());
-      for (Map.Entry<BlockName, Float> share : pushed.shares().entrySet()) {
-        out.writeUTF(share.getKey().text());
-        out.writeFloat(share.getValue());
-      }
+
       return out.frame(PUSHED, pushed.request());
     }
     out.writeUTF(((Rejected) answer).reason());
@@ -119,14 +115,14 @@ final class MessageFormat {
             return replyTo -> new Pull(request, known, replyTo);
           }
           requireKind(frame, PUSH);
-          long taskId = in.readLong();
-          String workerId = in.readUTF();
+          WeightsProtocol.Source source =
+              new WeightsProtocol.Source(in.readLong(), in.readUTF(), in.readBoolean());
           Outcome.Trained outcome = in.readOutcome();
           List<BlockDelta> deltas = new ArrayList<>();
           for (int left = in.readInt(); left > 0; left--) {
             deltas.add(new BlockDelta(in.readName(), in.readLong(), in.arrays.next()));
           }
-          return replyTo -> new Push(request, taskId, workerId, deltas, outcome, replyTo);
+          return replyTo -> new Push(request, source, deltas, List.of(), outcome, replyTo);
         });
   }
 
@@ -155,11 +151,8 @@ final class MessageFormat {
           boolean duplicate = in.readBoolean();
           Outcome.Trained outcome = in.readOutcome();
           Map<BlockName, Long> versions = in.readVersions();
-          Map<BlockName, Float> shares = new HashMap<>();
-          for (int left = in.readInt(); left > 0; left--) {
-            shares.put(in.readName(), in.readFloat());
-          }
-          return new Pushed(request, duplicate, versions, shares, outcome, storeVersion);
+
+          return new Pushed(request, duplicate, versions, outcome, storeVersion);
         });
   }
 

@@ -6,7 +6,8 @@ import java.util.Arrays;
  * The change that training made to a block.
  *
  * @param baseVersion the version that training started from
- * @param values the trained values minus the base values, row-major
+ * @param values the trained values minus the base values, row-major. In a round, they are
+ *     {@linkplain HalfFloats packed}
  */
 @SuppressWarnings("ArrayRecordComponent") // the array never changes once it is in a delta
 public record BlockDelta(BlockName name, long baseVersion, float[] values) {

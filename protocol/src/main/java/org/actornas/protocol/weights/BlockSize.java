@@ -1,6 +1,8 @@
 package org.actornas.protocol.weights;
 
-/** The size of a block. A vector has one row. The store merges concurrent changes row by row. */
+/**
+ * The size of a block. A vector has one row. The store scales the changes of a round row by row.
+ */
 public record BlockSize(int rows, int columns) {
   public int size() {
     return Math.multiplyExact(rows, columns);

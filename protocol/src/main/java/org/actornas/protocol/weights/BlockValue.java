@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * A block at one version. Actors of one process share the array, so nobody may change it.
  *
- * @param version the number of deltas that were applied to the block
+ * @param version the number of changes to the block. A round counts as one
  * @param values the block's values in row-major order
  */
 @SuppressWarnings("ArrayRecordComponent")

@@ -12,10 +12,19 @@ import org.actornas.protocol.work.Outcome;
  *     training cursor
  */
 public record WeightsSnapshot(
-    long version, List<BlockValue> blocks, Map<Long, Outcome.Trained> lastPushes) {
+    long version,
+    List<BlockValue> blocks,
+    Map<Long, Outcome.Trained> lastPushes,
+    OptimizerState optimizer) {
   public WeightsSnapshot {
     blocks = List.copyOf(blocks);
     lastPushes = Map.copyOf(lastPushes);
+  }
+
+  /** Weights that no round has changed. */
+  public WeightsSnapshot(
+      long version, List<BlockValue> blocks, Map<Long, Outcome.Trained> lastPushes) {
+    this(version, blocks, lastPushes, OptimizerState.NEW);
   }
 
   /** The weights before the first push. */

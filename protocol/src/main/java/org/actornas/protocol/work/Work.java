@@ -20,14 +20,26 @@ public sealed interface Work {
    * @param learningRate the learning rate of SGD
    * @param firstStep how many minibatches the search has leased before this task. This count seeds
    *     the dropout masks
+   * @param inRound whether the store merges the deltas with the others of a round. If not, it adds
+   *     them at once
    */
   record TrainShared(
-      List<Architecture> architectures, StreamCursor cursor, float learningRate, long firstStep)
+      List<Architecture> architectures,
+      StreamCursor cursor,
+      float learningRate,
+      long firstStep,
+      boolean inRound)
       implements Work {
     public static final String KIND = "train-shared";
 
     public TrainShared {
       architectures = List.copyOf(architectures);
+    }
+
+    /** The work of a worker that trains alone. */
+    public TrainShared(
+        List<Architecture> architectures, StreamCursor cursor, float learningRate, long firstStep) {
+      this(architectures, cursor, learningRate, firstStep, false);
     }
 
     @Override

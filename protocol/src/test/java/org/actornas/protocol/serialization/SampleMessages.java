@@ -17,6 +17,7 @@ import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objective;
@@ -62,7 +63,7 @@ final class SampleMessages {
         new ControllerProtocol.WithdrawRequest("worker-1", Optional.empty(), ref(refs, "worker")),
         new ControllerProtocol.WithdrawRequest("worker-1", Optional.of(LEASE), ref(refs, "worker")),
         new ControllerProtocol.RenewLease(LEASE, "worker-1", ref(refs, "worker")),
-        new ControllerProtocol.WorkDone(LEASE, "worker-1", TRAINED),
+        new ControllerProtocol.WorkDone(LEASE, "worker-1", TRAINED, Duration.ofMillis(1250)),
         new ControllerProtocol.WorkDone(
             LEASE,
             "worker-2",
@@ -70,14 +71,18 @@ final class SampleMessages {
                 List.of(
                     Objective.PERPLEXITY.report(99.5, 0.8), Objective.PERPLEXITY.report(1e9, 0)),
                 640,
-                12)),
+                12),
+            Duration.ZERO),
         new ControllerProtocol.WorkDone(
             LEASE,
             "worker-2",
             new Outcome.Evaluated(
-                List.of(Objective.PERPLEXITY.report(99.5, 0.8)), 640, 12, List.of(0.5, -0.25))),
-        new ControllerProtocol.WorkDone(LEASE, "worker-2", Outcome.Evaluated.of(List.of(REPORT))),
-        new ControllerProtocol.WorkDone(LEASE, "worker-2", Outcome.Evaluated.of(List.of(FAILED))),
+                List.of(Objective.PERPLEXITY.report(99.5, 0.8)), 640, 12, List.of(0.5, -0.25)),
+            Duration.ZERO),
+        new ControllerProtocol.WorkDone(
+            LEASE, "worker-2", Outcome.Evaluated.of(List.of(REPORT)), Duration.ZERO),
+        new ControllerProtocol.WorkDone(
+            LEASE, "worker-2", Outcome.Evaluated.of(List.of(FAILED)), Duration.ZERO),
         new ControllerProtocol.ReachedRung(LEASE, "worker-2", 1, REPORT, ref(refs, "worker")),
         new ControllerProtocol.WorkFailed(LEASE, "worker-1", "out of memory", false),
         new ControllerProtocol.WorkFailed(LEASE, "worker-1", "out of memory", true),
@@ -85,7 +90,7 @@ final class SampleMessages {
             new Lease(
                 LEASE,
                 Duration.ofSeconds(30),
-                new Work.TrainShared(List.of(SMALL, CELL), CURSOR, 5f, 1_000),
+                new Work.TrainShared(List.of(SMALL, CELL), CURSOR, 5f, 1_000, true),
                 11,
                 12)),
         new WorkerProtocol.LeaseGranted(
@@ -184,7 +189,8 @@ final class SampleMessages {
             "disk full",
             70,
             90,
-            true),
+            true,
+            Optional.of(new Limit(Limit.Cause.SLOWEST_WORKER, 0.25))),
         new ControllerProtocol.PauseSearch(),
         new ControllerProtocol.ContinueSearch(),
         new HostProtocol.Enlist(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
@@ -39,7 +40,14 @@ class MessageFormatTest {
     Pull pull = SampleWeights.pull(Long.MAX_VALUE, WORKER);
     Pull nothing = new Pull(-1, Map.of(), WORKER);
     Push push = SampleWeights.push(5, 100, WORKER);
-    Push empty = new Push(5, -1, "", List.of(), SampleWeights.OUTCOME, WORKER);
+    Push empty =
+        new Push(
+            5,
+            new WeightsProtocol.Source(-1, "", true),
+            List.of(),
+            List.of(),
+            SampleWeights.OUTCOME,
+            WORKER);
 
     assertThat(MessageFormat.readRequest(sent(MessageFormat.write(pull))).apply(WORKER))
         .isEqualTo(pull);
@@ -58,7 +66,7 @@ class MessageFormatTest {
             SampleWeights.pulled(1, 100),
             new Pulled(2, List.of(), 0),
             SampleWeights.pushed(3),
-            new Pushed(4, true, Map.of(), Map.of(), SampleWeights.OUTCOME, 9),
+            new Pushed(4, true, Map.of(), SampleWeights.OUTCOME, 9),
             new Rejected(5, "kein Block \u00fc"));
 
     for (Answer answer : answers) {

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
@@ -41,11 +42,17 @@ final class SampleWeights {
 
   static Push push(long request, int floats, ActorRef<Answer> replyTo) {
     List<BlockDelta> deltas = List.of(new BlockDelta(EDGE, 3, floats(floats)));
-    return new Push(request, 41, "worker-1", deltas, OUTCOME, replyTo);
+    return new Push(
+        request,
+        new WeightsProtocol.Source(41, "worker-1", false),
+        deltas,
+        List.of(),
+        OUTCOME,
+        replyTo);
   }
 
   static Pushed pushed(long request) {
-    return new Pushed(request, false, Map.of(EDGE, 4L), Map.of(EDGE, 0.75f), OUTCOME, 13);
+    return new Pushed(request, false, Map.of(EDGE, 4L), OUTCOME, 13);
   }
 
   /** Returns floats with special bit patterns, including NaNs that differ only in their bits. */

@@ -119,6 +119,7 @@ public final class WorkerEngine implements Engine {
     }
     StreamCursor next = new StreamCursor(cursor.id(), position, carry);
     return advance(
+        work,
         new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next),
         base,
         model::read);

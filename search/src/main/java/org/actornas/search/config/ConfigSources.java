@@ -411,7 +411,9 @@ public final class ConfigSources {
       if (value.valueType() == ConfigValueType.STRING && !key.equals(COMMAND)) {
         String text = values.getString(key).strip();
         ConfigValueType wanted = entry.getValue().valueType();
-        if (wanted == ConfigValueType.NUMBER && WrittenValue.NUMBER.matcher(text).matches()) {
+        boolean isNumeric =
+            wanted == ConfigValueType.NUMBER || entry.getValue().unwrapped().equals(Key.AUTO);
+        if (isNumeric && WrittenValue.NUMBER.matcher(text).matches()) {
           value = hocon(text, "").withOrigin(value.origin());
         } else if (wanted == ConfigValueType.LIST) {
           List<String> items = Stream.of(text.split(",", -1)).map(String::strip).toList();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
@@ -31,6 +32,8 @@ record Key<T>(
     BiFunction<Config, String, T> parser,
     Predicate<T> allowed)
     implements Setting<T> {
+
+  static final String AUTO = "auto";
 
   /** The real numbers that a key allows. */
   record Range(String text, DoublePredicate allowed) {
@@ -74,6 +77,20 @@ record Key<T>(
 
   static Key<Integer> whole(String path, String expected, Predicate<Integer> allowed) {
     return new Key<>(path, expected, (config, key) -> number(config, key).intValueExact(), allowed);
+  }
+
+  /** A key whose value is a whole number, or {@value #AUTO}, which is read as empty. */
+  static Key<OptionalInt> wholeOrAuto(String path, int min, int max) {
+    Key<Integer> whole = whole(path, min, max);
+    return new Key<>(
+        path,
+        whole.expected() + ", or " + AUTO,
+        List.of(AUTO),
+        (config, key) ->
+            config.getString(key).strip().equals(AUTO)
+                ? OptionalInt.empty()
+                : OptionalInt.of(whole.parser().apply(config, key)),
+        value -> value.stream().boxed().allMatch(whole.allowed()));
   }
 
   static Key<Long> anyWhole(String path) {

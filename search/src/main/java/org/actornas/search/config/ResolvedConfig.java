@@ -23,15 +23,26 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
 
   /**
    * Fills in the values that depend on this machine or the working directory. Chooses TensorFlow's
-   * thread counts if they are 0, and makes paths {@link #absolute}.
+   * thread counts if they are 0 and the number of workers if it is auto, and makes paths {@link
+   * #absolute}.
    *
    * @param cores the number of cores of this machine
    */
   public ResolvedConfig on(int cores) {
     SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
-    return with("nas.tensorflow.intra-op-threads", threads.intraOp())
+    return withWorkers(cores)
+        .with("nas.tensorflow.intra-op-threads", threads.intraOp())
         .with("nas.tensorflow.inter-op-threads", threads.interOp())
         .absolute();
+  }
+
+  /** Chooses the number of workers if it is auto. */
+  public ResolvedConfig withWorkers(int cores) {
+    SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
+    SearchConfig.Workers workers = settings.workers();
+    boolean sharesWeights = settings.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS);
+    return with(
+        "nas.workers.count", sharesWeights ? workers.countToFill(threads, cores) : workers.count());
   }
 
   /** Makes the paths {@code corpus.path} and {@code run.warm-start} absolute. */

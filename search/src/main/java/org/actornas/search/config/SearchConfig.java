@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
@@ -44,7 +45,7 @@ public record SearchConfig(
     Study study,
     Workers workers,
     Checkpoints checkpoints,
-    float stalenessExponent,
+    Weights weights,
     Threads threads,
     Log log,
     ClusterConfig cluster,
@@ -125,7 +126,9 @@ public record SearchConfig(
 
   /** Whether the architectures are recurrent cells. */
   public boolean searchesCells() {
-    return writtenSpace.equals(model.cells().space());
+    ProblemKind kind = evaluation.kind(); // any other kind brings its own space
+    return (kind.reads(Keys.CORPUS) || kind.reads(Keys.PROGRAM))
+        && writtenSpace.equals(model.cells().space());
   }
 
   /**
@@ -172,22 +175,64 @@ public record SearchConfig(
   /**
    * The worker settings. {@code count} and {@code devices} apply only to this process. The other
    * settings apply to all workers of the search.
+   *
+   * @param givenCount empty until the number is chosen for a machine
+   * @param trainAtOnce how many workers may train at the same time; 0 for any number
+   * @param maxLeaseGrowth the factor by which leases may grow on a cluster
+   * @param comeAndGo whether the search runs on a cluster, whose workers are not known in advance
    */
   public record Workers(
-      int count, List<Device> devices, int trainAtOnce, Duration leaseTimeout, Recovery recovery) {
+      OptionalInt givenCount,
+      List<Device> devices,
+      int trainAtOnce,
+      int maxLeaseGrowth,
+      Duration leaseTimeout,
+      Recovery recovery,
+      boolean comeAndGo) {
+    /** Each further worker makes a minibatch count less, so large machines are not filled. */
+    private static final int MOST_CHOSEN = 8;
+
     public Workers {
       devices = List.copyOf(devices);
     }
 
-    /** How many workers across all nodes may train the shared weights at the same time. */
-    public int mostTrainingAtOnce() {
-      return trainAtOnce == 0 ? Integer.MAX_VALUE : trainAtOnce;
+    /** The number of workers. Unless it is given, each device has one. */
+    public int count() {
+      return givenCount.orElse(devices.size());
+    }
+
+    /** The number of leases in a round; 0 if it follows the workers that are present. */
+    public int roundSize() {
+      if (comeAndGo) {
+        return trainAtOnce == 1 ? 1 : 0;
+      }
+      return trainAtOnce == 0 ? count() : Math.min(trainAtOnce, count());
+    }
+
+    /**
+     * Returns the number of workers that train shared weights on all cores or GPUs of a machine.
+     */
+    int countToFill(Threads threads, int cores) {
+      if (givenCount.isPresent() || devices.stream().anyMatch(Device::isGpu)) {
+        return count();
+      }
+      return Math.max(
+          count(), Math.min(MOST_CHOSEN, cores / (threads.intraOp() * threads.interOp())));
     }
 
     /** Returns the device for a zero-based worker index. */
     public Device device(int worker) {
       return devices.get(worker % devices.size());
     }
+  }
+
+  /** How the store merges the workers' changes to the shared weights. */
+  public record Weights(Momentum momentum, float stalenessExponent) {}
+
+  /** When the store uses its outer optimizer. */
+  public enum Momentum {
+    ALWAYS,
+    SEVERAL_WORKERS
   }
 
   /** How failures of workers are handled. */
@@ -232,13 +277,15 @@ public record SearchConfig(
         scratch,
         study,
         new Workers(
-            node.workers().count(),
+            node.workers().givenCount(),
             node.workers().devices(),
             workers.trainAtOnce(),
+            workers.maxLeaseGrowth(),
             workers.leaseTimeout(),
-            workers.recovery()),
+            workers.recovery(),
+            true),
         checkpoints,
-        stalenessExponent,
+        weights,
         node.threads().chosen(trainedHidden(), cores),
         node.log(),
         node.cluster(),

@@ -154,7 +154,8 @@ final class SearchKeys {
               whole("search.controller-steps", 1),
               whole("policy.architectures-per-step", 1, MAX_SIZE),
               real("search.reward-scale", Range.POSITIVE),
-              real("search.baseline-decay", Range.BELOW_ONE)),
+              real("search.baseline-decay", Range.BELOW_ONE),
+              Key.wholeOrAuto("policy.steps-per-update", 1, 1024)),
           record(
               Asynchrony.class,
               choice("search.schedule", Schedule.class),
@@ -232,12 +233,13 @@ final class SearchKeys {
   private static final Setting<SearchConfig.Workers> WORKERS =
       record(
           SearchConfig.Workers.class,
-          whole("workers.count", 1, 1024),
+          Key.wholeOrAuto("workers.count", 1, 1024),
           list(
               "workers.devices",
               "cpu or gpu:N, or a list of them such as [cpu, \"gpu:0\"]",
               Device::new),
           whole("workers.train-at-once", 0),
+          whole("workers.max-lease-growth", 1, 1000),
           duration("workers.lease-timeout", Duration.ofSeconds(1)),
           record(
               SearchConfig.Recovery.class,
@@ -245,7 +247,8 @@ final class SearchKeys {
               whole("workers.stall-timeouts", 2),
               duration("workers.retry-delay", Duration.ofMillis(1)),
               duration("workers.max-retry-delay", Duration.ofMillis(1)),
-              duration("workers.restart-delay", Duration.ofMillis(1))));
+              duration("workers.restart-delay", Duration.ofMillis(1))),
+          constant(false));
 
   private static final Setting<SearchSpace> SPACE =
       reader -> {
@@ -299,7 +302,10 @@ final class SearchKeys {
               ControllerSettings.Checkpoints.class,
               duration("checkpoint.interval", Duration.ofMillis(10)),
               duration("checkpoint.max-age", Duration.ofMillis(10))),
-          real("weights.staleness-exponent", Range.NOT_NEGATIVE),
+          record(
+              SearchConfig.Weights.class,
+              choice("weights.momentum", SearchConfig.Momentum.class),
+              real("weights.staleness-exponent", Range.NOT_NEGATIVE)),
           record(
               SearchConfig.Threads.class,
               whole("tensorflow.intra-op-threads", 0, 1024),

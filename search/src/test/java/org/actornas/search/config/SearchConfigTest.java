@@ -26,6 +26,8 @@ class SearchConfigTest {
         "memory-buffer.capacity=9999",
         "reconstruction.loss=nll",
         "evaluation.split-streams=64",
+        "policy.steps-per-update=3",
+        "weights.momentum=several-workers",
         "weights.staleness-exponent=1"
       })
   void a_setting_that_determines_the_course_of_a_search_identifies_it(String assignment)
@@ -41,7 +43,7 @@ class SearchConfigTest {
         "run.directory=elsewhere",
         "corpus.path=/moved",
         "workers.count=7",
-        "workers.train-at-once=0",
+        "workers.train-at-once=1",
         "workers.lease-timeout=90 s",
         "tensorflow.intra-op-threads=2",
         "log.console-level=warn",

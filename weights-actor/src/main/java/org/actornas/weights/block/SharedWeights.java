@@ -14,19 +14,30 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 
-/** The shared weights: the current state of every block, and the last pushes. Not thread-safe. */
+/**
+ * The shared weights: the values of every block, the round that is under way, and the last pushes.
+ * Pulls and snapshots do not see a round until it is merged. Not thread-safe.
+ */
 public final class SharedWeights {
-  private final Map<BlockName, BlockState> blocks;
+  private final Map<BlockName, BlockSize> sizes;
+  private final Map<BlockName, BlockValue> blocks;
   private final PushLedger ledger;
+  private final OuterOptimizer optimizer;
   private final StalenessScaling scaling;
 
   private SharedWeights(
-      Map<BlockName, BlockState> blocks, PushLedger ledger, StalenessScaling scaling) {
+      Map<BlockName, BlockSize> sizes,
+      Map<BlockName, BlockValue> blocks,
+      WeightsSnapshot saved,
+      StalenessScaling scaling) {
+    this.sizes = Map.copyOf(sizes);
     this.blocks = blocks;
-    this.ledger = ledger;
+    this.ledger = new PushLedger(saved.version(), saved.lastPushes());
+    this.optimizer = new OuterOptimizer(saved.optimizer());
     this.scaling = scaling;
   }
 
@@ -35,14 +46,14 @@ public final class SharedWeights {
    *
    * @param sizes the size of each block
    * @param snapshot the weights, with a value for each block and for no other
-   * @param scaling the rule for scaling deltas that are too stale to merge
+   * @param scaling the rule for deltas that arrive late
    */
   public static SharedWeights of(
       Map<BlockName, BlockSize> sizes, WeightsSnapshot snapshot, StalenessScaling scaling) {
     Map<BlockName, BlockValue> values =
         new HashMap<>(
             snapshot.blocks().stream().collect(Collectors.toMap(BlockValue::name, block -> block)));
-    Map<BlockName, BlockState> blocks = new LinkedHashMap<>();
+    Map<BlockName, BlockValue> blocks = new LinkedHashMap<>();
     sizes.forEach(
         (name, size) -> {
           BlockValue value = values.remove(name);
@@ -50,13 +61,19 @@ public final class SharedWeights {
             throw new IllegalArgumentException(
                 "the snapshot has no block %s of %d values".formatted(name, size.size()));
           }
-          blocks.put(name, BlockState.initial(size, value));
+          blocks.put(name, value);
         });
     if (!values.isEmpty()) {
       throw new IllegalArgumentException("the snapshot has unknown blocks: " + values.keySet());
     }
-    return new SharedWeights(
-        blocks, new PushLedger(snapshot.version(), snapshot.lastPushes()), scaling);
+    for (BlockValue moment : snapshot.optimizer().moments()) {
+      BlockSize size = sizes.get(moment.name());
+      if (size == null || size.size() != moment.values().length) {
+        throw new IllegalArgumentException(
+            "the momentum of %s fits no block".formatted(moment.name()));
+      }
+    }
+    return new SharedWeights(sizes, blocks, snapshot, scaling);
   }
 
   /** How many pushes were applied. */
@@ -80,65 +97,101 @@ public final class SharedWeights {
    */
   public List<BlockValue> changedSince(Map<BlockName, Long> known) {
     return blocks.values().stream()
-        .map(BlockState::value)
         .filter(block -> known.getOrDefault(block.name(), block.version()) != block.version())
         .toList();
   }
 
   /** Why a push must be rejected; empty if it can be applied or is a duplicate. */
   public Optional<String> faultOf(Push push) {
-    if (ledger.outcomeOf(push.taskId()).isPresent()) {
-      return Optional.empty();
-    }
-    if (ledger.isPast(push.taskId(), push.outcome().next().id())) {
+    if (outcomeOf(push.taskId()).isEmpty()
+        && ledger.isPast(push.taskId(), push.outcome().next().id())) {
       return Optional.of("a later task of the same cursor was pushed before");
     }
-    return push.deltas().stream().flatMap(delta -> faultOf(delta).stream()).findFirst();
+    return push.deltas().stream()
+        .flatMap(delta -> faultOf(delta, push.source().inRound()).stream())
+        .findFirst();
   }
 
-  private Optional<String> faultOf(BlockDelta delta) {
-    BlockState block = blocks.get(delta.name());
-    return block == null ? Optional.of("there is no block " + delta.name()) : block.faultOf(delta);
+  private Optional<String> faultOf(BlockDelta delta, boolean isPacked) {
+    BlockValue block = blocks.get(delta.name());
+    if (block == null) {
+      return Optional.of("there is no block " + delta.name());
+    }
+    int length = isPacked ? HalfFloats.packedLength(block.values().length) : block.values().length;
+    if (delta.values().length != length) {
+      return Optional.of(
+          "%d values for block %s of %d".formatted(delta.values().length, delta.name(), length));
+    }
+    return delta.baseVersion() > block.version()
+        ? Optional.of(
+            "a delta on version %d of block %s, which is at %d"
+                .formatted(delta.baseVersion(), delta.name(), block.version()))
+        : Optional.empty();
+  }
+
+  private Optional<Outcome.Trained> outcomeOf(long taskId) {
+    return Optional.ofNullable(optimizer.pushes().get(taskId)).or(() -> ledger.outcomeOf(taskId));
+  }
+
+  /** The share of a valid delta that counts: 1, unless its block has changed since the pull. */
+  public float scaleOf(BlockDelta delta) {
+    return scaling.scale(block(delta.name()).version() - delta.baseVersion());
+  }
+
+  private BlockValue block(BlockName name) {
+    return Objects.requireNonNull(blocks.get(name));
   }
 
   /**
-   * Applies a push that has passed {@linkplain #faultOf validation}. A second push of the same task
+   * Takes a push that has passed {@linkplain #faultOf validation}. A second push of the same task
    * changes nothing.
    */
   public Pushed push(Push push) {
-    Optional<Outcome.Trained> first = ledger.outcomeOf(push.taskId());
+    Optional<Outcome.Trained> first = outcomeOf(push.taskId());
     if (first.isPresent()) {
-      return new Pushed(push.request(), true, Map.of(), Map.of(), first.get(), version());
+      return new Pushed(push.request(), true, Map.of(), first.get(), version());
     }
+    if (push.source().inRound()) {
+      optimizer.add(push, sizes, this::scaleOf);
+      return new Pushed(push.request(), false, Map.of(), push.outcome(), version());
+    }
+    Map<BlockName, Long> versions =
+        push.deltas().stream()
+            .filter(delta -> delta.baseVersion() == block(delta.name()).version())
+            .collect(Collectors.toMap(BlockDelta::name, delta -> delta.baseVersion() + 1));
     Map<BlockName, BlockValue> sums =
         push.sums().stream().collect(Collectors.toMap(BlockValue::name, sum -> sum));
-    // apply the deltas in parallel, because on one thread a gigabyte can take longer than a lease
-    List<BlockState.Taken> taken =
-        push.deltas().parallelStream()
-            .map(delta -> take(push, delta, Optional.ofNullable(sums.get(delta.name()))))
-            .toList();
-    Map<BlockName, Long> versions = new LinkedHashMap<>();
-    Map<BlockName, Float> shares = new LinkedHashMap<>();
-    for (BlockState.Taken next : taken) {
-      BlockValue value = next.block().value();
-      blocks.put(value.name(), next.block());
-      versions.put(value.name(), value.version());
-      shares.put(value.name(), next.share());
-    }
+    // in parallel, because on one thread a gigabyte can take longer than a lease
+    push.deltas().parallelStream()
+        .map(delta -> added(delta, Optional.ofNullable(sums.get(delta.name()))))
+        .toList()
+        .forEach(block -> blocks.put(block.name(), block));
     ledger.record(push.taskId(), push.outcome());
-    return new Pushed(push.request(), false, versions, shares, push.outcome(), version());
+    return new Pushed(push.request(), false, versions, push.outcome(), version());
   }
 
-  private BlockState.Taken take(Push push, BlockDelta delta, Optional<BlockValue> sum) {
-    BlockState block = Objects.requireNonNull(blocks.get(delta.name()));
-    return sum.filter(value -> value.version() == block.value().version())
-        .map(value -> block.replace(value.values(), push.workerId()))
-        .orElseGet(() -> block.take(delta, push.workerId(), scaling));
+  private BlockValue added(BlockDelta delta, Optional<BlockValue> sum) {
+    BlockValue block = block(delta.name());
+    return new BlockValue(
+        block.name(),
+        block.version() + 1,
+        sum.filter(value -> value.version() == block.version())
+            .map(BlockValue::values)
+            .orElseGet(() -> delta.addedTo(block.values(), scaleOf(delta))));
+  }
+
+  /** Applies the pushes of the round; empty if there are none. */
+  public Optional<MergedRound> mergeRound() {
+    if (optimizer.pushes().isEmpty()) {
+      return Optional.empty();
+    }
+    optimizer.pushes().forEach(ledger::record);
+    return Optional.of(optimizer.merge(blocks));
   }
 
   /** The weights as they are now. Later pushes do not change the snapshot. */
   public WeightsSnapshot snapshot() {
     return new WeightsSnapshot(
-        version(), blocks.values().stream().map(BlockState::value).toList(), ledger.lastPushes());
+        version(), List.copyOf(blocks.values()), ledger.lastPushes(), optimizer.snapshot());
   }
 }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Rungs;
@@ -24,9 +25,15 @@ public interface Engine extends AutoCloseable {
    *
    * @param deltas the change that training made to each block of the task. The list is empty if
    *     every minibatch was dropped because of a non-finite loss or gradient
-   * @param advanced the blocks with the deltas added. They still have their old version numbers
+   * @param advanced the blocks with the deltas added. They still have their old version numbers. In
+   *     a round, the list is empty
+   * @param inRound whether the deltas are {@linkplain HalfFloats packed} for a round
    */
-  record Training(Outcome.Trained outcome, List<BlockDelta> deltas, List<BlockValue> advanced) {}
+  record Training(
+      Outcome.Trained outcome,
+      List<BlockDelta> deltas,
+      List<BlockValue> advanced,
+      boolean inRound) {}
 
   /** Receives the progress of an engine, on the engine's thread. */
   @FunctionalInterface
@@ -52,16 +59,20 @@ public interface Engine extends AutoCloseable {
   Training train(Work.TrainShared work, List<BlockValue> base, Listener listener);
 
   /**
-   * Computes each block's delta, and then overwrites the trained values with {@code base + delta}.
-   * The two can differ by a rounding error, and the store computes the sum. The model therefore
-   * matches the store exactly after the push, unless another worker changes the blocks.
+   * Computes each block's delta. Outside a round, it then overwrites the trained values with {@code
+   * base + delta}. The two can differ by a rounding error, and the store computes the sum. The
+   * model therefore matches the store exactly after the push, unless another worker changes the
+   * blocks.
    *
    * @param trained returns the current values of a block, in a new array
    */
   default Training advance(
-      Outcome.Trained outcome, List<BlockValue> base, Function<BlockName, float[]> trained) {
+      Work.TrainShared work,
+      Outcome.Trained outcome,
+      List<BlockValue> base,
+      Function<BlockName, float[]> trained) {
     if (outcome.dropped() == outcome.minibatches()) {
-      return new Training(outcome, List.of(), List.of());
+      return new Training(outcome, List.of(), List.of(), work.inRound());
     }
     List<BlockDelta> deltas = new ArrayList<>();
     List<BlockValue> advanced = new ArrayList<>();
@@ -70,12 +81,17 @@ public interface Engine extends AutoCloseable {
       for (int i = 0; i < delta.length; i++) {
         delta[i] -= block.values()[i];
       }
-      BlockDelta made = new BlockDelta(block.name(), block.version(), delta);
+      BlockDelta made =
+          new BlockDelta(
+              block.name(), block.version(), work.inRound() ? HalfFloats.pack(delta) : delta);
       deltas.add(made);
-      advanced.add(new BlockValue(block.name(), block.version(), made.addedTo(block.values(), 1f)));
+      if (!work.inRound()) {
+        advanced.add(
+            new BlockValue(block.name(), block.version(), made.addedTo(block.values(), 1f)));
+      }
     }
     install(advanced);
-    return new Training(outcome, deltas, advanced);
+    return new Training(outcome, deltas, advanced, work.inRound());
   }
 
   /**

@@ -57,24 +57,18 @@ public final class Replica {
   }
 
   /**
-   * Updates the replica after a push. A local block still matches the store if no other push
-   * changed the block first and the store applied the whole delta. The replica discards all other
-   * pushed blocks.
+   * Updates the replica after a push. It keeps the trained blocks that match the store, and
+   * discards the others.
    *
-   * @param versions the store's versions of the blocks after the push; empty if the store ignored
-   *     the push
-   * @param scales the share of each delta that the store has applied, 1 for the whole delta
-   * @param advanced the pushed blocks, with trained values but the old version numbers
+   * @param training the result that was pushed
+   * @param versions the new version of each block that equals the store's
    */
-  public void advance(
-      Map<BlockName, Long> versions, Map<BlockName, Float> scales, List<BlockValue> advanced) {
-    for (BlockValue block : advanced) {
-      long version = versions.getOrDefault(block.name(), NONE);
-      float scale = scales.getOrDefault(block.name(), 0f);
-      if (version == block.version() + 1 && scale == 1f) {
+  public void advance(Engine.Training training, Map<BlockName, Long> versions) {
+    training.deltas().forEach(delta -> held.remove(delta.name()));
+    for (BlockValue block : training.advanced()) {
+      Long version = versions.get(block.name());
+      if (version != null) {
         held.put(block.name(), new BlockValue(block.name(), version, block.values()));
-      } else {
-        held.remove(block.name());
       }
     }
   }

@@ -3,10 +3,10 @@ package org.actornas.worker.lease;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
+import org.actornas.worker.engine.Engine;
 
 /**
  * Tracks a worker's progress on a leased task.
@@ -38,8 +38,8 @@ public final class LeasedTask {
    */
   long minStoreVersion;
 
-  /** The blocks as they are in the engine's model after training. */
-  List<BlockValue> advanced = List.of();
+  /** The result of training, once the engine has finished. */
+  Optional<Engine.Training> training = Optional.empty();
 
   /** Whether the engine has begun the last part of the work. */
   boolean isNearlyDone;

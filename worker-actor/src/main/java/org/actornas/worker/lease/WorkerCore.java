@@ -332,7 +332,7 @@ public final class WorkerCore {
     if (answer instanceof Pulled pulled) {
       compute(task, pulled);
     } else if (answer instanceof Pushed pushed) {
-      replica.advance(pushed.versions(), pushed.shares(), task.advanced);
+      replica.advance(task.training.orElseThrow(), pushed.versions());
       done(task, pushed.outcome());
     } else if (answer instanceof Rejected rejected) {
       fail(task, "the store of weights rejects the request: " + rejected.reason(), null, false);
@@ -391,7 +391,7 @@ public final class WorkerCore {
           log.get(), workerId, task.lease.taskId(), outcome.dropped(), outcome.minibatches());
     }
     task.stage = Stage.PUSHING;
-    task.advanced = training.advanced();
+    task.training = Optional.of(training);
     actions.add(new WorkerAction.Push(store.open(task), task.lease.taskId(), training));
   }
 

@@ -26,6 +26,7 @@ import org.actornas.protocol.WorkerProtocol.StopEvaluation;
 import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
@@ -161,7 +162,7 @@ class WorkerCoreTest {
     Outcome.Trained first = new Outcome.Trained(3, 1, 0, new StreamCursor(0, 99, new float[0]));
     actions();
 
-    core.onAnswer(new Pushed(2, true, Map.of(), Map.of(), first, 10));
+    core.onAnswer(new Pushed(2, true, Map.of(), first, 10));
 
     assertThat(actions()).contains(new Report(training(1, CHAIN).id(), first));
     assertThat(grant(training(2, CHAIN))).containsExactly(new Pull(3, versions(CHAIN_BLOCKS, -1)));
@@ -529,13 +530,16 @@ class WorkerCoreTest {
                     new BlockValue(
                         block.name(), block.version(), values(block.name(), block.version() + 1)))
             .toList();
-    return new Engine.Training(TRAINED, List.of(), advanced);
+    List<BlockDelta> deltas =
+        advanced.stream()
+            .map(block -> new BlockDelta(block.name(), block.version(), block.values()))
+            .toList();
+    return new Engine.Training(TRAINED, deltas, advanced, false);
   }
 
   private static Pushed pushed(long request, long version, float share) {
-    Map<BlockName, Float> shares = new HashMap<>();
-    CHAIN_BLOCKS.forEach(name -> shares.put(name, share));
-    return new Pushed(request, false, versions(CHAIN_BLOCKS, version), shares, TRAINED, 10);
+    return new Pushed(
+        request, false, share == 1 ? versions(CHAIN_BLOCKS, version) : Map.of(), TRAINED, 10);
   }
 
   private static Lease training(long task, Architecture cell) {

@@ -1,4 +1,4 @@
-package org.actornas.weights.block;
+package org.actornas.search.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

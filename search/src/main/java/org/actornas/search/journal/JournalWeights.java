@@ -1,4 +1,4 @@
-package org.actornas.search;
+package org.actornas.search.journal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,7 +30,6 @@ import org.actornas.protocol.wire.DeltaRecord;
 import org.actornas.protocol.wire.PushRecord;
 import org.actornas.protocol.wire.StoreStateRecord;
 import org.actornas.runs.RunFacts;
-import org.actornas.weights.block.BlockState;
 import org.actornas.weights.block.StalenessScaling;
 
 /**

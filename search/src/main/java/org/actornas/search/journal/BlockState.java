@@ -1,13 +1,13 @@
-package org.actornas.weights.block;
+package org.actornas.search.journal;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.weights.block.StalenessScaling;
 
 /**
  * One block of the shared weights: its values, its version, and the workers that changed it last.
@@ -20,7 +20,7 @@ import org.actornas.protocol.weights.BlockValue;
  *     first
  * @param recent the block's earlier versions, newest first
  */
-public record BlockState(
+record BlockState(
     BlockSize size, BlockValue value, List<String> touchedBy, List<BlockValue> recent) {
   /** The maximum length of {@code touchedBy}. */
   private static final int MEMORY = 256;
@@ -42,55 +42,32 @@ public record BlockState(
    * @param block the next version of the block
    * @param share the fraction of the delta that was applied
    */
-  public record Taken(BlockState block, float share) {}
+  record Taken(BlockState block, float share) {}
 
-  public BlockState {
+  BlockState {
     touchedBy = List.copyOf(touchedBy);
     recent = List.copyOf(recent);
   }
 
   /** A block without earlier versions. */
-  public static BlockState initial(BlockSize size, BlockValue value) {
+  static BlockState initial(BlockSize size, BlockValue value) {
     return new BlockState(size, value, List.of(), List.of());
-  }
-
-  /** Why a delta must be rejected; empty if it can be applied. */
-  Optional<String> faultOf(BlockDelta delta) {
-    if (delta.values().length != size.size()) {
-      return Optional.of(
-          "%d values for block %s of %d"
-              .formatted(delta.values().length, delta.name(), size.size()));
-    }
-    return delta.baseVersion() > value.version()
-        ? Optional.of(
-            "a delta on version %d of block %s, which is at %d"
-                .formatted(delta.baseVersion(), delta.name(), value.version()))
-        : Optional.empty();
   }
 
   /**
    * Applies a delta. A delta based on the current version is simply added. If the base version is
    * still in {@code recent}, the delta is {@linkplain AdaptiveSum merged} with the later changes.
    * Merging avoids counting overlapping updates twice. Any older delta is {@linkplain
-   * StalenessScaling scaled}.
+   * StalenessScaling scaled}, and divided among the workers that have changed the block since.
    */
-  public Taken take(BlockDelta delta, String workerId, StalenessScaling scaling) {
+  Taken take(BlockDelta delta, String workerId, StalenessScaling scaling) {
     int staleness = (int) Math.min(value.version() - delta.baseVersion(), Integer.MAX_VALUE);
     if (staleness > 0 && staleness <= recent.size()) {
       return merge(delta, recent.get(staleness - 1).values(), workerId);
     }
     Set<String> since = new HashSet<>(touchedBy.subList(0, Math.min(staleness, touchedBy.size())));
-    float scale = scaling.scale(staleness, since.size());
+    float scale = Math.min(scaling.scale(staleness), (float) (1.0 / Math.max(1, since.size())));
     return new Taken(next(delta.addedTo(value.values(), scale), workerId), scale);
-  }
-
-  /**
-   * Applies a delta based on the current version. The worker has already computed the sum.
-   *
-   * @param sum the current values plus the delta
-   */
-  Taken replace(float[] sum, String workerId) {
-    return new Taken(next(sum, workerId), 1f);
   }
 
   private Taken merge(BlockDelta delta, float[] base, String workerId) {

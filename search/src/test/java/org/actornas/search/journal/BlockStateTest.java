@@ -1,4 +1,4 @@
-package org.actornas.weights.block;
+package org.actornas.search.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -10,6 +10,7 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.weights.block.StalenessScaling;
 import org.junit.jupiter.api.Test;
 
 class BlockStateTest {

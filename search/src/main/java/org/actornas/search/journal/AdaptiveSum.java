@@ -1,4 +1,4 @@
-package org.actornas.weights.block;
+package org.actornas.search.journal;
 
 import org.actornas.protocol.weights.BlockSize;
 

@@ -1,0 +1,75 @@
+package org.actornas.benchmarks;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.actornas.checkpoint.RunFile;
+
+/**
+ * Runs the default search with another build of nas and with this one, in turns. It compares the
+ * time up to the final samples and their perplexity. The runs stay, so that nas report can compare
+ * the controllers.
+ */
+final class ReleaseProcess {
+  private static final int SEEDS = 3;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private ReleaseProcess() {}
+
+  /**
+   * @param other the start script of the other build
+   * @param directory the folder for the runs
+   */
+  static List<Result> measure(Path other, Path directory) throws IOException, InterruptedException {
+    Path runs = Files.createTempDirectory(directory, "against-");
+    List<Result> results = new ArrayList<>();
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Path theirs = runs.resolve("other-" + seed);
+      Path ours = runs.resolve("this-" + seed);
+      double before = search(other.toString(), theirs, seed);
+      double now = search(NasCommand.OWN, ours, seed);
+      results.add(row("the other build, seed " + seed, theirs, before, 1));
+      results.add(row("this build, seed " + seed, ours, now, now / before));
+    }
+    return results;
+  }
+
+  /** Returns the seconds of a search, without those of its final samples. */
+  private static double search(String nas, Path run, int seed)
+      throws IOException, InterruptedException {
+    List<String> lines =
+        NasCommand.run(
+            nas,
+            "run",
+            "--json",
+            "--seed=" + seed,
+            "--out=" + run.getParent(),
+            "--run-id=" + run.getFileName());
+    JsonNode summary = JSON.readTree(lines.get(lines.size() - 1));
+    return summary.required("elapsed_seconds").asDouble()
+        - summary.required("phase_seconds").required("derivation").asDouble();
+  }
+
+  private static Result row(String subject, Path run, double seconds, double share)
+      throws IOException {
+    List<JsonNode> history =
+        JSON.readerFor(JsonNode.class)
+            .<JsonNode>readValues(RunFile.HISTORY.in(run).toFile())
+            .readAll();
+    double[] candidates =
+        history.stream()
+            .filter(line -> line.path("stage").asText().equals("derivation"))
+            .mapToDouble(line -> line.path("perplexity").asDouble(Double.POSITIVE_INFINITY))
+            .toArray();
+    return Result.of("The default search", subject)
+        .with("seconds up to the final samples", seconds)
+        .with("share of the other build's", share)
+        .with("median perplexity of the candidates", Spread.of(candidates).median())
+        .with("best perplexity", Arrays.stream(candidates).min().orElseThrow());
+  }
+}

@@ -1,0 +1,152 @@
+package org.actornas.benchmarks;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.actornas.controller.search.ControllerCore;
+import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Work;
+import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.search.SearchParts;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.lease.LeasedTask;
+import org.actornas.worker.lease.WorkerAction;
+import org.actornas.worker.lease.WorkerCore;
+import org.slf4j.helpers.NOPLogger;
+
+/**
+ * The real {@link WorkerCore} with an engine that only takes time, as a GPU would at the paper's
+ * sizes.
+ */
+final class SimulatedGpu implements Consumer<WorkerProtocol> {
+  private static final long TRAINING_STEP = 60 * SimulatedLeader.MILLISECOND;
+  private static final long EVALUATION = 30 * SimulatedLeader.MILLISECOND;
+
+  /** The time of a message from one node to another. */
+  private static final long LATENCY = SimulatedLeader.MILLISECOND / 4;
+
+  private final VirtualTime time;
+  private final SimulatedLeader leader;
+  private final WorkerDescription description;
+  private final int slowness;
+  private final WorkerCore core;
+  private final VirtualTime.Lane engine;
+  private final Map<String, WorkerAction.Remind> reminders = new HashMap<>();
+  private long waitedForStore;
+
+  /**
+   * @param slowness how many times as long as usual this worker computes
+   */
+  SimulatedGpu(
+      VirtualTime time, SimulatedLeader leader, SearchParts parts, String id, int slowness) {
+    this.time = time;
+    this.leader = leader;
+    this.description = new WorkerDescription(id, "gpu:0", parts.corpusHash());
+    this.slowness = slowness;
+    this.engine = time.new Lane();
+    this.core =
+        new WorkerCore(
+            id, parts.workerSettings(), parts::blocksOf, time::now, () -> NOPLogger.NOP_LOGGER);
+  }
+
+  void start() {
+    handle(() -> {});
+  }
+
+  @Override
+  public void accept(WorkerProtocol message) {
+    time.after(LATENCY, () -> handle(() -> core.onMessage(message)));
+  }
+
+  private void handle(Runnable event) {
+    event.run();
+    core.actions().forEach(this::act);
+  }
+
+  private void send(Consumer<ControllerCore<Consumer<WorkerProtocol>>> message) {
+    time.after(LATENCY, () -> leader.tell(message));
+  }
+
+  private void act(WorkerAction action) {
+    if (action instanceof WorkerAction.Request request) {
+      send(
+          controller ->
+              controller.onRequest(description, request.currentLease(), this, time.now()));
+    } else if (action instanceof WorkerAction.Renew renew) {
+      send(controller -> controller.onRenew(renew.lease(), description.id(), this, time.now()));
+    } else if (action instanceof WorkerAction.Report report) {
+      Duration transfer = Duration.ofNanos(waitedForStore);
+      waitedForStore = 0;
+      send(
+          controller ->
+              controller.onDone(
+                  report.lease(), description.id(), report.outcome(), transfer, time.now()));
+    } else if (action instanceof WorkerAction.Pull pull) {
+      Consumer<WeightsProtocol.Answer> answer = answer();
+      time.after(LATENCY, () -> leader.pull(pull, answer));
+    } else if (action instanceof WorkerAction.Push push) {
+      Consumer<WeightsProtocol.Answer> answer = answer();
+      time.after(LATENCY, () -> leader.push(push, answer));
+    } else if (action instanceof WorkerAction.Compute compute) {
+      compute(compute);
+    } else if (action instanceof WorkerAction.Remind remind) {
+      reminders.put(remind.name(), remind);
+      time.after(
+          remind.delay().toNanos(),
+          () -> handle(reminders.remove(remind.name(), remind) ? remind.action() : () -> {}));
+    } else {
+      throw new IllegalStateException("A healthy worker does not do this: " + action);
+    }
+  }
+
+  private Consumer<WeightsProtocol.Answer> answer() {
+    long asked = time.now();
+    return answer ->
+        time.after(
+            LATENCY,
+            () -> {
+              waitedForStore += time.now() - asked;
+              handle(() -> core.onAnswer(answer));
+            });
+  }
+
+  private void compute(WorkerAction.Compute compute) {
+    LeasedTask task = compute.task();
+    Work work = task.lease().work();
+    long step = slowness * (work instanceof Work.TrainShared ? TRAINING_STEP : EVALUATION);
+    long untilDone =
+        engine.work(step * work.architectures().size(), () -> handle(() -> finish(compute, work)));
+    time.after(untilDone - step, () -> handle(() -> core.onNearlyDone(task)));
+  }
+
+  private void finish(WorkerAction.Compute compute, Work work) {
+    int count = work.architectures().size();
+    if (work instanceof Work.TrainShared train) {
+      List<BlockDelta> deltas =
+          compute.base().stream()
+              .map(block -> new BlockDelta(block.name(), block.version(), new float[1]))
+              .toList();
+      core.onTrained(
+          compute.task(),
+          new Engine.Training(
+              new Outcome.Trained(5, count, 0, train.cursor()),
+              deltas,
+              train.inRound() ? List.of() : compute.base(),
+              train.inRound()));
+    } else {
+      core.onEvaluated(
+          compute.task(),
+          new Outcome.Evaluated(
+              Collections.nCopies(count, Objective.PERPLEXITY.report(100, 0.8)),
+              1,
+              compute.pulled().storeVersion()));
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package org.actornas.controller.search;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.protocol.status.Limit;
+import org.actornas.protocol.work.Work;
+
+/**
+ * Lets several workers share a search. It forms the rounds of shared training, puts results into an
+ * order that does not depend on timing, and measures what limits the speed. Results wait here until
+ * they count. A checkpoint does not contain them, so a resumed search repeats their tasks. Times
+ * are nanoseconds from a monotonic clock.
+ */
+final class Teamwork {
+  private final Team team;
+  private final SearchSettings settings;
+  private final SearchState state;
+  private final SearchLog log;
+  private final Round round;
+  private final LeaseLength leaseLength;
+  private final TimeUse time = new TimeUse();
+
+  /** The evaluations that wait for the result of an earlier task. */
+  private final Map<Long, TaskResult> early = new HashMap<>();
+
+  private int workers;
+  private int minibatchesPerLease;
+
+  Teamwork(Team team, SearchSettings settings, SearchState state, SearchLog log) {
+    this.team = team;
+    this.settings = settings;
+    this.state = state;
+    this.log = log;
+    this.round = Round.of(team, state::openTraining);
+    this.leaseLength = new LeaseLength(settings.shared(), team.longestLease());
+    this.minibatchesPerLease = settings.shared().minibatchesPerLease();
+  }
+
+  Round round() {
+    return round;
+  }
+
+  /** Notes the number of workers that are present. */
+  void count(int present) {
+    workers = present;
+    state.learnFrom(stepsPerUpdate());
+  }
+
+  private int stepsPerUpdate() {
+    return settings.stepsPerUpdate(team.sizeWith(workers));
+  }
+
+  /** Returns the work for a task that is leased now. */
+  Work lease(Task task, String worker, long now) {
+    if (task instanceof Task.Training) {
+      round.leased(task, worker, now);
+      leaseLength.leased(task, now);
+    }
+    return state.workFor(task, team.usesRoundsWith(workers));
+  }
+
+  /** Chooses the length of the leases for the epoch that is planned now. */
+  int planLeases() {
+    int length = leaseLength.next(team.isElastic() ? team.sizeWith(workers) : 1);
+    if (length != minibatchesPerLease) {
+      log.leasesResized(state.epoch(), length);
+      minibatchesPerLease = length;
+    }
+    return length;
+  }
+
+  /**
+   * Takes a result. Returns the results that count now, in order. Those of training count when
+   * their {@link #round} ends.
+   *
+   * @param transfer how long the worker has waited for the store
+   */
+  List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
+    time.finished(transfer);
+    Task task = result.task();
+    if (task instanceof Task.Training) {
+      round.finished(result, now);
+      leaseLength.finished(task, transfer, now);
+      return List.of();
+    }
+    // Training from scratch is too expensive to repeat, so its result never waits.
+    if (team.isElastic()
+        || settings.asynchrony().isOverlapped()
+        || task instanceof Task.ScratchTraining) {
+      return List.of(result);
+    }
+    early.put(task.id(), result);
+    List<TaskResult> due =
+        state.openTasks().stream()
+            .map(Task::id)
+            .takeWhile(early::containsKey)
+            .map(early::get)
+            .toList();
+    due.forEach(each -> early.remove(each.task().id()));
+    return due;
+  }
+
+  /**
+   * Notes what the workers do from now on.
+   *
+   * @param busy the number of workers with a lease
+   * @param isPolicyBusy whether a request to the strategy is open
+   */
+  void observe(int busy, boolean isPolicyBusy, long now) {
+    time.enter(new TimeUse.Moment(workers, busy, idleFor(busy, isPolicyBusy)), now);
+  }
+
+  /** Stops measuring while no task may be leased. */
+  void rest(long now) {
+    time.enter(new TimeUse.Moment(0, 0, Limit.Cause.POLICY), now);
+  }
+
+  private Limit.Cause idleFor(int busy, boolean isPolicyBusy) {
+    boolean trains = state.openTraining().findAny().isPresent();
+    if (!trains && (isPolicyBusy || busy == 0)) {
+      return Limit.Cause.POLICY;
+    }
+    if (team.isFullWith(workers - 1)
+        && settings.usesSharedWeights()
+        && state.epochsDone() < state.epoch()) {
+      return Limit.Cause.TRAIN_AT_ONCE;
+    }
+    long atATime =
+        trains
+            ? (settings.shared().minibatches() - 1) / minibatchesPerLease + 1
+            : state.epochsDone() < state.epoch()
+                ? (long) stepsPerUpdate() + settings.asynchrony().maxLag()
+                : busy;
+    return atATime < workers ? Limit.Cause.FEW_TASKS : Limit.Cause.SLOWEST_WORKER;
+  }
+
+  Optional<Limit> limit() {
+    return time.limit(settings.usesSharedWeights() && team.isFullWith(workers));
+  }
+
+  void epochEnded(int epoch) {
+    limit().ifPresent(limit -> log.epochLimited(epoch, limit));
+    time.epochEnded();
+  }
+}

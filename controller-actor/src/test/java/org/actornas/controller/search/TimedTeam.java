@@ -1,0 +1,174 @@
+package org.actornas.controller.search;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.strategy.Learned;
+import org.actornas.controller.strategy.Results;
+import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.StreamCursor;
+import org.actornas.protocol.work.Work;
+import org.actornas.protocol.work.WorkerDescription;
+import org.slf4j.helpers.NOPLogger;
+
+/** Runs a {@link ControllerCore} with workers of given speeds, in virtual time. */
+final class TimedTeam {
+  static final long SECOND = 1_000_000_000;
+  static final int MINIBATCHES = 240;
+  static final int STEPS = 96;
+
+  final ControllerCore<String> core;
+
+  /** The number of results in each round. */
+  final List<Integer> rounds = new ArrayList<>();
+
+  final List<Work.TrainShared> training = new ArrayList<>();
+  final List<Results> updates = new ArrayList<>();
+  final List<Trial> history = new ArrayList<>();
+  final List<EpochSummary> epochs = new ArrayList<>();
+
+  /** The time at which each epoch's controller steps began. */
+  final List<Long> trainedAt = new ArrayList<>();
+
+  Duration transfer = Duration.ZERO;
+  long policyNanos;
+  long now;
+
+  private final Map<String, Double> slowness = new HashMap<>();
+  private final TreeMap<Long, Deque<Runnable>> agenda = new TreeMap<>();
+  private int pushes;
+  private long policyVersion;
+
+  /** A minibatch and an evaluation take a second, times the slowness of the worker. */
+  TimedTeam(Team team, OptionalInt stepsPerUpdate, double... workers) {
+    SearchSettings search =
+        new SearchSettings(
+            3,
+            new SearchSettings.SharedPhase(
+                MINIBATCHES, 2, new SearchSettings.LearningRate(1, 1, 1)),
+            new SearchSettings.ControllerPhase(STEPS, 1, 80, 0.95f, stepsPerUpdate),
+            new Asynchrony(Schedule.ALTERNATING, 0, 0, 2),
+            new MemorySchedule(1, 5, 10, 5, 2, 4),
+            new SearchSettings.Candidates(8, 1, 0));
+    core =
+        new ControllerCore<>(
+            new ControllerSettings(
+                search,
+                false,
+                0,
+                new ControllerSettings.Subject(
+                    Objectives.PERPLEXITY,
+                    id -> new StreamCursor(id, 0, new float[0]),
+                    OptionalDouble.empty()),
+                new LeaseDesk.Rules("", Duration.ofHours(1), team, 3, 5),
+                new ControllerSettings.Checkpoints(Duration.ofHours(1), Duration.ofHours(2)),
+                Optional.empty()),
+            1,
+            Optional.empty(),
+            List.of(),
+            new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
+            0);
+    for (double each : workers) {
+      join(each);
+    }
+  }
+
+  void join(double slow) {
+    String id = "w" + slowness.size();
+    slowness.put(id, slow);
+    after(0, () -> ask(id));
+  }
+
+  void kill(String id) {
+    slowness.put(id, Double.NaN);
+    core.onWorkerGone(id, id, now);
+  }
+
+  void after(long delay, Runnable action) {
+    agenda.computeIfAbsent(now + delay, time -> new ArrayDeque<>()).add(action);
+  }
+
+  /** Runs until this many epochs have ended; to the end of the search if there are fewer. */
+  TimedTeam run(int count) {
+    while (epochs.size() < count && !agenda.isEmpty()) {
+      now = agenda.firstKey();
+      Deque<Runnable> due = agenda.firstEntry().getValue();
+      Runnable action = due.removeFirst();
+      if (due.isEmpty()) {
+        agenda.remove(now);
+      }
+      action.run();
+      core.actions().forEach(this::act);
+    }
+    return this;
+  }
+
+  private void ask(String id) {
+    core.onRequest(new WorkerDescription(id, "cpu", ""), Optional.empty(), id, now);
+  }
+
+  private void act(ControllerAction<String> action) {
+    if (action instanceof ControllerAction.Tell<String> tell
+        && tell.message() instanceof WorkerProtocol.LeaseGranted granted) {
+      work(tell.worker(), granted.lease());
+    } else if (action instanceof ControllerAction.Draw<String> draw) {
+      after(0, () -> core.onDrawn(drawn(draw), policyVersion, now));
+    } else if (action instanceof ControllerAction.Learn<String> learn) {
+      updates.add(learn.results());
+      policyVersion++;
+      PolicyUpdate update =
+          new PolicyUpdate(PolicyUpdate.Outcome.APPLIED, 0, OptionalDouble.empty(), 1, 1);
+      after(policyNanos, () -> core.onLearned(new Learned(update, 1), now));
+    } else if (action instanceof ControllerAction.MergeRound<String>) {
+      rounds.add(pushes);
+      pushes = 0;
+    } else if (action instanceof ControllerAction.Wake<String> wake) {
+      after(wake.delay().toNanos(), () -> core.onTick(now));
+    } else if (action instanceof ControllerAction.RecordHistory<String> record) {
+      history.addAll(record.lines());
+    } else if (action instanceof ControllerAction.RecordEpoch<String> record) {
+      epochs.add(record.epoch());
+    }
+  }
+
+  private static List<SampledArchitecture> drawn(ControllerAction.Draw<String> draw) {
+    float[] one = {1};
+    return Cells.cells(draw.firstCounter(), draw.count()).stream()
+        .map(cell -> new SampledArchitecture(cell, one, one, one, one))
+        .toList();
+  }
+
+  private void work(String id, Lease lease) {
+    Work work = lease.work();
+    Duration moving = work instanceof Work.TrainShared ? transfer : Duration.ZERO;
+    if (work instanceof Work.TrainShared train) {
+      training.add(train);
+    } else if (trainedAt.size() == epochs.size()) {
+      trainedAt.add(now);
+    }
+    after(
+        (long) (slowness.getOrDefault(id, 0.0) * SECOND * work.architectures().size())
+            + moving.toNanos(),
+        () -> {
+          if (!slowness.getOrDefault(id, 0.0).isNaN()) {
+            pushes += work instanceof Work.TrainShared ? 1 : 0;
+            core.onDone(lease.id(), id, SmallSchedule.outcome(work), moving, now);
+            ask(id);
+          }
+        });
+  }
+}

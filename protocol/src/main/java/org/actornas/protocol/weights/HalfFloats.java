@@ -1,0 +1,38 @@
+package org.actornas.protocol.weights;
+
+/**
+ * Packs numbers into 16 bits each, two in a float, so that they take half the bytes on the network.
+ * The format is bfloat16: it has the range of a float, and eight significant bits.
+ */
+public final class HalfFloats {
+  private static final int HIGH = 0xFFFF_0000;
+
+  private HalfFloats() {}
+
+  /** The number of floats that hold this many packed numbers. */
+  public static int packedLength(int count) {
+    return count / 2 + count % 2;
+  }
+
+  /** Rounds finite numbers to the nearest 16-bit number, and packs them. */
+  public static float[] pack(float[] values) {
+    float[] packed = new float[packedLength(values.length)];
+    for (int i = 0; i < values.length; i += 2) {
+      int second = i + 1 < values.length ? rounded(values[i + 1]) : 0;
+      packed[i / 2] = Float.intBitsToFloat(rounded(values[i]) | (second >>> Short.SIZE));
+    }
+    return packed;
+  }
+
+  /** Rounds a tie to the even neighbour, so that sums have no bias. */
+  private static int rounded(float value) {
+    int bits = Float.floatToRawIntBits(value);
+    return (bits + 0x7FFF + ((bits >>> Short.SIZE) & 1)) & HIGH;
+  }
+
+  /** Returns one of the packed numbers. */
+  public static float at(float[] packed, int index) {
+    int bits = Float.floatToRawIntBits(packed[index >> 1]);
+    return Float.intBitsToFloat((bits << ((index & 1) * Short.SIZE)) & HIGH);
+  }
+}

@@ -1,0 +1,72 @@
+package org.actornas.weights.block;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.actornas.protocol.weights.BlockSize;
+import org.actornas.protocol.weights.HalfFloats;
+
+/**
+ * Averages the deltas that the workers of a round have made to one block. The result does not
+ * depend on the order in which the deltas arrive, because their sum is an integer.
+ *
+ * <p>The mean of k deltas that point in different directions is shorter than each of them. So each
+ * row of the mean is stretched to the root mean square length of the deltas' rows, by a factor of
+ * at most sqrt(k). A row that only one worker has changed, such as the embedding of a rare word, is
+ * then divided by sqrt(k) instead of k.
+ */
+final class RoundSum {
+  /** The integer that stands for 1. Sums up to 8e6 fit into a long. */
+  private static final float ONE = 0x1p40f;
+
+  private final int columns;
+  private final long[] sum;
+
+  /** The squared length of each row of each delta, by task. */
+  private final SortedMap<Long, double[]> squares = new TreeMap<>();
+
+  RoundSum(BlockSize size) {
+    this.columns = size.columns() == 1 ? size.rows() : size.columns();
+    this.sum = new long[size.size()];
+  }
+
+  /**
+   * Adds a task's delta, multiplied by a scale.
+   *
+   * @param packed the values, {@linkplain HalfFloats packed}
+   */
+  void add(long task, float[] packed, float scale) {
+    double[] rows = new double[sum.length / columns];
+    for (int row = 0; row < rows.length; row++) {
+      double square = 0;
+      for (int i = row * columns; i < (row + 1) * columns; i++) {
+        float value = scale * HalfFloats.at(packed, i);
+        sum[i] += (long) (value * ONE);
+        square += value * value;
+      }
+      rows[row] = square;
+    }
+    squares.put(task, rows);
+  }
+
+  /** Returns the stretched mean in a new array. */
+  float[] mean() {
+    int count = squares.size();
+    float[] mean = new float[sum.length];
+    for (int from = 0; from < sum.length; from += columns) {
+      double ofSum = 0;
+      for (int i = from; i < from + columns; i++) {
+        mean[i] = (float) sum[i] / ONE;
+        ofSum += mean[i] * mean[i];
+      }
+      double ofDeltas = 0;
+      for (double[] rows : squares.values()) {
+        ofDeltas += rows[from / columns];
+      }
+      float factor = (float) Math.sqrt((ofDeltas < ofSum ? ofDeltas / ofSum : 1) / count);
+      for (int i = from; i < from + columns; i++) {
+        mean[i] *= factor;
+      }
+    }
+    return mean;
+  }
+}
