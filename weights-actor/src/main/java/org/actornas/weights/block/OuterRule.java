@@ -18,14 +18,14 @@ public record OuterRule(float rate, float momentum) {
    *
    * @param pushes the number of pushes in the round
    * @param minibatches the mean number of minibatches in a push
-   * @param strength the share of the usual gain above the rate; 0 for no momentum
+   * @param strength 1 for the usual rule, down to 0 for rate 1 without momentum
    */
   static OuterRule of(int pushes, double minibatches, double strength) {
-    double rate = Math.min(1, Math.sqrt(Math.sqrt(pushes)) / 2);
+    double rate = 1 + strength * (Math.min(1, Math.sqrt(Math.sqrt(pushes)) / 2) - 1);
     double usual =
         Math.min(
             MAX_GAIN, Math.min(GAIN_OF_ONE * Math.sqrt(pushes), GAIN_PER_MINIBATCH * minibatches));
-    double gain = rate + strength * (usual - rate);
+    double gain = 1 + strength * (usual - 1);
     return new OuterRule((float) rate, (float) (1 - rate / gain));
   }
 

@@ -136,11 +136,11 @@ class RoundsTest {
   }
 
   @Test
-  void training_that_keeps_diverging_ends_without_momentum() {
+  void training_that_keeps_diverging_ends_as_plain_descent() {
     round(4, 0);
 
     assertThat(IntStream.range(0, 200).filter(round -> round(9, 0).hasBraked())).hasSize(4);
-    assertThat(round(9, 0).rule().momentum()).isZero();
+    assertThat(round(9, 0).rule()).isEqualTo(new OuterRule(1, 0));
   }
 
   private static SharedWeights restored(WeightsSnapshot snapshot) {
