@@ -6,7 +6,11 @@ import picocli.CommandLine.Option;
 
 /** The options of commands that configure a search on this machine. */
 final class ConfigOptions extends SearchOptions {
-  @Option(names = "--workers", paramLabel = "N", description = "Number of workers in this process.")
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description =
+          "Number of workers in this process. Shared training depends on it. Default: auto.")
   private @Nullable String workers;
 
   @Option(names = "--out", paramLabel = "DIR", description = "Folder of all runs.")

@@ -16,10 +16,10 @@ final class AddedKeys {
 
   private AddedKeys() {}
 
-  /** Whether a file sets every other key of a run, as the config.conf of any release does. */
+  /** Whether a file sets every other key of a search, as the config.conf of any release does. */
   static boolean areAllThatIsMissing(Config file) {
     return file.isResolved()
-        && ConfigSources.REFERENCE.withoutPath("nas.cluster").entrySet().stream()
+        && NodeKeys.without(ConfigSources.REFERENCE).entrySet().stream()
             .map(Map.Entry::getKey)
             .allMatch(key -> file.hasPath(key) || VALUES.hasPath(key));
   }

@@ -160,7 +160,7 @@ public final class ConfigSources {
       }
       // A release without this key stored a submitted text cut at commas, but ran it cut at blanks.
       storesItsCommand = file.hasPath(REPEATS);
-      file = file.withoutPath("akka").withFallback(AddedKeys.VALUES);
+      file = file.withoutPath("akka").withFallback(AddedKeys.VALUES).withFallback(WorkerCount.ONE);
     } catch (IOException e) {
       report(path.toString(), FailureText.of(e));
     } catch (ConfigException e) {
@@ -196,7 +196,7 @@ public final class ConfigSources {
    */
   public ConfigSources continuingNamedRun() {
     try {
-      Config named = merged().resolve(resolving);
+      Config named = WorkerCount.resolve(merged(), resolving);
       String id = named.getString(RUN_ID);
       Path path = RunFile.CONFIG.in(Path.of(named.getString(RUN_DIRECTORY), id));
       return SearchConfig.Run.isId(id) && Files.isRegularFile(path) ? continuing(path) : this;
@@ -316,7 +316,7 @@ public final class ConfigSources {
     }
     Config merged;
     try {
-      merged = merged().resolve(resolving.appendResolver(new HiddenDefaults()));
+      merged = WorkerCount.resolve(merged(), resolving.appendResolver(new HiddenDefaults()));
     } catch (ConfigException e) {
       report("", e);
       throw new InvalidConfigException(problems, reader.warnings());
@@ -377,7 +377,7 @@ public final class ConfigSources {
    */
   public String searchAsWritten() throws InvalidConfigException {
     var unused = resolve();
-    Config search = merged().resolve(resolving);
+    Config search = WorkerCount.resolve(merged(), resolving);
     if (stored.hasPath(DECISIONS)
         && ValueText.of(stored.getValue(DECISIONS))
             .equals(ValueText.of(search.getValue(DECISIONS)))) {

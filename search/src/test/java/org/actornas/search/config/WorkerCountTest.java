@@ -3,8 +3,11 @@ package org.actornas.search.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +56,32 @@ class WorkerCountTest {
     String settings = "workers.count=%d workers.train-at-once=%d".formatted(count, limit);
 
     assertThat(resolved(settings).on(2).settings().workers().roundSize()).isEqualTo(size);
+  }
+
+  @Test
+  void a_substitution_of_the_count_is_a_number() throws Exception {
+    ConfigSources sources =
+        new ConfigSources().text("nas.policy.max-lag = ${nas.workers.count}", "a.conf");
+
+    SearchConfig auto = sources.resolve().on(4).settings();
+    SearchConfig three = sources.assignment("workers.count=3").resolve().settings();
+
+    assertThat(auto.workers().count()).isEqualTo(4);
+    assertThat(auto.search().asynchrony().maxLag()).isOne();
+    assertThat(three.search().asynchrony().maxLag()).isEqualTo(3);
+  }
+
+  @Test
+  void a_stored_run_of_a_cluster_keeps_its_algorithm_on_one_machine(@TempDir Path folder)
+      throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("config.conf"),
+            resolved("run.seed=1").searchText().replaceAll("momentum = .*", ""));
+
+    assertThat(new ConfigSources().run(file).resolve().on(4).settings().workers().count()).isOne();
+    assertThat(new ConfigSources().file(file).resolve().settings().weights().momentum())
+        .isEqualTo(SearchConfig.Momentum.SEVERAL_WORKERS);
   }
 
   @Test
