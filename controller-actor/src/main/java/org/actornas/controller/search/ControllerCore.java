@@ -94,7 +94,12 @@ public final class ControllerCore<W> {
   private final class Tasks implements LeaseDesk.Search<W> {
     @Override
     public boolean mayTrain(String worker, Task task) {
-      return teamwork.round().admits(worker, task);
+      return teamwork.round().admits(worker, task, now);
+    }
+
+    @Override
+    public double pace(String worker) {
+      return teamwork.pace(worker);
     }
 
     @Override

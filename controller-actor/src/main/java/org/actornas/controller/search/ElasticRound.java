@@ -1,70 +1,102 @@
 package org.actornas.controller.search;
 
-import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
- * A round of one lease for each worker that asks. The round ends when all of them are done, or when
- * the workers that are done have waited too long. A late result counts in a later round, so no work
- * is lost.
+ * A round of the workers that ask. It waits only for those that keep {@linkplain Paces#ofRound its
+ * pace}, and faster ones fill the time with further leases. A late result counts in a later round,
+ * so no work is lost.
  */
 final class ElasticRound implements Round {
-  /** The largest share of all members' time that may be spent waiting for slower members. */
-  private static final double PATIENCE = 0.25;
-
-  /** A worker is a straggler if this many rounds have ended during its last lease. */
-  private static final int STRAGGLING = 2;
+  /** The round gives up on a lease that takes this many times as long as expected. */
+  private static final double PATIENCE = 1.5;
 
   private final Team team;
-  private final Map<Long, Member> members = new HashMap<>();
+  private final Paces paces;
+  private final LongSupplier openTasks;
+
+  /** The unfinished leases of this round, by task. */
+  private final Map<Long, Member> running = new HashMap<>();
+
+  private final Map<Long, Member> finished = new HashMap<>();
+
+  /** The unfinished leases of earlier rounds. */
+  private final Map<Long, Member> late = new HashMap<>();
+
   private final SortedMap<Long, TaskResult> results = new TreeMap<>();
+  private double pace;
 
-  /** The number of the round in which each unfinished task was leased. */
-  private final Map<Long, Long> leasedIn = new HashMap<>();
+  /** The slowest pace of a finished member. It exceeds the round's if all workers slow down. */
+  private double slowest;
 
-  /** The tasks of earlier rounds that workers still compute. */
-  private final Set<Long> late = new HashSet<>();
-
-  private final Set<String> stragglers = new HashSet<>();
-  private long number;
-  private long began;
+  private record Member(String worker, long began, int minibatches) {
+    long endAt(double pace) {
+      return began + (long) (pace * minibatches);
+    }
+  }
 
   /**
-   * @param finished the time of the result, since the round began; empty until it arrives
+   * @param openTasks returns the number of training tasks that are not merged yet
    */
-  private record Member(String worker, OptionalLong finished) {}
-
-  ElasticRound(Team team) {
+  ElasticRound(Team team, Paces paces, LongSupplier openTasks) {
     this.team = team;
+    this.paces = paces;
+    this.openTasks = openTasks;
   }
 
   @Override
-  public boolean admits(String worker, Task task) {
-    return !team.isFullWith(members.size() + late.size())
-        && members.values().stream().noneMatch(member -> member.worker().equals(worker));
+  public boolean admits(String worker, Task task, long now) {
+    if (team.isFullWith(running.size() + finished.size() + late.size())
+        || has(running, worker)
+        || has(late, worker)) {
+      return false;
+    }
+    int minibatches = task.architectures().size();
+    double needs = paces.of(worker) * minibatches;
+    long left =
+        awaited()
+            .mapToLong(member -> member.endAt(paces.of(member.worker())) - now)
+            .reduce(0, Math::max);
+    if (has(finished, worker)) {
+      return needs <= (double) left;
+    }
+    // An epoch waits for all its tasks, so a slow worker leaves the last ones to the others.
+    return awaited().findAny().isEmpty()
+        || needs <= (double) left + roundsToCome() * pace * minibatches;
+  }
+
+  private static boolean has(Map<Long, Member> members, String worker) {
+    return members.values().stream().anyMatch(member -> member.worker().equals(worker));
+  }
+
+  /** The number of rounds of this size that the tasks without a lease would fill. */
+  private double roundsToCome() {
+    long waiting = openTasks.getAsLong() - running.size() - late.size() - results.size();
+    return Math.ceil((double) waiting / (double) (awaited().count() + finished.size()));
+  }
+
+  private Stream<Member> awaited() {
+    return running.values().stream().filter(member -> paces.of(member.worker()) <= pace);
   }
 
   @Override
   public void leased(Task task, String worker, long now) {
-    if (members.isEmpty()) {
-      began = now;
-    }
-    members.put(task.id(), new Member(worker, OptionalLong.empty()));
-    leasedIn.put(task.id(), number);
+    running.put(task.id(), new Member(worker, now, task.architectures().size()));
+    choosePace();
   }
 
   @Override
   public void lost(Task task) {
-    members.remove(task.id());
+    running.remove(task.id());
     late.remove(task.id());
+    choosePace();
   }
 
   @Override
@@ -72,53 +104,40 @@ final class ElasticRound implements Round {
     long task = result.task().id();
     results.put(task, result);
     late.remove(task);
-    members.computeIfPresent(
-        task, (id, member) -> new Member(member.worker(), OptionalLong.of(now - began)));
-    if (number - Objects.requireNonNull(leasedIn.remove(task)) >= STRAGGLING) {
-      stragglers.add(result.worker());
-    } else {
-      stragglers.remove(result.worker());
+    Member member = running.remove(task);
+    if (member != null) {
+      finished.put(task, member);
+      slowest = Math.max(slowest, (double) (now - member.began()) / member.minibatches());
     }
+    choosePace();
   }
 
-  /**
-   * The members that the round waits for: all but the stragglers, unless these are the majority.
-   */
-  private List<Member> awaited() {
-    List<Member> quick =
-        members.values().stream().filter(member -> !stragglers.contains(member.worker())).toList();
-    return 2 * quick.size() >= members.size() ? quick : List.copyOf(members.values());
+  private void choosePace() {
+    pace =
+        paces.ofRound(
+            Stream.of(running, finished, late)
+                .flatMap(members -> members.values().stream())
+                .map(Member::worker));
   }
 
   @Override
   public List<TaskResult> endIfOver(long now) {
-    boolean isOver =
-        !results.isEmpty()
-            && (awaited().stream().allMatch(member -> member.finished().isPresent())
-                || deadline().stream().anyMatch(deadline -> now - deadline >= 0));
-    if (!isOver) {
+    if (results.isEmpty() || deadline().stream().anyMatch(deadline -> now - deadline < 0)) {
       return List.of();
     }
     List<TaskResult> all = List.copyOf(results.values());
     results.clear();
-    members.keySet().stream().filter(leasedIn::containsKey).forEach(late::add);
-    members.clear();
-    number++;
+    late.putAll(running);
+    running.clear();
+    finished.clear();
+    slowest = 0;
     return all;
   }
 
-  /**
-   * Returns the time t at which patience runs out. By then, the members that have finished at the
-   * times f have waited for {@code sum(t - f)}, and all n members have spent {@code n t}.
-   */
   @Override
   public OptionalLong deadline() {
-    List<Member> awaited = awaited();
-    long[] finished =
-        awaited.stream().flatMapToLong(member -> member.finished().stream()).toArray();
-    double excess = finished.length - PATIENCE * awaited.size();
-    return excess > 0
-        ? OptionalLong.of(began + (long) (Arrays.stream(finished).sum() / excess))
-        : OptionalLong.empty();
+    return results.isEmpty()
+        ? OptionalLong.empty()
+        : awaited().mapToLong(member -> member.endAt(PATIENCE * Math.max(pace, slowest))).max();
   }
 }

@@ -29,7 +29,7 @@ final class FixedRound implements Round {
   }
 
   @Override
-  public boolean admits(String worker, Task task) {
+  public boolean admits(String worker, Task task, long now) {
     return tasks().contains(task.id());
   }
 

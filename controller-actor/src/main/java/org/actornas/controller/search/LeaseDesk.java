@@ -45,6 +45,9 @@ public final class LeaseDesk<W> {
     /** Whether a worker may begin a training task now. */
     boolean mayTrain(String worker, Task task);
 
+    /** The time that a worker needs to train on a minibatch; 0 if it is not known. */
+    double pace(String worker);
+
     /** Returns the work for a task that is leased now. */
     Work lease(Task task, String worker);
 
@@ -287,11 +290,14 @@ public final class LeaseDesk<W> {
     return !closed && !paused && leases.waitingCount() == 0 && workers.isAnyWaiting();
   }
 
-  /** Leases waiting tasks to waiting workers, idle workers first. */
+  /** Leases waiting tasks to waiting workers, idle workers first. Training goes to the fastest. */
   public void grant(long now) {
     while (!closed && !paused && leases.waitingCount() > 0) {
       Optional<Workers.Entry<W>> worker =
-          workers.firstWaiting(leases.holders(), leases::hasTaskFor);
+          workers.firstWaiting(
+              leases.holders(),
+              leases::hasTaskFor,
+              leases.hasWaitingTraining() ? search::pace : any -> 0);
       if (worker.isEmpty()) {
         return;
       }

@@ -2,15 +2,12 @@ package org.actornas.controller.search;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 /**
  * Chooses the number of minibatches in a lease, so that moving the weights is a small part of the
- * lease. Times are nanoseconds from a monotonic clock.
+ * lease. Times are nanoseconds.
  */
 final class LeaseLength {
   /** A lease should compute this many times as long as it moves weights. */
@@ -21,7 +18,6 @@ final class LeaseLength {
 
   private final SearchSettings.SharedPhase settings;
   private final int longest;
-  private final Map<Long, Long> leasedAt = new HashMap<>();
   private final List<Cost> costs = new ArrayList<>();
   private double wanted;
 
@@ -35,12 +31,7 @@ final class LeaseLength {
     this.longest = longest;
   }
 
-  void leased(Task task, long now) {
-    leasedAt.put(task.id(), now);
-  }
-
-  void finished(Task task, Duration moving, long now) {
-    long took = now - Objects.requireNonNull(leasedAt.remove(task.id()));
+  void finished(Task task, long took, Duration moving) {
     costs.add(
         new Cost(
             moving.toNanos(),

@@ -16,12 +16,14 @@ sealed interface Round permits FixedRound, ElasticRound {
    *
    * @param open returns the training tasks that are not merged yet, in the order of planning
    */
-  static Round of(Team team, Supplier<Stream<Task.Training>> open) {
-    return team.isElastic() ? new ElasticRound(team) : new FixedRound(team.size(), open);
+  static Round of(Team team, Paces paces, Supplier<Stream<Task.Training>> open) {
+    return team.isElastic()
+        ? new ElasticRound(team, paces, () -> open.get().count())
+        : new FixedRound(team.size(), open);
   }
 
   /** Whether a worker may begin a task now. */
-  boolean admits(String worker, Task task);
+  boolean admits(String worker, Task task, long now);
 
   default void leased(Task task, String worker, long now) {}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.work.Work;
@@ -22,6 +23,10 @@ final class Teamwork {
   private final Round round;
   private final LeaseLength leaseLength;
   private final TimeUse time = new TimeUse();
+  private final Paces paces = new Paces();
+
+  /** The latest lease of each unfinished training task. */
+  private final Map<Long, Start> starts = new HashMap<>();
 
   /** The evaluations that wait for the result of an earlier task. */
   private final Map<Long, TaskResult> early = new HashMap<>();
@@ -29,12 +34,14 @@ final class Teamwork {
   private int workers;
   private int minibatchesPerLease;
 
+  private record Start(String worker, long time) {}
+
   Teamwork(Team team, SearchSettings settings, SearchState state, SearchLog log) {
     this.team = team;
     this.settings = settings;
     this.state = state;
     this.log = log;
-    this.round = Round.of(team, state::openTraining);
+    this.round = Round.of(team, paces, state::openTraining);
     this.leaseLength = new LeaseLength(settings.shared(), team.longestLease());
     this.minibatchesPerLease = settings.shared().minibatchesPerLease();
   }
@@ -57,7 +64,7 @@ final class Teamwork {
   Work lease(Task task, String worker, long now) {
     if (task instanceof Task.Training) {
       round.leased(task, worker, now);
-      leaseLength.leased(task, now);
+      starts.put(task.id(), new Start(worker, now));
     }
     return state.workFor(task, team.usesRoundsWith(workers));
   }
@@ -82,8 +89,8 @@ final class Teamwork {
     time.finished(transfer);
     Task task = result.task();
     if (task instanceof Task.Training) {
+      measure(result, transfer, now);
       round.finished(result, now);
-      leaseLength.finished(task, transfer, now);
       return List.of();
     }
     // Training from scratch is too expensive to repeat, so its result never waits.
@@ -101,6 +108,21 @@ final class Teamwork {
             .toList();
     due.forEach(each -> early.remove(each.task().id()));
     return due;
+  }
+
+  private void measure(TaskResult result, Duration transfer, long now) {
+    Task task = result.task();
+    Start start = Objects.requireNonNull(starts.remove(task.id()));
+    // The result of an expired lease can overtake that of the worker which has the task now.
+    if (start.worker().equals(result.worker())) {
+      long took = Math.max(1, now - start.time());
+      paces.add(result.worker(), (double) took / task.architectures().size());
+      leaseLength.finished(task, took, transfer);
+    }
+  }
+
+  double pace(String worker) {
+    return paces.of(worker);
   }
 
   /**
@@ -138,7 +160,14 @@ final class Teamwork {
   }
 
   Optional<Limit> limit() {
-    return time.limit(settings.usesSharedWeights() && team.isFullWith(workers));
+    if (state.epochsDone() >= state.epoch()) {
+      return time.limit(
+          state.openTasks().size() > workers ? Limit.Cause.COMPUTING : Limit.Cause.FEW_TASKS);
+    }
+    return time.limit(
+        settings.usesSharedWeights() && team.isFullWith(workers)
+            ? Limit.Cause.TRAIN_AT_ONCE
+            : Limit.Cause.COMPUTING);
   }
 
   void epochEnded(int epoch) {

@@ -69,17 +69,16 @@ final class TimeUse {
   /**
    * Returns the limit; empty until the present workers have finished a task.
    *
-   * @param isFull whether a further worker would not be allowed to train
+   * @param ifBusy the cause if the workers compute most of the time
    */
-  Optional<Limit> limit(boolean isFull) {
+  Optional<Limit> limit(Limit.Cause ifBusy) {
     double all = Stream.of(Limit.Cause.values()).mapToDouble(this::spent).sum();
     if (!hasResult || all == 0) {
       return Optional.empty();
     }
     double computing = spent(Limit.Cause.COMPUTING) / all;
     if (computing >= BUSY) {
-      return Optional.of(
-          new Limit(isFull ? Limit.Cause.TRAIN_AT_ONCE : Limit.Cause.COMPUTING, computing));
+      return Optional.of(new Limit(ifBusy, computing));
     }
     return Stream.of(Limit.Cause.values())
         .filter(cause -> cause != Limit.Cause.COMPUTING)

@@ -3,6 +3,7 @@ package org.actornas.controller.search;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.work.WorkerDescription;
@@ -77,16 +79,17 @@ final class Workers<W> {
 
   /**
    * Returns the longest-waiting worker for which a task is available. Workers without a lease go
-   * first.
+   * first, and then those with a low rank.
    *
    * @param busy the workers that have a lease
    * @param hasTask whether there is a task for a worker
    */
-  Optional<Entry<W>> firstWaiting(Set<String> busy, Predicate<String> hasTask) {
+  Optional<Entry<W>> firstWaiting(
+      Set<String> busy, Predicate<String> hasTask, ToDoubleFunction<String> rank) {
     return waiting.stream()
-        .filter(id -> !busy.contains(id) && hasTask.test(id))
+        .sorted(Comparator.<String, Boolean>comparing(busy::contains).thenComparingDouble(rank))
+        .filter(hasTask)
         .findFirst()
-        .or(() -> waiting.stream().filter(hasTask).findFirst())
         .flatMap(this::find);
   }
 

@@ -218,6 +218,11 @@ class LeaseDeskTest {
     }
 
     @Override
+    public double pace(String worker) {
+      return 0;
+    }
+
+    @Override
     public void lost(Task task) {}
 
     @Override

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import org.actornas.controller.strategy.Results;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.work.Work;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TeamworkTest {
   private static final Team ELASTIC = new Team(0, 0, true, 8);
@@ -57,9 +60,70 @@ class TeamworkTest {
     assertThat(team.epochs.get(0).training().minibatches()).isEqualTo(TimedTeam.MINIBATCHES);
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {1.1, 1.3, 1.39, 1.5, 2, 4, 10})
+  void a_further_worker_never_makes_training_slower(double slowness) {
+    for (int quick : List.of(1, 2, 3, 7, 15)) {
+      double[] workers = new double[quick + 1];
+      Arrays.fill(workers, 1);
+      workers[0] = slowness;
+
+      assertThat(secondTraining(new TimedTeam(ELASTIC, AUTO, workers)))
+          .as("beside %d workers", quick)
+          .isLessThanOrEqualTo(
+              secondTraining(
+                  new TimedTeam(ELASTIC, AUTO, Arrays.copyOfRange(workers, 1, quick + 1))));
+    }
+  }
+
+  /** The duration of the second epoch's shared training. By then, all speeds are known. */
+  private static long secondTraining(TimedTeam team) {
+    long began = team.run(1).now;
+    team.rounds.clear();
+    return team.run(2).trainedAt.get(1) - began;
+  }
+
   @Test
-  void one_fast_worker_does_not_break_up_the_rounds_of_many_slow_ones() {
-    assertThat(new TimedTeam(ELASTIC, AUTO, 0.25, 1, 1, 1, 1, 1).run(1).rounds).containsOnly(6);
+  void one_fast_worker_does_several_leases_in_a_round_of_slow_ones() {
+    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 4, 4, 4);
+
+    assertThat(secondTraining(team)).isCloseTo((long) (ALONE / 1.75), withinPercentage(3));
+    assertThat(team.rounds.subList(0, 16)).containsOnly(7);
+  }
+
+  @Test
+  void a_worker_that_slows_down_for_a_while_is_left_behind_and_then_falls_into_step() {
+    TimedTeam team = new TimedTeam(ELASTIC, AUTO, 1, 1, 1, 1);
+    team.after(5 * TimedTeam.SECOND, () -> team.slowDown("w2", 4));
+    team.after(35 * TimedTeam.SECOND, () -> team.slowDown("w2", 1));
+
+    team.run(1);
+
+    assertThat(team.trainedAt.get(0)).isLessThan(ALONE / 3);
+    assertThat(team.rounds.subList(0, 15)).contains(3);
+    assertThat(team.rounds.subList(22, team.rounds.size() - 1)).containsOnly(4);
+  }
+
+  @Test
+  void the_fastest_workers_train_if_not_all_may() {
+    assertThat(secondTraining(new TimedTeam(fixed(1), AUTO, 4, 1, 3))).isEqualTo(ALONE);
+    assertThat(secondTraining(new TimedTeam(new Team(0, 2, true, 2), AUTO, 4, 1, 3, 1)))
+        .isEqualTo(ALONE / 2);
+  }
+
+  @Test
+  void another_worker_helps_with_the_final_samples_while_some_wait() {
+    TimedTeam team = new TimedTeam(fixed(1), AUTO, 1).run(3);
+    List<Boolean> helps = new ArrayList<>();
+    for (double seconds : List.of(0.5, 7.5)) {
+      team.after(
+          (long) (seconds * TimedTeam.SECOND),
+          () -> helps.add(team.core.status().limit().orElseThrow().anotherWorkerHelps()));
+    }
+
+    team.run(9);
+
+    assertThat(helps).containsExactly(true, false);
   }
 
   @Test

@@ -20,6 +20,7 @@ import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
@@ -90,7 +91,11 @@ final class TimedTeam {
   void join(double slow) {
     String id = "w" + slowness.size();
     slowness.put(id, slow);
-    after(0, () -> ask(id));
+    after(0, () -> ask(id, Optional.empty()));
+  }
+
+  void slowDown(String id, double slow) {
+    slowness.put(id, slow);
   }
 
   void kill(String id) {
@@ -117,8 +122,8 @@ final class TimedTeam {
     return this;
   }
 
-  private void ask(String id) {
-    core.onRequest(new WorkerDescription(id, "cpu", ""), Optional.empty(), id, now);
+  private void ask(String id, Optional<LeaseId> current) {
+    core.onRequest(new WorkerDescription(id, "cpu", ""), current, id, now);
   }
 
   private void act(ControllerAction<String> action) {
@@ -166,8 +171,9 @@ final class TimedTeam {
         () -> {
           if (!slowness.getOrDefault(id, 0.0).isNaN()) {
             pushes += work instanceof Work.TrainShared ? 1 : 0;
+            // a real worker asks for its next lease shortly before it reports
+            ask(id, Optional.of(lease.id()));
             core.onDone(lease.id(), id, SmallSchedule.outcome(work), moving, now);
-            ask(id);
           }
         });
   }
