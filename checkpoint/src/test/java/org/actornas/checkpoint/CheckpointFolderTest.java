@@ -71,6 +71,17 @@ class CheckpointFolderTest {
   }
 
   @Test
+  void a_reader_can_ask_whether_a_part_exists() throws IOException {
+    save(folder(), 1);
+
+    SavedParts parts = folder().restore(saved -> saved).orElseThrow().value();
+
+    assertThat(parts.has("weights")).isTrue();
+    assertThat(parts.has("momentum")).isFalse();
+    assertThatThrownBy(() -> parts.bytes("momentum")).hasMessageContaining("no part 'momentum'");
+  }
+
+  @Test
   void the_last_checkpoint_is_restored_exactly() throws IOException {
     CheckpointFolder folder = folder();
     save(folder, 1);
