@@ -314,8 +314,8 @@ class ConfigSourcesTest {
 
     assertThat(text)
         .contains(
-            "    # Seed of all random numbers. Two runs with the same seed and number of workers have the"
-                + " same results.\n    seed = 9\n")
+            "    # Seed of all random numbers. docs/architecture.md#what-is-repeatable says when"
+                + " results repeat.\n    seed = 9\n")
         .startsWith("nas {")
         .containsSubsequence("run {", "corpus {", "search-space {", "model {", "log {");
   }
