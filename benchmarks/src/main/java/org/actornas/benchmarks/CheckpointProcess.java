@@ -83,6 +83,7 @@ final class CheckpointProcess {
 
   private static SearchConfig search(String interval) {
     return ProductSettings.preset("demo")
+        .plain()
         .with("search.epochs", 1)
         .with("search.final-samples", 10)
         .with("checkpoint.interval", interval)

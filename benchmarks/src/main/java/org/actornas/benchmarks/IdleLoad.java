@@ -24,7 +24,7 @@ enum IdleLoad {
   },
   /**
    * Shared training by sleeping engines, at the model size of the {@code paper} preset. Each push
-   * is about 500 MB.
+   * is about 500 MB, or half of that in a round.
    */
   SLEEPING_LARGE("H = 1000, asleep for about a second a task") {
     @Override

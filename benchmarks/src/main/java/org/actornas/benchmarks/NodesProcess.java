@@ -54,7 +54,7 @@ final class NodesProcess {
     start("core", port, httpPort);
     start("worker", 0, 0);
     await(status -> status.path("nodes").size() == 2);
-    submit("warm-up", 1);
+    submit("warm-up", EPOCHS);
     awaitEnd("warm-up");
 
     long begun = submit("one", EPOCHS);

@@ -57,6 +57,7 @@ final class RaceProcess {
   static List<Result> measure(String strategy, int seed) throws IOException {
     SearchConfig config =
         ProductSettings.preset("demo")
+            .plain()
             .with("run.strategy", strategy)
             .with("run.seed", seed)
             .with("search.epochs", EPOCHS)

@@ -45,6 +45,8 @@ final class RecoveryProcess {
               List.of(
                   "run",
                   "--run-id=killed",
+                  "--workers=1",
+                  "--set=weights.momentum=several-workers",
                   "--out=" + runs.path(),
                   "--set=log.console-level=debug",
                   "--set=checkpoint.interval=1s"));

@@ -17,6 +17,7 @@ import org.actornas.checkpoint.RunFile;
  */
 final class ReleaseProcess {
   private static final int SEEDS = 3;
+  private static final int CANDIDATES = 15;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private ReleaseProcess() {}
@@ -47,12 +48,15 @@ final class ReleaseProcess {
             nas,
             "run",
             "--json",
+            // a race would only estimate most perplexities
+            "--set=search.race-size=1",
+            "--set=search.final-samples=" + CANDIDATES,
             "--seed=" + seed,
             "--out=" + run.getParent(),
             "--run-id=" + run.getFileName());
     JsonNode summary = JSON.readTree(lines.get(lines.size() - 1));
     return summary.required("elapsed_seconds").asDouble()
-        - summary.required("phase_seconds").required("derivation").asDouble();
+        - summary.required("phase_seconds").required("final").asDouble();
   }
 
   private static Result row(String subject, Path run, double seconds, double share)
@@ -66,7 +70,9 @@ final class ReleaseProcess {
             .filter(line -> line.path("stage").asText().equals("derivation"))
             .mapToDouble(line -> line.path("perplexity").asDouble(Double.POSITIVE_INFINITY))
             .toArray();
-    return Result.of("The default search", subject)
+    return Result.of(
+            "The default search on %d cores".formatted(Runtime.getRuntime().availableProcessors()),
+            subject)
         .with("seconds up to the final samples", seconds)
         .with("share of the other build's", share)
         .with("median perplexity of the candidates", Spread.of(candidates).median())

@@ -50,6 +50,7 @@ final class ScalingProcess {
             "A simulated epoch at the paper's size", subject + ", limit: " + limit.cause().label())
         .with("seconds", epoch.took().toMillis() / 1e3)
         .with("times as fast as one", (double) alone.toNanos() / (double) epoch.took().toNanos())
+        .with("minibatches per lease", epoch.longestLease())
         .with("computing %", 100 * limit.computing())
         .with("seconds of the first epoch", epochs.get(0).took().toMillis() / 1e3);
   }

@@ -67,9 +67,10 @@ final class SimulatedLeader {
   private long policyVersion;
   private boolean isPrepared;
   private int bufferSize;
+  private int longestLease;
 
   /** A finished epoch, and what limited the search at its end. */
-  record Epoch(Duration took, Optional<Limit> limit) {}
+  record Epoch(Duration took, int longestLease, Optional<Limit> limit) {}
 
   SimulatedLeader(VirtualTime time, SearchParts parts, SearchStrategy strategy, MergeCost cost) {
     this.time = time;
@@ -144,7 +145,8 @@ final class SimulatedLeader {
     } else if (action instanceof ControllerAction.Save<Consumer<WorkerProtocol>>) {
       atOnce(core -> core.onSaved(time.now()));
     } else if (action instanceof ControllerAction.RecordEpoch<Consumer<WorkerProtocol>> record) {
-      epochs.add(new Epoch(record.took(), controller.status().limit()));
+      epochs.add(new Epoch(record.took(), longestLease, controller.status().limit()));
+      longestLease = 0;
     } else if (action instanceof ControllerAction.End<Consumer<WorkerProtocol>> end) {
       throw new IllegalStateException("The search has ended: " + end.how());
     }
@@ -188,6 +190,7 @@ final class SimulatedLeader {
     Engine.Training training = push.training();
     List<BlockName> blocks = training.deltas().stream().map(BlockDelta::name).toList();
     long values = count(blocks);
+    longestLease = Math.max(longestLease, training.outcome().minibatches());
     Runnable applied =
         () -> {
           WeightsProtocol.Pushed pushed = weights.push(UnansweredPush.of(push.taskId(), training));
