@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * so no work is lost.
  */
 final class ElasticRound implements Round {
-  /** The round gives up on a lease that takes this many times as long as expected. */
+  /** The round gives up on a lease that takes this many times as long as the round should. */
   private static final double PATIENCE = 1.5;
 
   private final Team team;

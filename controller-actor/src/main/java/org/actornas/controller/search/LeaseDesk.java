@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
@@ -90,7 +91,7 @@ public final class LeaseDesk<W> {
     this.search = search;
     this.log = log;
     this.leases =
-        new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), search::mayTrain);
+        new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), this::mayTrain);
     this.lastProgress = now;
   }
 
@@ -255,6 +256,7 @@ public final class LeaseDesk<W> {
 
   private void lost(Leases.Lost lost, String reason, long now) {
     log.leaseLost(lost, reason);
+    workers.taskLost(lost.worker(), lost.id().taskId());
     search.lost(lost.task());
     failed(
         "worker %s lost task %d (%s): %s"
@@ -294,10 +296,7 @@ public final class LeaseDesk<W> {
   public void grant(long now) {
     while (!closed && !paused && leases.waitingCount() > 0) {
       Optional<Workers.Entry<W>> worker =
-          workers.firstWaiting(
-              leases.holders(),
-              leases::hasTaskFor,
-              leases.hasWaitingTraining() ? search::pace : any -> 0);
+          workers.firstWaiting(leases.holders(), leases::hasTaskFor, this::rank);
       if (worker.isEmpty()) {
         return;
       }
@@ -305,6 +304,20 @@ public final class LeaseDesk<W> {
       workers.waitsNoMore(id);
       leases.grant(id, now).ifPresent(leased -> give(worker.get(), leased));
     }
+  }
+
+  /** A worker that has lost a task may be broken, however fast it was. */
+  private double rank(String worker) {
+    if (!leases.hasWaitingTraining()) {
+      return 0;
+    }
+    return workers.lostTask(worker).isPresent() ? Double.POSITIVE_INFINITY : search.pace(worker);
+  }
+
+  /** A lost task waits for the busy workers, so that a broken one cannot use up its attempts. */
+  private boolean mayTrain(String worker, Task task) {
+    boolean hasLostIt = workers.lostTask(worker).equals(OptionalLong.of(task.id()));
+    return !(hasLostIt && busyCount() > 0) && search.mayTrain(worker, task);
   }
 
   private void give(Workers.Entry<W> worker, Leases.NewLease leased) {

@@ -13,12 +13,22 @@ final class Paces {
   /** A round of k pushes is taken to be worth k to this power rounds of one push. */
   private static final double WORTH = 0.75;
 
-  private final Map<String, LastTwo> measured = new HashMap<>();
+  /** A worker that was too slow to get a lease is measured again after this many epochs. */
+  private static final int IDLE_EPOCHS = 3;
 
-  private record LastTwo(double last, double before) {}
+  private final Map<String, LastTwo> measured = new HashMap<>();
+  private int epoch;
+
+  private record LastTwo(double last, double before, int epoch) {}
 
   void add(String worker, double pace) {
-    measured.merge(worker, new LastTwo(pace, pace), (old, next) -> new LastTwo(pace, old.last()));
+    LastTwo old = measured.get(worker);
+    measured.put(worker, new LastTwo(pace, old == null ? pace : old.last(), epoch));
+  }
+
+  void epochEnded() {
+    measured.values().removeIf(paces -> epoch - paces.epoch() >= IDLE_EPOCHS);
+    epoch++;
   }
 
   /**

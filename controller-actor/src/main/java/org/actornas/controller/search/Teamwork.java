@@ -173,5 +173,6 @@ final class Teamwork {
   void epochEnded(int epoch) {
     limit().ifPresent(limit -> log.epochLimited(epoch, limit));
     time.epochEnded();
+    paces.epochEnded();
   }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -29,6 +30,7 @@ final class Workers<W> {
     final WorkerDescription description;
     final W ref;
     private long tasksDone;
+    private OptionalLong lostTask = OptionalLong.empty();
 
     Entry(WorkerDescription description, W ref) {
       this.description = description;
@@ -94,7 +96,21 @@ final class Workers<W> {
   }
 
   void taskDone(String id) {
-    find(id).ifPresent(worker -> worker.tasksDone++);
+    find(id)
+        .ifPresent(
+            worker -> {
+              worker.tasksDone++;
+              worker.lostTask = OptionalLong.empty();
+            });
+  }
+
+  void taskLost(String id, long task) {
+    find(id).ifPresent(worker -> worker.lostTask = OptionalLong.of(task));
+  }
+
+  /** The task that a worker has lost last; empty if it has finished a task since. */
+  OptionalLong lostTask(String id) {
+    return find(id).map(worker -> worker.lostTask).orElse(OptionalLong.empty());
   }
 
   Collection<Entry<W>> all() {

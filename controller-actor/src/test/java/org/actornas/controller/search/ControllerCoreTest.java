@@ -384,8 +384,9 @@ class ControllerCoreTest {
 
     second.fail(other, "out of memory");
     second.ask();
-    assertThat(second.lease().attempt()).isEqualTo(2);
+    second.expectNothing(); // while another worker could still take the task
     first.answer(lease);
+    assertThat(second.lease().attempt()).isEqualTo(2);
     first.withdraw();
     assertThat(first.next()).isEqualTo(new WorkerProtocol.Dismissed());
     idle.expectNothing();

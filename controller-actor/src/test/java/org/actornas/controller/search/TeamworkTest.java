@@ -112,6 +112,26 @@ class TeamworkTest {
   }
 
   @Test
+  void a_worker_that_was_slow_at_first_gets_another_chance() {
+    TimedTeam team = new TimedTeam(5, fixed(1), AUTO, 1, 4);
+    team.run(1).slowDown("w1", 0.5);
+
+    long began = team.run(4).now;
+
+    assertThat(team.run(5).trainedAt.get(4) - began).isEqualTo(ALONE / 2);
+  }
+
+  @Test
+  void a_worker_that_always_fails_does_not_end_the_search() {
+    for (Team rule : List.of(ELASTIC, fixed(1), fixed(3))) {
+      TimedTeam team = new TimedTeam(rule, AUTO, 1, 1, 1);
+      team.broken.add("w1");
+
+      assertThat(team.run(9).epochs).as("%s", rule).hasSize(3);
+    }
+  }
+
+  @Test
   void another_worker_helps_with_the_final_samples_while_some_wait() {
     TimedTeam team = new TimedTeam(fixed(1), AUTO, 1).run(3);
     List<Boolean> helps = new ArrayList<>();

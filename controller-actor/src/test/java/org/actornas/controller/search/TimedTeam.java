@@ -5,11 +5,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.policy.SampledArchitecture;
@@ -45,6 +47,9 @@ final class TimedTeam {
   /** The time at which each epoch's controller steps began. */
   final List<Long> trainedAt = new ArrayList<>();
 
+  /** The workers that fail at once at each training task. */
+  final Set<String> broken = new HashSet<>();
+
   Duration transfer = Duration.ZERO;
   long policyNanos;
   long now;
@@ -56,9 +61,13 @@ final class TimedTeam {
 
   /** A minibatch and an evaluation take a second, times the slowness of the worker. */
   TimedTeam(Team team, OptionalInt stepsPerUpdate, double... workers) {
+    this(3, team, stepsPerUpdate, workers);
+  }
+
+  TimedTeam(int epochCount, Team team, OptionalInt stepsPerUpdate, double... workers) {
     SearchSettings search =
         new SearchSettings(
-            3,
+            epochCount,
             new SearchSettings.SharedPhase(
                 MINIBATCHES, 2, new SearchSettings.LearningRate(1, 1, 1)),
             new SearchSettings.ControllerPhase(STEPS, 1, 80, 0.95f, stepsPerUpdate),
@@ -159,6 +168,11 @@ final class TimedTeam {
 
   private void work(String id, Lease lease) {
     Work work = lease.work();
+    if (broken.contains(id) && work instanceof Work.TrainShared) {
+      after(1, () -> core.onFailed(lease.id(), id, "out of memory", false, now));
+      after(2, () -> ask(id, Optional.empty()));
+      return;
+    }
     Duration moving = work instanceof Work.TrainShared ? transfer : Duration.ZERO;
     if (work instanceof Work.TrainShared train) {
       training.add(train);
