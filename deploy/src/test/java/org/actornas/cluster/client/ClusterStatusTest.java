@@ -109,7 +109,7 @@ class ClusterStatusTest {
                     + "'elapsed_seconds':60.0,'remaining_seconds':null,"
                     + "'objective':{'name':'perplexity','label':'ppl','goal':'min','decimals':2,'span':'stage'},"
                     + "'limit':{'cause':'policy','computing_share':0.25,'another_worker_helps':false,"
-                    + "'text':'The workers compute 25 % of the time. They wait for the policy. Another worker would not help.'}},"
+                    + "'text':'The workers compute 25 % of the time. They wait for the policy. Another worker would not help, but a faster core node would.'}},"
                     + "'workers':[{'id':'w-1','device':'cpu','tasks_done':3,"
                     + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
                     + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"

@@ -13,7 +13,8 @@ public record Limit(Cause cause, double computing) {
     COMPUTING("Another worker would help if it has a device or a core of its own."),
     TRANSFER(
         "They wait for weights to be moved and merged. Another worker would not help, but longer leases or a faster network or core node would."),
-    POLICY("They wait for the policy. Another worker would not help."),
+    POLICY(
+        "They wait for the policy. Another worker would not help, but a faster core node would."),
     TRAIN_AT_ONCE("Another worker would help only with a higher workers.train-at-once."),
     FEW_TASKS("There are no more tasks at a time than workers. Another worker would not help."),
     SLOWEST_WORKER("They wait for the slowest of them. Another worker would help little.");
