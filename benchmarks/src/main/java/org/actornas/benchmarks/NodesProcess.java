@@ -101,7 +101,7 @@ final class NodesProcess {
         NasCommand.run(
             NasCommand.OWN,
             "submit",
-            "--core=127.0.0.1:" + httpPort,
+            "--core=http://127.0.0.1:" + httpPort,
             "--token-file=" + folder.resolve("http-token"),
             "--run-id=" + run,
             "--epochs=" + epochs,
