@@ -130,6 +130,8 @@ public final class Nas {
     commands.put("web", WebCommand::new);
     commands.put("report", ReportCommand::new);
     commands.put("train", () -> new TrainCommand(out, err));
+    commands.put("generate", GenerateCommand::new);
+    commands.put("score", ScoreCommand::new);
     commands.put("export", ExportCommand::new);
     commands.put("corpus", CorpusCommand::new);
     commands.put("node", () -> new NodeCommand(out));

@@ -24,7 +24,7 @@ public final class Corpus {
   private static final int INTEGERS = 1 << 14;
 
   private final String name;
-  private final Vocabulary vocabulary;
+  private final Lexicon lexicon;
   private final Part train;
   private final Part valid;
   private final Part test;
@@ -48,29 +48,23 @@ public final class Corpus {
    * @throws IllegalArgumentException if a part has a token id that the vocabulary lacks
    */
   public Corpus(String name, Vocabulary vocabulary, Part train, Part valid, Part test) {
-    this(name, vocabulary, train, valid, test, Optional.empty());
+    this(name, new Lexicon(vocabulary, Reading.words(0)), train, valid, test, Optional.empty());
   }
 
   /**
    * @param doubt see {@link #doubt}
    */
-  Corpus(
-      String name,
-      Vocabulary vocabulary,
-      Part train,
-      Part valid,
-      Part test,
-      Optional<String> doubt) {
+  Corpus(String name, Lexicon lexicon, Part train, Part valid, Part test, Optional<String> doubt) {
     this.doubt = doubt;
     this.name = name;
-    this.vocabulary = vocabulary;
+    this.lexicon = lexicon;
     this.train = train;
     this.valid = valid;
     this.test = test;
     for (Split split : Split.values()) {
-      counts.put(split, count(part(split), vocabulary.size()));
+      counts.put(split, count(part(split), vocabulary().size()));
     }
-    this.hash = hash(vocabulary, List.of(train, valid, test));
+    this.hash = hash(vocabulary(), List.of(train, valid, test));
   }
 
   private static int[] count(Part part, int vocabularySize) {
@@ -96,7 +90,11 @@ public final class Corpus {
   }
 
   public Vocabulary vocabulary() {
-    return vocabulary;
+    return lexicon.vocabulary();
+  }
+
+  public Lexicon lexicon() {
+    return lexicon;
   }
 
   /** All tokens of a split in order. Do not change the array. */
@@ -123,9 +121,9 @@ public final class Corpus {
    *     the vocabulary
    */
   public double unigramPerplexity(Split split) {
-    double total = (double) tokens(Split.TRAIN).length + vocabulary.size();
+    double total = (double) tokens(Split.TRAIN).length + vocabulary().size();
     double sum = 0;
-    for (int id = 0; id < vocabulary.size(); id++) {
+    for (int id = 0; id < vocabulary().size(); id++) {
       sum += counts(split)[id] * Math.log((counts(Split.TRAIN)[id] + 1) / total);
     }
     return Math.exp(-sum / tokens(split).length);
@@ -150,7 +148,7 @@ public final class Corpus {
   }
 
   private int occurrences(Split split, String word) {
-    return vocabulary.id(word).stream().map(id -> counts(split)[id]).sum();
+    return vocabulary().id(word).stream().map(id -> counts(split)[id]).sum();
   }
 
   /**

@@ -36,7 +36,7 @@ public final class CorpusFolder {
             splits.get(0),
             splits.get(1),
             splits.get(2))
-        .tokenize(reading.maxVocabulary(), doubts.stream().findFirst());
+        .tokenize(reading, doubts.stream().findFirst());
   }
 
   private static List<NumberedText> splits(Path path, Reading reading, List<String> doubts) {

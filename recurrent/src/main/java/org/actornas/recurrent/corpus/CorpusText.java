@@ -21,14 +21,14 @@ record CorpusText(String name, NumberedText train, NumberedText valid, NumberedT
   /**
    * Builds the vocabulary from the training split and tokenizes all splits.
    *
-   * @param maxVocabulary the number of words to keep; 0 for all
+   * @param reading the rules by which the texts were read
    * @param doubt see {@link Corpus#doubt}
    */
-  Corpus tokenize(int maxVocabulary, Optional<String> doubt) {
-    Vocabulary vocabulary = vocabulary(maxVocabulary);
+  Corpus tokenize(Reading reading, Optional<String> doubt) {
+    Vocabulary vocabulary = vocabulary(reading.maxVocabulary());
     return new Corpus(
         name,
-        vocabulary,
+        new Lexicon(vocabulary, reading),
         tokens(train, vocabulary),
         tokens(valid, vocabulary),
         tokens(test, vocabulary),

@@ -54,7 +54,7 @@ public final class GlossCorpus {
                 characters(words.valid()),
                 characters(words.test()))
             : words;
-    return text.tokenize(reading.maxVocabulary(), Optional.empty());
+    return text.tokenize(reading, Optional.empty());
   }
 
   private static NumberedText characters(NumberedText words) {

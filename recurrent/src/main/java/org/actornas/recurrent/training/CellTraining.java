@@ -150,7 +150,7 @@ public final class CellTraining {
     Files.writeString(RunFile.BEST_SVG.in(plan.directory()), CellSvg.draw(plan.cell()));
     Files.writeString(RunFile.BEST_DOT.in(plan.directory()), CellDot.draw(plan.cell()));
     // write this folder last, because result.json marks the export as complete
-    BestCellFolder.write(best, trained, plan.corpus().vocabulary());
+    BestCellFolder.write(best, trained, plan.corpus());
   }
 
   /** Writes the curves and the log, and forwards steps, epochs and checkpoints to the listener. */

@@ -9,14 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.recurrent.corpus.Vocabulary;
+import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.scratch.TrainedCell;
 
 /**
- * Exports a trained cell to {@code architecture.json}, {@code vocabulary.txt}, {@code weights.npz},
- * {@code saved_model/} and, last, {@code result.json}. Other programs can compute the same
- * perplexity from these files. The vocabulary has one word per line, ordered by token id.
+ * Exports a trained cell for {@code nas}, NumPy, TensorFlow and PyTorch. Other programs can compute
+ * the same perplexity from these files, which docs/files.md describes.
  */
 public final class BestCellFolder {
   private static final String RESULT = RunFile.TRAINING_RESULT.fileName();
@@ -30,20 +29,18 @@ public final class BestCellFolder {
    *
    * @param folder the destination, created if necessary
    */
-  public static void write(Path folder, TrainedCell trained, Vocabulary vocabulary)
-      throws IOException {
+  public static void write(Path folder, TrainedCell trained, Corpus corpus) throws IOException {
     Files.createDirectories(folder);
     Files.deleteIfExists(folder.resolve(RESULT));
     Files.writeString(
         folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
         new ArchitectureJson(trained.shape().cell(), trained.shape().sizes().nodeForm()).text());
-    Files.writeString(
-        folder.resolve("vocabulary.txt"), String.join("\n", vocabulary.words()) + "\n");
+    corpus.lexicon().write(folder);
     try (OutputStream out =
         new BufferedOutputStream(Files.newOutputStream(folder.resolve("weights.npz")))) {
       Npz.write(trained.weights(), out);
     }
-    ServingModel.write(folder.resolve("saved_model"), trained);
+    ServingModel.write(folder, trained);
     FileChanges.unfenced()
         .write(folder.resolve(RESULT), result(trained).getBytes(StandardCharsets.UTF_8));
   }

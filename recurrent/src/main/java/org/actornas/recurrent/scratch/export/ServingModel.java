@@ -1,5 +1,11 @@
 package org.actornas.recurrent.scratch.export;
 
+import static org.actornas.recurrent.inference.ExportedModel.GRAPH_FILE;
+import static org.actornas.recurrent.inference.ExportedModel.LOG_PROBABILITIES;
+import static org.actornas.recurrent.inference.ExportedModel.NEXT_STATE;
+import static org.actornas.recurrent.inference.ExportedModel.STATE;
+import static org.actornas.recurrent.inference.ExportedModel.TOKENS;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,25 +42,10 @@ import org.tensorflow.types.TInt32;
  * saved_model.pb}.
  */
 final class ServingModel {
-  /** Input: token ids, int32 [B, T]. */
-  static final String TOKENS = "tokens";
-
-  /**
-   * Input: the hidden state before the first token, float32 [B, H]; zeros at the beginning of a
-   * text.
-   */
-  static final String STATE = "state";
-
-  /** Output: for each token, the log probability of each possible next word, float32 [B, T, V]. */
-  static final String LOG_PROBABILITIES = "log_probabilities";
-
-  /** Output: the hidden state after the last token, float32 [B, H]. */
-  static final String NEXT_STATE = "next_state";
-
   private ServingModel() {}
 
   /**
-   * @param folder the destination, created if necessary
+   * @param folder the folder that gets {@code saved_model/}
    */
   static void write(Path folder, TrainedCell trained) throws IOException {
     MetaGraphDef.Builder metaGraph = MetaGraphDef.newBuilder();
@@ -64,9 +55,10 @@ final class ServingModel {
       metaGraph.setGraphDef(graph.toGraphDef());
       metaGraph.putSignatureDef(signature.key(), definition(signature));
     }
-    Files.createDirectories(folder);
+    Path file = folder.resolve(GRAPH_FILE);
+    Files.createDirectories(file.getParent());
     Files.write(
-        folder.resolve("saved_model.pb"),
+        file,
         SavedModel.newBuilder()
             .setSavedModelSchemaVersion(1)
             .addMetaGraphs(metaGraph)

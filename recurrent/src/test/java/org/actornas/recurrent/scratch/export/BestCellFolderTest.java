@@ -27,6 +27,7 @@ import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainedCell;
@@ -106,8 +107,7 @@ class BestCellFolderTest {
     Corpus corpus = corpus();
     Path best = dir.resolve("best");
 
-    BestCellFolder.write(
-        best, trained(corpus, form, output, embedding, maxHiddenNorm), corpus.vocabulary());
+    BestCellFolder.write(best, trained(corpus, form, output, embedding, maxHiddenNorm), corpus);
 
     JsonNode result = new ObjectMapper().readTree(best.resolve("result.json").toFile());
     PlainRecomputation plain = new PlainRecomputation(best);
@@ -123,7 +123,7 @@ class BestCellFolderTest {
     TrainedCell trained =
         trained(corpus, NodeForm.HIGHWAY, CellOutput.LEAVES, 7, Float.POSITIVE_INFINITY);
 
-    BestCellFolder.write(dir.resolve("best"), trained, corpus.vocabulary());
+    BestCellFolder.write(dir.resolve("best"), trained, corpus);
 
     Path best = dir.resolve("best");
     JsonNode result = new ObjectMapper().readTree(best.resolve("result.json").toFile());
@@ -166,7 +166,7 @@ class BestCellFolderTest {
     Corpus corpus = corpus();
     TrainedCell trained = trained(corpus, form, output, embedding, maxHiddenNorm);
     Path best = dir.resolve("best");
-    BestCellFolder.write(best, trained, corpus.vocabulary());
+    BestCellFolder.write(best, trained, corpus);
     int[] test = corpus.tokens(Split.TEST);
     int length = test.length / 3;
     double loss = 0;
@@ -180,9 +180,10 @@ class BestCellFolderTest {
           .getOutputs()
           .forEach((name, tensor) -> outputs.put(name, tensor.shape.toString()));
       assertThat(outputs)
-          .containsEntry(ServingModel.NEXT_STATE, "[-1, 7]")
+          .containsEntry(ExportedModel.NEXT_STATE, "[-1, 7]")
           .containsEntry(
-              ServingModel.LOG_PROBABILITIES, "[-1, -1, %d]".formatted(corpus.vocabulary().size()));
+              ExportedModel.LOG_PROBABILITIES,
+              "[-1, -1, %d]".formatted(corpus.vocabulary().size()));
       assertThat(model.metaGraphDef().getGraphDef().getNodeList())
           .as("the program that loads the model chooses the device")
           .allMatch(node -> node.getDevice().isEmpty());
@@ -196,8 +197,8 @@ class BestCellFolderTest {
         try (TInt32 tokensIn = TInt32.tensorOf(StdArrays.ndCopyOf(tokens));
             TFloat32 stateIn = TFloat32.tensorOf(StdArrays.ndCopyOf(state));
             Result result =
-                model.call(Map.of(ServingModel.TOKENS, tokensIn, ServingModel.STATE, stateIn))) {
-          TFloat32 logs = (TFloat32) result.get(ServingModel.LOG_PROBABILITIES).orElseThrow();
+                model.call(Map.of(ExportedModel.TOKENS, tokensIn, ExportedModel.STATE, stateIn))) {
+          TFloat32 logs = (TFloat32) result.get(ExportedModel.LOG_PROBABILITIES).orElseThrow();
           assertThat(logs.shape()).isEqualTo(Shape.of(3, to - from, corpus.vocabulary().size()));
           for (int stream = 0; stream < 3; stream++) {
             for (int k = from; k < to; k++) {
@@ -205,7 +206,8 @@ class BestCellFolderTest {
             }
           }
           state =
-              StdArrays.array2dCopyOf((TFloat32) result.get(ServingModel.NEXT_STATE).orElseThrow());
+              StdArrays.array2dCopyOf(
+                  (TFloat32) result.get(ExportedModel.NEXT_STATE).orElseThrow());
         }
       }
     }

@@ -1,0 +1,122 @@
+package org.actornas.deploy.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.recurrent.corpus.Lexicon;
+import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import picocli.CommandLine.Parameters;
+
+/** The trained model that a command line names. */
+final class GivenModel {
+  private static final Path RUNS = Path.of("runs");
+  private static final List<String> FILES =
+      List.of(
+          RunFile.TRAINING_RESULT.fileName(), Lexicon.VOCABULARY_FILE, ExportedModel.GRAPH_FILE);
+
+  /** The rules of the releases that recorded none. */
+  private static final Reading EARLIEST = new Reading(0, Reading.Tokens.ASCII_WORDS, "");
+
+  @Parameters(
+      index = "0",
+      paramLabel = "RUN",
+      description = "Name or folder of a trained run, or a copy of its folder best/.")
+  private Path given = Path.of("");
+
+  /** Loads the model. The caller closes it. */
+  ExportedModel open() throws CommandException {
+    Path best = best();
+    Path run = best.resolveSibling("");
+    boolean isInRun = best.endsWith(RunFile.BEST.fileName()) && isRun(run);
+    if (isInRun && !Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      throw untrained(run);
+    }
+    for (String file : FILES) {
+      if (!Files.isRegularFile(best.resolve(file))) {
+        throw unreadable(
+            "%s is missing. A model needs the whole folder best/ of a trained run."
+                .formatted(best.resolve(file)));
+      }
+    }
+    Reading fallback =
+        isInRun && !Files.exists(best.resolve(Lexicon.READING_FILE))
+            ? configuredReading(run).orElse(EARLIEST)
+            : EARLIEST;
+    try {
+      return ExportedModel.open(best, Lexicon.read(best, fallback));
+    } catch (DamagedFileException e) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN, e.getMessage() + ". Copy or train the model again.", e);
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN, "cannot read %s: %s".formatted(best, e), e);
+    }
+  }
+
+  /** Returns the error for a model whose outputs are not finite. */
+  CommandException diverged() {
+    return unreadable(
+        "the model of %s computes no finite probabilities. Its state has diverged, or its weights are damaged."
+            .formatted(given));
+  }
+
+  /** Finds the folder of the model, which may be incomplete or not exist yet. */
+  private Path best() throws CommandException {
+    for (Path folder : List.of(given, RUNS.resolve(given))) {
+      if (isRun(folder) || Files.isDirectory(RunFile.BEST.in(folder))) {
+        return RunFile.BEST.in(folder);
+      }
+      if (Stream.concat(FILES.stream(), Stream.of(RunFile.BEST_ARCHITECTURE.fileName()))
+          .anyMatch(file -> Files.exists(folder.resolve(file)))) {
+        return folder;
+      }
+    }
+    throw unreadable(
+        "%s is not a run. Give a name in %s/, the folder of a run, or a copy of its folder best/."
+            .formatted(given, RUNS));
+  }
+
+  private static boolean isRun(Path folder) {
+    return Files.isRegularFile(RunFile.CONFIG.in(folder));
+  }
+
+  private static CommandException untrained(Path run) throws CommandException {
+    if (configuredReading(run).isEmpty()) {
+      return unreadable(
+          run + " has no language model, because it does not search recurrent cells.");
+    }
+    return unreadable(
+        Files.exists(RunFile.BEST_ARCHITECTURE.in(run))
+            ? "%s has no trained model yet. Train it with: %s"
+                .formatted(run, SuggestedCommand.of("train", "--run", run.toString()))
+            : run + " has no trained model yet. Let its search finish first.");
+  }
+
+  /** Returns the rules for reading in a run's config.conf; empty if the run has no text. */
+  private static Optional<Reading> configuredReading(Path run) throws CommandException {
+    try {
+      return new ConfigSources()
+          .run(RunFile.CONFIG.in(run))
+          .resolve()
+          .settings()
+          .text()
+          .map(ConfiguredCorpus::reading);
+    } catch (InvalidConfigException e) {
+      throw new CommandException(ExitCode.UNREADABLE_RUN, e);
+    }
+  }
+
+  private static CommandException unreadable(String message) {
+    return new CommandException(ExitCode.UNREADABLE_RUN, message);
+  }
+}
