@@ -50,7 +50,7 @@ class DocumentationTest {
   private static final Pattern DOTTED_NAME =
       Pattern.compile("(?:`|--set \"?)(?:nas\\.)?(([a-z-]+)(?:\\.[a-z0-9-]+)+)(?=[`= ])");
 
-  private static final Pattern FILE_NAME = Pattern.compile(".*\\.(json|npz|conf)");
+  private static final Pattern FILE_NAME = Pattern.compile(".*\\.(json|npz|conf|py|safetensors)");
 
   @TempDir private Path folder;
   private final List<Process> nodes = new ArrayList<>();

@@ -48,6 +48,7 @@ class FuzzTest {
         List.of(
             Targets.wire(kit.system()),
             Targets.text(room("text")),
+            Targets.lexicon(room("lexicon")),
             Targets.history(room("history")),
             Targets.namedHistory(room("named-history")),
             Targets.epochs(room("epochs")),

@@ -63,7 +63,9 @@ import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.CorpusFolder;
+import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
@@ -194,6 +196,25 @@ final class Targets {
             CorpusFolder.load(
                 Files.write(folder.resolve("book.txt"), bytes),
                 new Reading(5, Reading.Tokens.valueOf(tokens), "text")));
+  }
+
+  /** The vocabulary of a trained model, and its rules for reading. */
+  static Target lexicon(Path folder) throws IOException {
+    Lexicon lexicon = new Lexicon(new Vocabulary(List.of("a", "b", "<eos>")), Reading.words(0));
+    lexicon.write(folder);
+    List<Target.Sample> samples = new ArrayList<>();
+    for (String name : List.of(Lexicon.VOCABULARY_FILE, Lexicon.READING_FILE)) {
+      samples.add(new Target.Sample(name, Files.readAllBytes(folder.resolve(name))));
+    }
+    return new Target(
+        "a model's lexicon",
+        samples,
+        Set.of(DamagedFileException.class),
+        (name, bytes) -> {
+          lexicon.write(folder);
+          Files.write(folder.resolve(name), bytes);
+          var unused = Lexicon.read(folder, lexicon.reading());
+        });
   }
 
   private interface FileReader {

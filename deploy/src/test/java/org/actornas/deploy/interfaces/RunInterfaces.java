@@ -43,6 +43,12 @@ final class RunInterfaces {
         "json nas run " + CELLS,
         SmallSearch.nas(folder, "run", "--json", "--strategy", "enas-memory", "--run-id", CELLS));
     addLines(inventory, "json nas train", SmallSearch.plain("train", "--json", "--run", cells));
+    addLines(inventory, "json nas generate", SmallSearch.plain("generate", "--json", cells));
+    String text = SmallSearch.corpus(folder).resolve("test.txt").toString();
+    addLines(
+        inventory,
+        "json nas score",
+        SmallSearch.plain("score", "--json", "--per-line", cells, text));
     addLines(
         inventory,
         "json nas run " + PROGRAM,

@@ -7,10 +7,17 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.recurrent.inference.SentenceSampler;
 import org.actornas.recurrent.scratch.TrainedCell;
 
 /**
@@ -18,6 +25,14 @@ import org.actornas.recurrent.scratch.TrainedCell;
  * the same perplexity from these files, which docs/files.md describes.
  */
 public final class BestCellFolder {
+  /** The file with generated sentences, one per line. It is empty if the model generates none. */
+  public static final String SAMPLES = "samples.txt";
+
+  private static final int SAMPLE_COUNT = 5;
+  private static final int SAMPLE_DRAWS = 20;
+  private static final int SAMPLE_WORDS = 14;
+  private static final int SAMPLE_CHARACTERS = 72;
+  private static final double SAMPLE_TEMPERATURE = 0.8;
   private static final String RESULT = RunFile.TRAINING_RESULT.fileName();
   private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -40,9 +55,36 @@ public final class BestCellFolder {
         new BufferedOutputStream(Files.newOutputStream(folder.resolve("weights.npz")))) {
       Npz.write(trained.weights(), out);
     }
+    try (OutputStream out = Files.newOutputStream(folder.resolve("model.safetensors"))) {
+      Safetensors.write(trained.weights(), out);
+    }
+    Files.writeString(
+        folder.resolve("model.py"),
+        new TorchSource(trained.shape(), trained.maxHiddenNorm()).text());
     ServingModel.write(folder, trained);
+    Files.write(folder.resolve(SAMPLES), samples(folder, corpus.lexicon(), trained.seed()));
     FileChanges.unfenced()
         .write(folder.resolve(RESULT), result(trained).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Draws sentences that are about a line long at most, and prefers those that are not cut off. */
+  private static List<String> samples(Path folder, Lexicon lexicon, long seed) {
+    SentenceSampler.Settings settings =
+        new SentenceSampler.Settings(
+            lexicon.hasCharacters() ? SAMPLE_CHARACTERS : SAMPLE_WORDS, SAMPLE_TEMPERATURE, false);
+    try (ExportedModel model = ExportedModel.open(folder, lexicon)) {
+      SentenceSampler sampler =
+          new SentenceSampler(model, List.of(), settings, new SplittableRandom(seed));
+      return Stream.generate(sampler::next)
+          .limit(SAMPLE_DRAWS)
+          .sorted(Comparator.comparing(sentence -> !sentence.complete()))
+          .limit(SAMPLE_COUNT)
+          .map(SentenceSampler.Sentence::text)
+          .toList();
+    } catch (IOException | RuntimeException e) {
+      // Examples are not worth losing a trained model. nas generate reports the cause.
+      return List.of();
+    }
   }
 
   private static String result(TrainedCell trained) throws IOException {

@@ -76,10 +76,11 @@ final class ServingModel {
     Placeholder<TFloat32> state =
         tf.withName(STATE)
             .placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, hidden)));
+    // oneDNN prints a false error if it transposes integers. Floats are exact for 2^24 ids.
+    Operand<TFloat32> transposed =
+        tf.linalg.transpose(tf.dtypes.cast(tokens, TFloat32.class), tf.constant(new int[] {1, 0}));
     Operand<TInt32> timeMajor =
-        tf.reshape(
-            tf.linalg.transpose(tokens, tf.constant(new int[] {1, 0})),
-            tf.constant(new int[] {-1}));
+        tf.reshape(tf.dtypes.cast(transposed, TInt32.class), tf.constant(new int[] {-1}));
     Operand<TInt32> steps = tf.gather(tf.shape(tokens), tf.constant(1), tf.constant(0));
 
     Map<String, Operand<TFloat32>> constants = new HashMap<>();

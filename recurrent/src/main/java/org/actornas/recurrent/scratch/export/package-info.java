@@ -1,6 +1,6 @@
 /**
- * Exports a trained cell to files for other programs: the weights, the vocabulary, the result and a
- * SavedModel.
+ * Exports a trained cell to files for other programs: the weights, the vocabulary, the result, a
+ * SavedModel and a PyTorch module.
  */
 @NullMarked
 package org.actornas.recurrent.scratch.export;

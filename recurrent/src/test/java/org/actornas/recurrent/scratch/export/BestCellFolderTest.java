@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,13 @@ class BestCellFolderTest {
 
   private static TrainedCell trained(
       Corpus corpus, NodeForm form, CellOutput output, int embedding, float maxHiddenNorm) {
+    RecurrentCell cell = new RecurrentCell(Architecture.parse("0 0 1 0 3 1 2 2 0"), output);
+    return trained(corpus, form, cell, embedding, maxHiddenNorm);
+  }
+
+  /** Trains a cell with the hidden size 7. */
+  static TrainedCell trained(
+      Corpus corpus, NodeForm form, RecurrentCell cell, int embedding, float maxHiddenNorm) {
     ScratchSettings settings =
         new ScratchSettings(
             new ScratchSettings.Sizes(embedding, 7, 4, 5),
@@ -84,12 +92,7 @@ class BestCellFolderTest {
             11);
     try (ScratchTrainer trainer =
         new ScratchTrainer(
-            settings,
-            new RecurrentCell(Architecture.parse("0 0 1 0 3 1 2 2 0"), output),
-            form,
-            corpus,
-            SessionSettings.singleThreaded(),
-            System::nanoTime)) {
+            settings, cell, form, corpus, SessionSettings.singleThreaded(), System::nanoTime)) {
       trainer.train(TrainingListener.NONE, null, () -> false);
       return trainer.finish();
     }
@@ -115,6 +118,29 @@ class BestCellFolderTest {
     assertThat(plain.perplexity(dir.resolve("test.txt"))).isCloseTo(test, within(1e-5 * test));
     // the comparison is only meaningful if the model has learned something
     assertThat(test).isLessThan(0.8 * corpus.unigramPerplexity(Split.TEST));
+  }
+
+  @Test
+  void the_samples_repeat_and_a_model_without_any_is_still_exported() throws IOException {
+    Corpus corpus = corpus();
+    TrainedCell trained = trained(corpus, NodeForm.HIGHWAY, CellOutput.LEAVES, 7, 25);
+    Path best = dir.resolve("best");
+    Path samples = best.resolve(BestCellFolder.SAMPLES);
+
+    BestCellFolder.write(best, trained, corpus);
+    List<String> first = Files.readAllLines(samples);
+    BestCellFolder.write(best, trained, corpus);
+
+    assertThat(first)
+        .hasSize(5)
+        .allMatch(line -> line.matches("w\\d( w\\d)*"))
+        .isEqualTo(Files.readAllLines(samples));
+
+    Arrays.fill(trained.weights().get("softmax_bias").values(), Float.NaN);
+    BestCellFolder.write(best, trained, corpus);
+
+    assertThat(samples).isEmptyFile();
+    assertThat(best.resolve("result.json")).exists();
   }
 
   @Test

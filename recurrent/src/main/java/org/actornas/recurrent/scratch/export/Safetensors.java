@@ -1,0 +1,53 @@
+package org.actornas.recurrent.scratch.export;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import org.actornas.recurrent.scratch.model.FloatArray;
+import org.actornas.recurrent.scratch.model.WeightSet;
+
+/**
+ * Writes the safetensors format: the length of a JSON header, the header, and the arrays in
+ * row-major order. All numbers are little-endian.
+ */
+final class Safetensors {
+  private Safetensors() {}
+
+  /** Writes the arrays. Leaves the stream open. */
+  static void write(WeightSet arrays, OutputStream out) throws IOException {
+    byte[] header = header(arrays).getBytes(StandardCharsets.US_ASCII);
+    out.write(buffer(Long.BYTES).putLong(header.length).array());
+    out.write(header);
+    for (FloatArray array : arrays.arrays().values()) {
+      ByteBuffer bytes = buffer(Math.multiplyExact(array.values().length, Float.BYTES));
+      bytes.asFloatBuffer().put(array.values());
+      out.write(bytes.array());
+    }
+  }
+
+  private static ByteBuffer buffer(int size) {
+    return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  private static String header(WeightSet arrays) {
+    ObjectNode header = JsonNodeFactory.instance.objectNode();
+    header.putObject("__metadata__").put("format", "pt");
+    long start = 0;
+    for (Map.Entry<String, FloatArray> entry : arrays.arrays().entrySet()) {
+      long end = start + (long) entry.getValue().values().length * Float.BYTES;
+      ObjectNode tensor = header.putObject(entry.getKey()).put("dtype", "F32");
+      Arrays.stream(entry.getValue().shape()).forEach(tensor.putArray("shape")::add);
+      tensor.putArray("data_offsets").add(start).add(end);
+      start = end;
+    }
+    String text = header.toString();
+    // readers map the arrays into memory, so the arrays must be aligned
+    return text + " ".repeat(Math.floorMod(-text.length(), Long.BYTES));
+  }
+}

@@ -1,0 +1,130 @@
+package org.actornas.recurrent.scratch.export;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.Activation;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.model.CellShape;
+
+/** Writes {@code model.py}: a PyTorch module with the equations of one cell, node by node. */
+final class TorchSource {
+  private static final String TEMPLATE = "model.py.template";
+
+  /** Keeps a sum within the 88 columns that Python's formatters allow. */
+  private static final int TERMS_PER_LINE = 11;
+
+  private final RecurrentCell cell;
+  private final WeightsShape sizes;
+  private final float maxHiddenNorm;
+
+  /**
+   * @param maxHiddenNorm infinity for no limit
+   */
+  TorchSource(CellShape shape, float maxHiddenNorm) {
+    this.cell = shape.cell();
+    this.sizes = shape.sizes();
+    this.maxHiddenNorm = maxHiddenNorm;
+  }
+
+  String text() throws IOException {
+    try (InputStream in =
+        Objects.requireNonNull(TorchSource.class.getResourceAsStream(TEMPLATE), TEMPLATE)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .replace("@CONSTANTS@", String.join("\n", constants()))
+          .replace("@WEIGHTS@", methodBody(weights()))
+          .replace("@CELL@", methodBody(equations()))
+          .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder");
+    }
+  }
+
+  private static String methodBody(List<String> lines) {
+    return String.join("\n", lines).indent(8).stripTrailing();
+  }
+
+  private List<String> constants() {
+    List<String> lines = new ArrayList<>();
+    lines.add("VOCABULARY = " + sizes.vocabulary());
+    lines.add("EMBEDDING = " + sizes.embedding());
+    lines.add("HIDDEN = " + sizes.hidden());
+    if (Float.isFinite(maxHiddenNorm)) {
+      lines.add("MAX_HIDDEN_NORM = " + maxHiddenNorm);
+    }
+    return lines;
+  }
+
+  private List<String> weights() {
+    String columns = sizes.nodeForm() == NodeForm.HIGHWAY ? "2 * HIDDEN" : "HIDDEN";
+    List<String> lines = new ArrayList<>();
+    lines.add("self.embedding = matrix(VOCABULARY, EMBEDDING)");
+    lines.add("self.w_input = matrix(EMBEDDING, %s)".formatted(columns));
+    lines.add("self.b_input = nn.Parameter(torch.zeros(%s))".formatted(columns));
+    lines.add("self.w_recurrent = matrix(HIDDEN, %s)".formatted(columns));
+    for (int node = 1; node < cell.nodes(); node++) {
+      lines.add("self.edge_%s = matrix(HIDDEN, %s)".formatted(node, columns));
+    }
+    if (!sizes.tied()) {
+      lines.add("self.decoder = matrix(VOCABULARY, HIDDEN)");
+    }
+    lines.add("self.softmax_bias = nn.Parameter(torch.zeros(VOCABULARY))");
+    return lines;
+  }
+
+  private List<String> equations() {
+    List<String> lines = new ArrayList<>();
+    if (sizes.nodeForm() == NodeForm.HIGHWAY) {
+      lines.add("# Each node mixes its input with an update: lerp(a, b, g) = (1 - g) a + g b.");
+    }
+    for (int node = 0; node < cell.nodes(); node++) {
+      lines.addAll(node(node));
+    }
+    lines.addAll(mean());
+    if (Float.isFinite(maxHiddenNorm)) {
+      lines.add("norm: Tensor = torch.linalg.vector_norm(output, dim=-1, keepdim=True)");
+      lines.add("return output * (MAX_HIDDEN_NORM / norm.clamp(min=MAX_HIDDEN_NORM))");
+    } else {
+      lines.add(lines.remove(lines.size() - 1).replace("output =", "return"));
+    }
+    return lines;
+  }
+
+  private List<String> node(int node) {
+    String parent = node == 0 ? "state" : "h" + cell.parent(node);
+    String product = node == 0 ? "z" : parent + " @ self.edge_" + node;
+    return switch (sizes.nodeForm()) {
+      case PLAIN -> List.of("h%s = %s".formatted(node, activated(node, product)));
+      case HIGHWAY ->
+          List.of(
+              "update, gate = torch.chunk(%s, 2, dim=-1)".formatted(product),
+              "h%s = torch.lerp(%s, %s, torch.sigmoid(gate))"
+                  .formatted(node, parent, activated(node, "update")));
+    };
+  }
+
+  private String activated(int node, String value) {
+    Activation activation = cell.activation(node);
+    return activation == Activation.IDENTITY
+        ? value
+        : "torch.%s(%s)".formatted(activation.label(), value);
+  }
+
+  private List<String> mean() {
+    List<String> terms = Arrays.stream(cell.averaged()).mapToObj(node -> "h" + node).toList();
+    if (terms.size() == 1) {
+      return List.of("output = " + terms.get(0));
+    }
+    List<String> lines = new ArrayList<>();
+    for (int from = 0; from < terms.size(); from += TERMS_PER_LINE) {
+      List<String> part = terms.subList(from, Math.min(terms.size(), from + TERMS_PER_LINE));
+      lines.add((from == 0 ? "total = " : "total += ") + String.join(" + ", part));
+    }
+    lines.add("output = total / " + terms.size());
+    return lines;
+  }
+}
