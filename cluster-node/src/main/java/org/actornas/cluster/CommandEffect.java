@@ -57,12 +57,32 @@ record CommandEffect(
               Optional.of(new ControllerProtocol.PauseSearch()),
               search.run() + " is paused");
     }
+    if (!search.stop().isEmpty()) {
+      return unchanged(
+          false,
+          "search %s is still saving its results. Resume it when it is stopped"
+              .formatted(search.run()));
+    }
     return isPaused
         ? accepted(
             search.at(SearchStage.RUNNING),
             Optional.of(new ControllerProtocol.ContinueSearch()),
             search.run() + " is resumed")
         : unchanged(false, "search %s is not paused".formatted(search.run()));
+  }
+
+  /** Determines the effect of resuming a search that is not open. */
+  static CommandEffect ofReopening(String run, Optional<HostedSearch> saved) {
+    if (saved.isEmpty() || saved.get().stage().isOpen()) {
+      return unchanged(false, "there is no search " + run);
+    }
+    HostedSearch search = saved.get();
+    return search.stage() == SearchStage.STOPPED
+        ? accepted(search.reopened(), Optional.empty(), run + " is resumed")
+        : unchanged(
+            false,
+            "search %s has %s. Only a paused or stopped search can be resumed"
+                .formatted(run, search.stage().label()));
   }
 
   /**

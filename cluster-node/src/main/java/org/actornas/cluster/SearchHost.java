@@ -201,7 +201,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
 
   private void onCommand(HostProtocol.SearchCommand command) throws IOException {
     CommandEffect effect =
-        core.effectOf(command, run -> RunStorage.exists(partners.searches().directory(run)));
+        core.reopens(command)
+            ? partners.searches().reopening(command.run())
+            : core.effectOf(command, run -> RunStorage.exists(partners.searches().directory(run)));
     if (effect.search().isEmpty()) {
       command.replyTo().tell(effect.answer());
     } else if (saved(effect.search().get(), command.replyTo())) {

@@ -68,16 +68,33 @@ final class SearchHostCore {
     leadNext();
   }
 
+  /** Whether a command asks to resume a search that is not open. */
+  boolean reopens(HostProtocol.SearchCommand command) {
+    return command instanceof HostProtocol.Continue
+        && !command.run().isEmpty()
+        && searches.search(command.run()).isEmpty();
+  }
+
   /** Determines what a command would do. Nothing changes before {@link #onSaved}. */
   CommandEffect effectOf(HostProtocol.SearchCommand command, Predicate<String> hasBegun) {
     return searches
         .search(command.run())
         .map(of -> CommandEffect.of(command, of.saved(), of.hosting(), hasBegun.test(of.run())))
-        .orElseGet(() -> CommandEffect.unchanged(false, searches.missing(command.run())));
+        .orElseGet(() -> CommandEffect.unchanged(false, missing(command)));
   }
 
-  /** Applies a change of an open search, and passes a message on if the search has a leader. */
+  private String missing(HostProtocol.SearchCommand command) {
+    return command instanceof HostProtocol.Continue && searches.open().isEmpty()
+        ? "no search is paused. To resume a stopped search, give its name"
+        : searches.missing(command.run());
+  }
+
+  /** Applies a change of a search, and passes a message on if the search has a leader. */
   void onSaved(HostedSearch next, Optional<ControllerProtocol> forward) {
+    if (searches.search(next.run()).isEmpty()) {
+      onAccepted(next); // a user has resumed a stopped search
+      return;
+    }
     LedSearch search = searches.search(next.run()).orElseThrow();
     search.onSaved(next);
     if (search.hasLeader()) {

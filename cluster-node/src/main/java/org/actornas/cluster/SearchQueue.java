@@ -41,6 +41,7 @@ final class SearchQueue {
 
   /** Adds an open search, or moves an ended search to the list of ended searches. */
   void add(HostedSearch search) {
+    ended.removeIf(earlier -> earlier.run().equals(search.run()));
     if (search.stage().isOpen()) {
       open.put(search.run(), new LedSearch(search));
       return;

@@ -23,6 +23,8 @@ import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.Lease;
+import org.actornas.runs.HostedSearch;
+import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.OutOfMemoryEnd;
@@ -220,6 +222,26 @@ final class SubmittedRuns {
                   parts.cursorBytes(),
                   config.search().shared().minibatchesPerLease(),
                   Lease.MAX_BYTES - cells));
+    }
+  }
+
+  /**
+   * Determines the effect of resuming a search that is not open. Reads the run's folder, because
+   * the queue remembers only the latest ended searches.
+   */
+  CommandEffect reopening(String run) {
+    try {
+      Optional<HostedSearch> saved =
+          SearchConfig.Run.isId(run) ? SearchBook.search(directory(run)) : Optional.empty();
+      CommandEffect effect = CommandEffect.ofReopening(run, saved);
+      if (effect.search().isPresent()) {
+        // rejects a run whose trained model would not match the next best architecture
+        new RunDirectory(run, directory(run)).requireUnfinished(Integer.MAX_VALUE);
+      }
+      return effect;
+    } catch (IOException | SearchFailedException e) {
+      return CommandEffect.unchanged(
+          false, "search %s cannot be resumed: %s".formatted(run, e.getMessage()));
     }
   }
 

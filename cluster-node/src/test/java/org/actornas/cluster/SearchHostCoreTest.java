@@ -92,6 +92,18 @@ class SearchHostCoreTest {
   }
 
   @Test
+  void a_search_is_resumed_only_after_it_has_stopped_and_only_by_its_name() {
+    HostProtocol.Continue unnamed = new HostProtocol.Continue("", USER);
+    assertThat(obey(new HostProtocol.Stop("a", "enough", USER))).hasSize(1);
+    assertThat(core.effectOf(unnamed, run -> true).answer().message()).contains("still saving");
+
+    core.onEndSaved(A.over(SearchStage.STOPPED, "enough"));
+
+    assertThat(core.effectOf(unnamed, run -> true).answer().message()).contains("give its name");
+    assertThat(core.reopens(new HostProtocol.Continue("a", USER))).isTrue();
+  }
+
+  @Test
   void a_command_changes_nothing_until_it_is_saved() {
     assertThat(core.effectOf(new HostProtocol.Pause("a", USER), run -> true).search()).isPresent();
 

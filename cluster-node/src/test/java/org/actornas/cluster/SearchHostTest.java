@@ -123,6 +123,47 @@ class SearchHostTest {
         .hasValueSatisfying(status -> assertThat(status.standing().epoch()).isOne());
   }
 
+  @Test
+  void a_stopped_search_is_resumed_even_if_the_status_no_longer_lists_it() throws Exception {
+    for (int number = 10; number < 35; number++) {
+      saveEnded("s" + number, "2025-01-01T00:00:%dZ".formatted(number), SearchStage.STOPPED);
+    }
+    ActorRef<HostProtocol> host = host();
+    assertThat(stages(host)).contains("s34 stopped").doesNotContain("s10 stopped");
+
+    assertThat(resume(host, "s10")).isEqualTo("s10 is resumed");
+    assertThat(resume(host, "s34")).isEqualTo("s34 is resumed");
+
+    assertThat(stages(host)).contains("s10 queued", "s34 queued").doesNotContain("s34 stopped");
+    assertThat(SearchBook.search(runs.resolve("s10")))
+        .contains(HostedSearch.accepted("s10", -1, "2025-01-01T00:00:10Z", SMALL));
+  }
+
+  @Test
+  void a_search_that_cannot_be_resumed_says_why() throws Exception {
+    saveEnded("failed", "2025-01-01T00:00:00Z", SearchStage.FAILED);
+    saveEnded("trained", "2025-01-01T00:00:00Z", SearchStage.STOPPED);
+    Files.createDirectories(runs.resolve("trained/checkpoints/from-scratch"));
+    ActorRef<HostProtocol> host = host();
+
+    assertThat(resume(host, "failed")).startsWith("search failed has failed");
+    assertThat(resume(host, "trained")).contains("cannot be resumed", "nas train");
+    assertThat(resume(host, "other")).isEqualTo("there is no search other");
+    assertThat(resume(host, "./trained")).isEqualTo("there is no search ./trained");
+  }
+
+  private void saveEnded(String run, String accepted, SearchStage stage) throws Exception {
+    Files.createDirectory(runs.resolve(run));
+    SearchBook.open(runs)
+        .save(
+            HostedSearch.accepted(run, -1, accepted, SMALL).stopping("enough").over(stage, "end"));
+  }
+
+  private String resume(ActorRef<HostProtocol> host, String run) {
+    host.tell(new HostProtocol.Continue(run, answers.ref()));
+    return answers.receiveMessage(PATIENCE).message();
+  }
+
   private List<String> stages(ActorRef<HostProtocol> host) {
     return overview(host).searches().stream()
         .map(search -> search.run() + " " + search.stage().label())

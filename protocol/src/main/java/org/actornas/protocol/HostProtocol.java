@@ -46,7 +46,7 @@ public sealed interface HostProtocol extends WireMessage {
   record Submit(String run, String config, int priority, int weight, ActorRef<Answered> replyTo)
       implements HostProtocol {}
 
-  /** A user's command for a search that has not ended. Answered by {@link Answered}. */
+  /** A user's command for a search. Answered by {@link Answered}. */
   sealed interface SearchCommand extends HostProtocol {
     /** The name of the search. May be empty if there is exactly one search that has not ended. */
     String run();
@@ -57,7 +57,7 @@ public sealed interface HostProtocol extends WireMessage {
   /** Pauses a search. */
   record Pause(String run, ActorRef<Answered> replyTo) implements SearchCommand {}
 
-  /** Continues a paused search. */
+  /** Continues a paused search, or a stopped search that the command names. */
   record Continue(String run, ActorRef<Answered> replyTo) implements SearchCommand {}
 
   /**

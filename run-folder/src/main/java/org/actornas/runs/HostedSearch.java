@@ -66,6 +66,12 @@ public record HostedSearch(
     return new HostedSearch(version, run, how, priority, weight, accepted, config, stop, result);
   }
 
+  /** Reopens a stopped search. It keeps its priority, its weight and its place in the queue. */
+  public HostedSearch reopened() {
+    return new HostedSearch(
+        version, run, SearchStage.RUNNING, priority, weight, accepted, config, "", "");
+  }
+
   /** What the host is currently doing with the search. */
   public enum Hosting {
     /** The search waits for its turn. */

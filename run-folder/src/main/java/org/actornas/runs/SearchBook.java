@@ -86,8 +86,13 @@ public final class SearchBook {
 
   /** The saved stage of a cluster's search; empty if the run does not belong to a cluster. */
   public static Optional<SearchStage> stage(Path run) throws IOException {
+    return search(run).map(HostedSearch::stage);
+  }
+
+  /** The saved state of a cluster's search; empty if the run does not belong to a cluster. */
+  public static Optional<HostedSearch> search(Path run) throws IOException {
     Path file = run.resolve(FILE);
-    return Files.isRegularFile(file) ? read(file).map(HostedSearch::stage) : Optional.empty();
+    return Files.isRegularFile(file) ? read(file) : Optional.empty();
   }
 
   private static Optional<HostedSearch> read(Path file) throws IOException {

@@ -8,6 +8,7 @@ import { Headings, State, Waiting } from './parts.js';
 
 const INTERVAL_MS = 2000;
 const OPEN = ['queued', 'starting', 'running', 'paused', 'broken'];
+const LISTED = [...OPEN, 'stopped']; // a stopped search can be selected and resumed
 const TOKEN = 'actor-nas-token';
 
 export function Cluster() {
@@ -62,12 +63,12 @@ export function Cluster() {
       <button onClick=${() => setSubmitting(true)}>Submit a search …</button>
     </div>
     <p class=${message?.failed ? 'problem' : ''} role="status">${message?.text}</p>
-    <${Queue} searches=${answer.searches.filter(search => OPEN.includes(search.stage))} shown=${answer.run}
+    <${Queue} searches=${answer.searches.filter(search => LISTED.includes(search.stage))} shown=${answer.run}
       choose=${setChosen} prioritize=${prioritize} />
     <${Search} overview=${answer}>
       <p class="controls">
         <button disabled=${stage !== 'running'} onClick=${() => command('pause')}>Pause</button>
-        <button disabled=${stage !== 'paused'} onClick=${() => command('resume')}>Resume</button>
+        <button disabled=${!['paused', 'stopped'].includes(stage)} onClick=${() => command('resume')}>Resume</button>
         <button disabled=${!OPEN.includes(stage)} onClick=${stop}>Stop</button>
       </p>
     <//>
@@ -81,7 +82,7 @@ export function Cluster() {
       }} />`}`;
 }
 
-/* The table of open searches. It is left out if the only open search is the one shown below. */
+/* The table of open and stopped searches. It is left out if its only search is the one shown below. */
 function Queue({ searches, shown, choose, prioritize }) {
   return searches.some(search => search.run !== shown) && html`
     <section><h2>Queue</h2>
@@ -94,9 +95,9 @@ function Queue({ searches, shown, choose, prioritize }) {
             <td class="text"><${State} state=${stage} /></td><td data-label="epoch">${epoch && `${epoch}/${epochs}`}</td>
             <td data-label="checkpoint"><${Checkpoint} search=${search} /></td>
             <td data-label="priority">${priority}</td>
-            <td><button class="quiet" aria-label=${`Raise the priority of ${run}`}
+            <td><button class="quiet" disabled=${stage === 'stopped'} aria-label=${`Raise the priority of ${run}`}
                 onClick=${() => prioritize(run, priority + 1)}>Raise</button>
-              <button class="quiet" aria-label=${`Lower the priority of ${run}`}
+              <button class="quiet" disabled=${stage === 'stopped'} aria-label=${`Lower the priority of ${run}`}
                 onClick=${() => prioritize(run, priority - 1)}>Lower</button></td></tr>`)}
         </tbody>
       </table></div>

@@ -82,7 +82,7 @@ abstract class ClusterCommand implements Callable<Integer> {
     }
   }
 
-  @Command(description = "Resume a paused search.")
+  @Command(description = "Resume a paused search, or a stopped search by its name.")
   static final class Resume extends SearchCommand {
     Resume() {
       super("resume");

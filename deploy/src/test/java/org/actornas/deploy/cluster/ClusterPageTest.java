@@ -58,6 +58,8 @@ class ClusterPageTest {
       browser.confirm();
       browser.awaitTexts(STATE, "stopped");
       awaitStage("stopped");
+      browser.press("Resume");
+      browser.awaitTexts(STATE, "running");
       browser.press("Drain");
       browser.confirm();
       browser.awaitRows("button[aria-label^=Drain]", 0);

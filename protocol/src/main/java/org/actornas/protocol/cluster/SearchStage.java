@@ -18,7 +18,7 @@ public enum SearchStage implements Labelled {
   BROKEN,
   /** The search has found its best cell. */
   FINISHED,
-  /** A user has stopped the search. */
+  /** A user has stopped the search, and can resume it. */
   STOPPED,
   /** The search cannot be completed. */
   FAILED;
