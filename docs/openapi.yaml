@@ -52,7 +52,7 @@ paths:
       responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
   /search/resume:
     post:
-      summary: Lease tasks again
+      summary: Continue a paused search, or a stopped search that the body names
       security: [{token: []}]
       requestBody:
         content:
@@ -245,6 +245,14 @@ paths:
       responses:
         "200": {description: OK, content: {application/octet-stream: {}}}
         "422": {$ref: "#/components/responses/Message"}
+  /api/best:
+    get:
+      summary: The folder best/ of a search that has ended, as a ZIP file without symbolic links
+      description: The server breaks the connection if the folder changes during the download.
+      parameters: [{$ref: "#/components/parameters/run"}]
+      responses:
+        "200": {description: OK, content: {application/zip: {}}}
+        "404": {$ref: "#/components/responses/Message"}
   /api/controller:
     get:
       summary: How sure the controller is of each decision, estimated from the cells of each epoch
@@ -565,6 +573,7 @@ components:
         - has_repeats
         - yardstick
         - has_candidates
+        - has_download
         - has_drawings
         - forms
       properties:
@@ -649,6 +658,7 @@ components:
         numbers:
           {type: array, items: {type: string}, description: names of the results' numbers besides the objective}
         has_candidates: {type: boolean, description: whether the search ends with final candidates}
+        has_download: {type: boolean, description: whether /api/best has a result}
         has_drawings: {type: boolean, description: whether /api/drawing draws the architectures}
         forms:
           type: array

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.zip.ZipInputStream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.deploy.command.SmallSearch;
 import org.junit.jupiter.api.AfterAll;
@@ -64,6 +65,19 @@ class PageInBrowserTest {
     browser.awaitTexts("tbody th", "run-program", "run-enas-memory", "live", MARKUP);
     browser.find("input[name=filter]").sendKeys("finished live");
     browser.awaitTexts("tbody th", "live");
+  }
+
+  @Test
+  void the_overview_offers_the_result_as_a_download() throws Exception {
+    show("#/run/run-program/overview");
+    String button = "a.button[download][href$=run-program]";
+    browser.awaitTexts(button, "Download the result (ZIP)");
+    URI address = URI.create(String.valueOf(browser.find(button).getDomProperty("href")));
+
+    try (ZipInputStream zip = new ZipInputStream(address.toURL().openStream())) {
+      assertThat(zip.getNextEntry().getName()).isEqualTo("best/");
+      assertThat(zip.getNextEntry().getName()).isEqualTo("best/architecture.json");
+    }
   }
 
   @Test

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param texts the words for each of the {@code decisions}
  * @param hasRepeats whether the mean of an architecture has several evaluations behind it
  * @param hasCandidates whether the search ends with final candidates
+ * @param hasDownload whether the folder best/ can be downloaded
  * @param forms the forms in which architectures can be exported
  */
 record RunDetails(
@@ -64,6 +65,7 @@ record RunDetails(
     boolean hasRepeats,
     boolean hasCandidates,
     boolean hasDrawings,
+    boolean hasDownload,
     List<Presentation.Form> forms) {
 
   /**
@@ -185,6 +187,7 @@ record RunDetails(
             .anyMatch(mean -> mean.evaluations() > 1),
         record.problem().schedule().candidates().count() > 0,
         presentation.forms().stream().anyMatch(form -> form.name().equals(RunPages.DRAWING)),
+        BestDownload.isReady(run.folder(), record.state()),
         presentation.forms());
   }
 

@@ -32,6 +32,7 @@ import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunsFolder;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.config.Runs;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.web.Requests.MissingException;
 
 /**
@@ -113,6 +114,7 @@ public final class RunPages extends AllDirectives {
         requests.json("log", this::log),
         path("drawing", () -> requests.response(this::drawing)),
         path("export", () -> requests.response(this::export)),
+        path("best", () -> requests.response(this::best)),
         // reports are slow, so they have no timeout. They are generated one at a time to limit
         // memory use.
         path("report", () -> withoutRequestTimeout(() -> requests.response(this::report, reports))),
@@ -227,6 +229,15 @@ public final class RunPages extends AllDirectives {
                 "Content-Disposition",
                 "attachment; filename=\"%s-%s.%s\""
                     .formatted(record.presentation().noun(), form, type)));
+  }
+
+  private HttpResponse best(Parameters parameters) throws IOException, MissingException {
+    String name = parameters.required("run");
+    // a cluster's search is among the runs only after its first turn
+    boolean isSubmitted =
+        SearchConfig.Run.isId(name)
+            && Files.exists(RunFile.CLUSTER_SEARCH.in(folder.resolve(name)));
+    return BestDownload.of(isSubmitted ? Runs.at(folder.resolve(name)) : run(name));
   }
 
   private HttpResponse report(Parameters parameters) throws Exception {

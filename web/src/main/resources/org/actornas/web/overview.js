@@ -4,6 +4,7 @@ import { count, decimal, duration, short } from './format.js';
 import { Lines } from './chart.js';
 import { trainingNumber, valueText, words } from './objective.js';
 import { Picture, Text } from './architecture.js';
+import { url } from './server.js';
 import { Empty } from './parts.js';
 
 /* detail: the answer of api/run */
@@ -93,6 +94,9 @@ function Best({ run }) {
       <p>${said.title} <strong>${valueText(run.objective, best.value)}</strong>
         ${others.map(({ name, value }) => `, ${name} ${short(value)}`)}${said['in_' + best.stage]}${
         best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.result.stopped && ', stopped early'}</p>
+      ${run.has_download && html`
+        <p class="controls"><a class="button" download href=${url('api/best', { run: run.run })}>
+          ${run.trained ? 'Download the model' : 'Download the result'} (ZIP)</a></p>`}
       <${Picture} ...${shown} />
       <${Text} ...${shown} />
     </section>`;
