@@ -10,9 +10,17 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.actornas.cluster.client.CommandBody.Answer;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.json.ObjectiveRow;
@@ -84,6 +92,54 @@ public final class ClusterClient {
     return read(send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name))), Means.class);
   }
 
+  /** Downloads the folder best/ of a run as a ZIP file. After a failure, the file is useless. */
+  public void downloadBest(String run, Path zip)
+      throws ClusterException, IOException, InterruptedException {
+    URI address = node.resolve("/api/best?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8));
+    HttpResponse<Path> response = download(address, Files.createFile(zip));
+    String type = response.headers().firstValue("Content-Type").orElse("");
+    if (response.statusCode() != OK && type.startsWith("application/json")) {
+      throw rejection(response.statusCode(), read(Files.readString(zip), Answer.class).message());
+    } else if (!type.equals("application/zip")) {
+      throw new ClusterException(
+          ClusterException.Reason.REJECTED,
+          "%s offers no downloads (status %d). Name a core node of this version by --core or NAS_CORE"
+              .formatted(node, response.statusCode()));
+    }
+  }
+
+  /** Waits as long as the file grows, because no fixed timeout suits all sizes and networks. */
+  private HttpResponse<Path> download(URI address, Path file)
+      throws ClusterException, IOException, InterruptedException {
+    Future<HttpResponse<Path>> response =
+        http.sendAsync(
+            HttpRequest.newBuilder(address).build(),
+            HttpResponse.BodyHandlers.ofFile(file, StandardOpenOption.WRITE));
+    try {
+      while (true) {
+        long received = Files.size(file);
+        try {
+          return response.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+          if (Files.size(file) == received) {
+            throw brokenOff("no data for %d seconds".formatted(ANSWER.toSeconds()));
+          }
+        }
+      }
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw cause instanceof ConnectException ? unreachable(cause) : brokenOff(reason(cause));
+    } finally {
+      response.cancel(true);
+    }
+  }
+
+  private ClusterException brokenOff(String reason) {
+    return new ClusterException(
+        ClusterException.Reason.UNREACHABLE,
+        "the download from %s is incomplete (%s). Try again".formatted(node, reason));
+  }
+
   /**
    * Submits a search.
    *
@@ -145,36 +201,44 @@ public final class ClusterClient {
     try {
       response = http.send(request.timeout(ANSWER).build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
-      throw new ClusterException(
-          ClusterException.Reason.UNREACHABLE,
-          "no node of a cluster answers at %s (%s). Start a core node there, or name another one by --core or NAS_CORE"
-              .formatted(node, reason(e)));
+      throw unreachable(e);
     }
 
     // parse the body even if the status is 200, to detect a server that is not a nas node
     String message = read(response.body(), Answer.class).message();
-    switch (response.statusCode()) {
-      case OK -> {
-        return response.body().strip();
-      }
+    if (response.statusCode() != OK) {
+      throw rejection(response.statusCode(), message);
+    }
+    return response.body().strip();
+  }
+
+  private ClusterException unreachable(Throwable failure) {
+    return new ClusterException(
+        ClusterException.Reason.UNREACHABLE,
+        "no node of a cluster answers at %s (%s). Start a core node there, or name another one by --core or NAS_CORE"
+            .formatted(node, reason(failure)));
+  }
+
+  private ClusterException rejection(int status, String message) {
+    return switch (status) {
       case UNAVAILABLE ->
-          throw new ClusterException(
+          new ClusterException(
               ClusterException.Reason.UNREACHABLE,
               "%s can't answer at the moment: %s".formatted(node, message));
       case UNAUTHORIZED ->
-          throw new ClusterException(ClusterException.Reason.REJECTED, token.rejection(node));
+          new ClusterException(ClusterException.Reason.REJECTED, token.rejection(node));
       default ->
-          throw new ClusterException(
+          new ClusterException(
               ClusterException.Reason.REJECTED,
-              message.isEmpty() ? "%s answers %d".formatted(node, response.statusCode()) : message);
-    }
+              message.isEmpty() ? "%s answers %d".formatted(node, status) : message);
+    };
   }
 
   /**
    * Describes a failure. Java's client gives no message for the two most frequent failures, an
    * unknown host and a refused connection.
    */
-  private static String reason(IOException failure) {
+  private static String reason(Throwable failure) {
     if (!(failure instanceof ConnectException)) {
       return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }

@@ -5,17 +5,25 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.actornas.cluster.HttpToken;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.Token;
+import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.search.text.FailureText;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of commands that send requests to a cluster. */
 final class ClusterOptions {
   private static final String TOKEN = "NAS_TOKEN";
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--core",
@@ -43,6 +51,18 @@ final class ClusterOptions {
           ExitCode.USAGE, "--core %s: expected http://HOST:PORT".formatted(core));
     }
     return new ClusterClient(core, token());
+  }
+
+  /** Formats a command about a search, with the options by which the user named this cluster. */
+  String suggest(String command, String run) {
+    List<String> words = new ArrayList<>(List.of(command, run));
+    if (spec.commandLine().getParseResult().hasMatchedOption("--core")) {
+      words.addAll(List.of("--core", core.toString()));
+    }
+    if (tokenFile != null) {
+      words.addAll(List.of("--token-file", tokenFile.toString()));
+    }
+    return SuggestedCommand.of(words.toArray(String[]::new));
   }
 
   private Token token() throws CommandException {

@@ -33,6 +33,8 @@ public enum ExitCode {
   CLUSTER_UNREACHABLE(10),
   /** The cluster rejected the request. */
   CLUSTER_REJECTED(11),
+  /** {@code nas submit --wait}: a user stopped the search. */
+  SEARCH_STOPPED(12),
   /** The terminal was closed (SIGHUP). The command saved its state before it ended. */
   HUNG_UP(129),
   /** The user pressed Ctrl-C (SIGINT). The command saved its state before it ended. */

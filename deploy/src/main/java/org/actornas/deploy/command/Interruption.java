@@ -3,6 +3,7 @@ package org.actornas.deploy.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -57,6 +58,23 @@ final class Interruption implements AutoCloseable {
       interruption.before.add(Signals.handle(cause.signal, () -> interruption.interrupted(cause)));
     }
     return interruption;
+  }
+
+  /**
+   * Runs a blocking task, and interrupts its thread on the first signal.
+   *
+   * @param abandoned a function that tells the user that a signal has ended the task
+   * @return the exit code of the task or of the signal
+   */
+  static int abortable(Callable<ExitCode> task, Runnable abandoned) throws Exception {
+    try (Interruption interruption = listen(Thread.currentThread()::interrupt)) {
+      try {
+        return task.call().code();
+      } catch (InterruptedException e) {
+        abandoned.run();
+        return interruption.cause().orElse(Cause.SIGINT).exitCode();
+      }
+    }
   }
 
   /**

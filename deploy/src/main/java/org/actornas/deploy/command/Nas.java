@@ -40,6 +40,7 @@ import picocli.CommandLine.Model.CommandSpec;
       "9:cluster removed the node (node)",
       "10:cluster does not answer",
       "11:cluster rejects the request",
+      "12:search was stopped (submit --wait)",
       "129:terminal closed",
       "130:Ctrl-C",
       "137:killed or out of memory",
@@ -135,7 +136,8 @@ public final class Nas {
     commands.put("export", ExportCommand::new);
     commands.put("corpus", CorpusCommand::new);
     commands.put("node", () -> new NodeCommand(out));
-    commands.put("submit", SubmitCommand::new);
+    commands.put("submit", () -> new SubmitCommand(out));
+    commands.put("fetch", FetchCommand::new);
     commands.put("status", ClusterCommand.Status::new);
     commands.put("top", () -> new TopCommand(out));
     commands.put("queue", ClusterCommand.Queue::new);

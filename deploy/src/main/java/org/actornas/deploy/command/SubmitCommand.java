@@ -1,12 +1,16 @@
 package org.actornas.deploy.command;
 
+import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
@@ -28,6 +32,8 @@ import picocli.CommandLine.Spec;
           + " end some cells are trained from scratch."
     })
 final class SubmitCommand implements Callable<Integer> {
+  private final PrintStream out;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private SearchOptions config = new SearchOptions();
@@ -49,12 +55,23 @@ final class SubmitCommand implements Callable<Integer> {
       description = "A search with weight 2 gets twice as many workers as one with weight 1 (1).")
   private int weight;
 
+  @Option(
+      names = "--wait",
+      description =
+          "Show the progress and the result. Exit with 0 if the search finishes, 5 if it fails, and"
+              + " 12 if a user stops it.")
+  private boolean waits;
+
   /** An option of {@code nas run}, declared here only to reject it with a helpful message. */
   @Option(names = "--workers", hidden = true)
   private @Nullable String workers;
 
   @Option(names = "--out", hidden = true)
   private @Nullable String directory;
+
+  SubmitCommand(PrintStream out) {
+    this.out = out;
+  }
 
   @Override
   public Integer call() throws Exception {
@@ -71,11 +88,11 @@ final class SubmitCommand implements Callable<Integer> {
     SettingNotes.ofEvaluation(resolved).forEach(note -> err.println(note.text()));
     if (!searches.areGiven()) {
       SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));
-      submit(client, config.sources());
-      return ExitCode.OK.code();
+      return follow(client, List.of(submit(client, config.sources())));
     }
     SearchConfig settings = resolved.settings();
     SearchConfig.Run usual = settings.run();
+    List<String> submitted = new ArrayList<>();
     int rejected = 0;
     for (StudyRun run : searches.plan(List.of(usual.strategy()), usual.seed())) {
       String id = usual.id().isEmpty() ? run.id() : usual.id() + "-" + run.id();
@@ -83,7 +100,7 @@ final class SubmitCommand implements Callable<Integer> {
         ConfigSources sources = config.sources().option("--run-id", "run.id", id);
         run.settings(settings.study())
             .forEach((key, value) -> sources.option("a study", key, value));
-        submit(client, sources);
+        submitted.add(submit(client, sources));
       } catch (ClusterException e) {
         if (e.reason() != ClusterException.Reason.REJECTED) {
           throw e;
@@ -92,22 +109,36 @@ final class SubmitCommand implements Callable<Integer> {
         err.printf("%s is not submitted: %s%n", id, e.getMessage());
       }
     }
-    return rejected == 0 ? ExitCode.OK.code() : ExitCode.CLUSTER_REJECTED.code();
+    int code = follow(client, submitted);
+    return rejected > 0 && code == ExitCode.OK.code() ? ExitCode.CLUSTER_REJECTED.code() : code;
   }
 
-  private void submit(ClusterClient client, ConfigSources sources)
+  private int follow(ClusterClient client, List<String> runs) throws Exception {
+    if (!waits) {
+      return ExitCode.OK.code();
+    }
+    WaitScreen screen = new WaitScreen(out, TerminalProbe.ofThisProcess());
+    return new AwaitedSearches(client, cluster, screen, runs).follow();
+  }
+
+  /** Submits a search and returns its name. */
+  private String submit(ClusterClient client, ConfigSources sources)
       throws InvalidConfigException, ClusterException, InterruptedException, SearchFailedException {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     String run =
         client.submit(
             resolved.settings().run().id(), resolved.absolute().searchText(), priority, weight);
-    PrintWriter out = spec.commandLine().getOut();
+    if (waits) {
+      out.printf("search %s is submitted; Ctrl-C leaves it running%n", run);
+      return run;
+    }
     out.printf(
         "search %s is submitted; %s shows its progress%n", run, SuggestedCommand.of("top", run));
     String message = message(client, run);
     if (!message.isEmpty()) {
       out.println(message);
     }
+    return run;
   }
 
   /** Returns why the search has not begun (such as a lack of worker nodes), or an empty string. */

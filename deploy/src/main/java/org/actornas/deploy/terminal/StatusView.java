@@ -37,9 +37,7 @@ public final class StatusView {
    */
   public static List<String> lines(ClusterStatus status, Style style) {
     int width = style.width();
-    List<String> lines = new ArrayList<>();
-    lines.addAll(search(status, style));
-    messages(status).forEach(line -> lines.addAll(wrapped(line, width)));
+    List<String> lines = new ArrayList<>(ofSearch(status, style));
     lines.add("");
     List<String> queue = QueueView.lines(status);
     if (queue.size() > 2) { // a heading and at least two searches
@@ -53,6 +51,13 @@ public final class StatusView {
         lines.addAll(wrapped(node.name() + ": " + FailureText.withShortHashes(failure), width));
       }
     }
+    return lines;
+  }
+
+  /** Returns the lines about the selected search, without the queue and the nodes. */
+  static List<String> ofSearch(ClusterStatus status, Style style) {
+    List<String> lines = new ArrayList<>(search(status, style));
+    messages(status).forEach(line -> lines.addAll(wrapped(line, style.width())));
     return lines;
   }
 
@@ -93,7 +98,7 @@ public final class StatusView {
     return lines;
   }
 
-  private static Progress progress(ClusterStatus status, Details now) {
+  static Progress progress(ClusterStatus status, Details now) {
     double remaining = now.remainingSeconds();
     return new Progress(
         now.standing(),

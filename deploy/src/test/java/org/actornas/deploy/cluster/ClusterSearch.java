@@ -22,12 +22,12 @@ import org.actornas.recurrent.form.RecurrentCell;
  * @param epochs number of epochs
  * @param settings lines of HOCON below {@code nas} that override the defaults here
  */
-record ClusterSearch(int epochs, List<String> settings) {
-  ClusterSearch {
+public record ClusterSearch(int epochs, List<String> settings) {
+  public ClusterSearch {
     settings = List.copyOf(settings);
   }
 
-  ClusterSearch(int epochs) {
+  public ClusterSearch(int epochs) {
     this(epochs, List.of());
   }
 
@@ -44,7 +44,7 @@ record ClusterSearch(int epochs, List<String> settings) {
    *
    * @param folder where the corpus is written
    */
-  String config(Path folder) throws IOException {
+  public String config(Path folder) throws IOException {
     return """
         nas {
           corpus.path = "%s"
@@ -73,7 +73,7 @@ record ClusterSearch(int epochs, List<String> settings) {
   }
 
   /** Checks that every step, epoch, candidate, push and update exists exactly once. */
-  void requireWhole(Path run) throws IOException {
+  public void requireWhole(Path run) throws IOException {
     assertThat(run.resolve("run.json")).exists();
     assertThat(run.resolve("best").resolve("architecture.json")).exists();
     requireHistory(run);

@@ -11,15 +11,18 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code nas submit} against a server that accepts every search. */
@@ -116,6 +119,47 @@ class SubmitCommandTest {
     assertThat(submit().out().lines())
         .containsExactly(
             "search r1 is submitted; nas top r1 shows its progress", "it waits for a worker node");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "r1, finished, 0, nas fetch r1",
+    "r1, stopped, 12, nas resume r1",
+    "r1, failed, 5, the reason",
+    "r2, finished, 11, no longer lists it"
+  })
+  void waiting_ends_as_the_search_does(String run, String stage, int code, String text) {
+    status = statusOf(run, stage);
+
+    SmallSearch.Ended ended = submit("--wait");
+
+    assertThat(ended.code()).isEqualTo(code);
+    assertThat(ended.out()).contains(text);
+  }
+
+  @Test
+  void a_signal_ends_the_waiting_but_not_the_search() throws Exception {
+    status = statusOf("r1", "queued");
+    Path output = Files.createFile(folder.resolve("output.txt"));
+    String core = "--core=http://127.0.0.1:" + node.getAddress().getPort();
+    Process waiting = SmallSearch.process(output, List.of("submit", "--wait", core));
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Files.readString(output), text -> text.contains("r1: queued; the reason"));
+    } finally {
+      waiting.destroy();
+    }
+
+    assertThat(waiting.waitFor()).isEqualTo(ExitCode.TERMINATED.code());
+    assertThat(output).content().contains("search r1 continues on the cluster", "nas stop r1");
+    assertThat(submitted).as("the requests that change something").hasSize(1);
+  }
+
+  private static String statusOf(String run, String stage) {
+    String search =
+        "\"run\":\"%s\",\"stage\":\"%s\",\"message\":\"the reason\"".formatted(run, stage);
+    return "{%s,\"searches\":[{%s}]}".formatted(search, search);
   }
 
   @ParameterizedTest

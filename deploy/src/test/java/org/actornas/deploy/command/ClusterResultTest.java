@@ -1,0 +1,140 @@
+package org.actornas.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.actornas.cluster.ClusterNode;
+import org.actornas.cluster.metrics.NodeMetrics;
+import org.actornas.deploy.TestMachine;
+import org.actornas.deploy.cluster.ClusterSearch;
+import org.actornas.search.LocalSearch;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.web.RunPages;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the commands that get a result from a cluster, with a real node in this process. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class ClusterResultTest {
+  private static final ClusterSearch SEARCH = new ClusterSearch(10);
+
+  @TempDir private Path folder;
+  private final ExecutorService terminals = Executors.newCachedThreadPool();
+  private final Console console = new Console();
+  private int http;
+  private ClusterNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    http = TestMachine.freePort();
+    Files.writeString(folder.resolve("search.conf"), SEARCH.config(folder));
+    node = node();
+  }
+
+  @AfterEach
+  void end() throws Exception {
+    terminals.shutdownNow();
+    endNode();
+  }
+
+  @Test
+  void a_stopped_search_and_a_waiting_user_get_their_results_after_a_restart() throws Exception {
+    Path run = folder.resolve("runs/first");
+    Path epochs = run.resolve("epochs.csv");
+    Future<Integer> first = submitAndWait("first");
+    await()
+        .atMost(2, TimeUnit.MINUTES)
+        .pollInterval(10, TimeUnit.MILLISECONDS)
+        .until(() -> Files.exists(epochs) && Files.readAllLines(epochs).size() > 1);
+    assertThat(nas("stop", "first").code()).isZero();
+    assertThat(first.get()).isEqualTo(ExitCode.SEARCH_STOPPED.code());
+    assertThat(nas("fetch", "first", "--out=" + folder.resolve("early")).code()).isZero();
+
+    Future<Integer> second = submitAndWait("second");
+    awaitOutput("search second is submitted");
+    endNode();
+    awaitOutput("the cluster does not answer");
+    node = node();
+    assertThat(second.get()).isZero();
+    assertThat(console.out())
+        .containsSubsequence(
+            "search first: stopped",
+            "nas resume first --core http://127.0.0.1:" + http,
+            "search second: finished",
+            "perplexity",
+            "nas fetch second --core http://127.0.0.1:" + http);
+
+    assertThat(nas("resume", "first").out()).contains("first is resumed");
+    assertThat(nas("top", "first").out()).contains("search first: finished");
+    SEARCH.requireWhole(run);
+    assertThat(nas("fetch", "first", "--out=" + folder.resolve("late")).code()).isZero();
+    assertThat(folder.resolve("late/architecture.json"))
+        .hasSameBinaryContentAs(run.resolve("best/architecture.json"));
+    assertThat(nas("resume", "first").err()).contains("search first has finished");
+  }
+
+  private Future<Integer> submitAndWait(String run) {
+    String[] arguments =
+        onCluster("submit", "--wait", "--run-id", run, "--config=" + folder.resolve("search.conf"));
+    return terminals.submit(() -> console.run(new LocalSearch(), arguments));
+  }
+
+  private void awaitOutput(String text) {
+    await().atMost(1, TimeUnit.MINUTES).until(console::out, out -> out.contains(text));
+  }
+
+  private SmallSearch.Ended nas(String... arguments) {
+    return SmallSearch.plain(onCluster(arguments));
+  }
+
+  private String[] onCluster(String... arguments) {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.add("--core=http://127.0.0.1:" + http);
+    all.add("--token-file=" + folder.resolve("node/http-token"));
+    return all.toArray(String[]::new);
+  }
+
+  private ClusterNode node() throws Exception {
+    int port = TestMachine.freePort();
+    Path runs = folder.resolve("runs");
+    ConfigSources sources = new ConfigSources();
+    List.of(
+            "run.directory=" + runs,
+            "cluster.roles=core,worker",
+            "cluster.directory=" + Files.createDirectories(folder.resolve("node")),
+            "cluster.port=" + port,
+            "cluster.seeds=127.0.0.1:" + port,
+            "cluster.weights-port=0",
+            "cluster.http.port=" + http)
+        .forEach(sources::assignment);
+    RunPages.Place place = new RunPages.Place(runs.toString(), "code", true);
+    ClusterNode started =
+        ClusterNode.start(
+            sources.resolve().settings(),
+            "node",
+            ConfigFactory.empty(),
+            "code",
+            new NodeMetrics(),
+            system -> new RunPages(system, runs, runs, place, InstantSource.system()).route());
+    await().atMost(1, TimeUnit.MINUTES).until(() -> nas("status").code() == 0);
+    return started;
+  }
+
+  private void endNode() throws Exception {
+    node.end();
+    var unused = node.await();
+  }
+}
