@@ -22,17 +22,18 @@ final class Safetensors {
   /** Writes the arrays. Leaves the stream open. */
   static void write(WeightSet arrays, OutputStream out) throws IOException {
     byte[] header = header(arrays).getBytes(StandardCharsets.US_ASCII);
-    out.write(buffer(Long.BYTES).putLong(header.length).array());
+    out.write(
+        ByteBuffer.allocate(Long.BYTES)
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .putLong(header.length)
+            .array());
     out.write(header);
     for (FloatArray array : arrays.arrays().values()) {
-      ByteBuffer bytes = buffer(Math.multiplyExact(array.values().length, Float.BYTES));
-      bytes.asFloatBuffer().put(array.values());
+      ByteBuffer bytes =
+          ByteBuffer.allocate(Math.multiplyExact(array.values().length, Float.BYTES));
+      bytes.order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(array.values());
       out.write(bytes.array());
     }
-  }
-
-  private static ByteBuffer buffer(int size) {
-    return ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   private static String header(WeightSet arrays) {
