@@ -70,7 +70,8 @@ final class CheckRun {
     check("history.jsonl has every evaluation", () -> history(epochs * evaluations, samples));
     check("epochs.csv has every epoch", () -> rows(epochs));
     check("perplexity falls, below the word frequencies'", () -> learning(output));
-    check("the best cell is the best candidate", () -> best(output));
+    check("the best cell is the winner of the finals", () -> best(output));
+    check("the winner and the LSTM have learned", () -> model(output));
     check("the memory buffer fills to its schedule", () -> buffer(epochs));
     check("reconstruction begins on time", () -> reconstruction(epochs));
     check("cell.svg is well-formed", this::drawing);
@@ -97,6 +98,7 @@ final class CheckRun {
 
   private String history(int evaluations, int samples) throws IOException {
     List<JsonNode> lines = lines(run.resolve("history.jsonl"));
+    lines.removeIf(line -> line.get("stage").asText().equals("finals"));
     long candidates =
         lines.stream().filter(line -> line.get("stage").asText().equals("derivation")).count();
     String found = lines.size() + " lines, " + candidates + " of them candidates";
@@ -147,20 +149,27 @@ final class CheckRun {
   }
 
   private String best(Path output) throws IOException {
-    JsonNode best = null;
-    for (JsonNode line : lines(run.resolve("history.jsonl"))) {
-      boolean candidate = line.get("stage").asText().equals("derivation");
-      if (candidate
-          && (best == null
-              || line.get("perplexity").asDouble() < best.get("perplexity").asDouble())) {
-        best = line;
-      }
-    }
+    List<JsonNode> winners = lines(run.resolve("history.jsonl"));
+    winners.removeIf(line -> !line.get("stage").asText().equals("finals") || line.has("stopped"));
+    require(winners.size() == 1, "" + winners);
+    JsonNode best = winners.get(0);
     JsonNode file = JSON.readTree(run.resolve("best/architecture.json").toFile());
-    require(best != null && best.get("decisions").equals(file.get("decisions")), "" + best);
+    require(best.get("decisions").equals(file.get("decisions")), "" + best);
     require(
         best.get("perplexity").equals(summary(output).get("best_valid_perplexity")), "" + best);
     return "candidate " + best.get("step");
+  }
+
+  private String model(Path output) throws IOException {
+    JsonNode summary = summary(output);
+    JsonNode result = JSON.readTree(run.resolve("best/result.json").toFile());
+    double cell = summary.requiredAt("/finals/winner/test_perplexity").asDouble();
+    double lstm = summary.requiredAt("/finals/yardstick/test_perplexity").asDouble();
+    String found = "test perplexity %.1f, LSTM %.1f".formatted(cell, lstm);
+    require(cell == result.get("test_perplexity").asDouble(), found + ", but " + result);
+    require(Math.max(cell, lstm) < 0.75 * summary.get("unigram_valid_perplexity").asDouble(), found);
+    require(!Files.readString(run.resolve("best/samples.txt")).isBlank(), "no samples");
+    return found;
   }
 
   private String buffer(int epochs) throws IOException {

@@ -168,7 +168,7 @@ paths:
       summary: Rows of history.jsonl
       parameters:
         - {$ref: "#/components/parameters/run"}
-        - {name: stage, in: query, schema: {enum: [controller, derivation, retraining]}}
+        - {name: stage, in: query, schema: {enum: [controller, derivation, retraining, finals]}}
         - {name: epoch_from, in: query, schema: {type: integer}}
         - {name: epoch_to, in: query, schema: {type: integer}}
         - {name: value_from, in: query, schema: {type: number}, description: of the run's objective}
@@ -474,7 +474,7 @@ components:
         - mean_value
       properties:
         line: {type: integer, description: "line of history.jsonl, from 1. docs/files.md describes the other keys"}
-        stage: {enum: [controller, derivation, retraining]}
+        stage: {enum: [controller, derivation, retraining, finals]}
         epoch: {type: integer}
         step: {type: integer}
         decisions: {$ref: "#/components/schemas/Decisions"}
@@ -604,7 +604,7 @@ components:
             measured_on: {enum: [whole-split, minibatch, program], description: whole-split for a final candidate}
             report: {$ref: "#/components/schemas/Report"}
             repeats: {type: integer, description: number of evaluations whose means the report has}
-            stage: {enum: [controller, derivation, retraining]}
+            stage: {enum: [controller, derivation, retraining, finals]}
             result: {$ref: "#/components/schemas/Result"}
             value: {$ref: "#/components/schemas/Number", description: of the objective}
         trained:

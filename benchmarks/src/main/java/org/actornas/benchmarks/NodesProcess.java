@@ -105,6 +105,7 @@ final class NodesProcess {
             "--token-file=" + folder.resolve("http-token"),
             "--run-id=" + run,
             "--epochs=" + epochs,
+            "--set=finals.budget=0",
             "--set=search.final-samples=2",
             "--set=search.race-size=1");
     return System.nanoTime();

@@ -56,7 +56,8 @@ final class ReleaseProcess {
             "--run-id=" + run.getFileName());
     JsonNode summary = JSON.readTree(lines.get(lines.size() - 1));
     return summary.required("elapsed_seconds").asDouble()
-        - summary.required("phase_seconds").required("final").asDouble();
+        - summary.required("phase_seconds").required("final").asDouble()
+        - summary.at("/phase_seconds/finals").asDouble(0);
   }
 
   private static Result row(String subject, Path run, double seconds, double share)

@@ -20,7 +20,11 @@ public enum RunFile {
   CHECKPOINTS("checkpoints"),
   POLICY(CHECKPOINTS + "/policy.json"),
   TRAINING_CHECKPOINTS(CHECKPOINTS + "/from-scratch"),
+  /** The checkpoint at the end of the winner's training in the finals. */
+  WINNER_CHECKPOINT(CHECKPOINTS + "/finals"),
   BEST("best"),
+  FINALS_RESULT(BEST + "/finals.json"),
+  SAMPLES(BEST + "/samples.txt"),
   BEST_ARCHITECTURE(BEST + "/architecture.json"),
   BEST_SVG(BEST + "/cell.svg"),
   BEST_DOT(BEST + "/cell.dot"),

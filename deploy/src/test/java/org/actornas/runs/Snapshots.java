@@ -27,6 +27,7 @@ public final class Snapshots {
   public static RunSnapshot of(
       RunState state, int epochs, List<Trial> history, String... settings) {
     ConfigSources sources = new ConfigSources();
+    sources.assignment("finals.budget=0");
     List.of(settings).forEach(sources::assignment);
     return of(
         state, epochs, history, assertDoesNotThrow(() -> sources.resolve().settings().plan()));

@@ -15,6 +15,7 @@ import org.actornas.recurrent.drawing.CellDot;
 import org.actornas.recurrent.drawing.CellImage;
 import org.actornas.recurrent.drawing.CellSvg;
 import org.actornas.recurrent.form.ArchitectureForm;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.report.CellReport;
 import org.actornas.runs.Note;

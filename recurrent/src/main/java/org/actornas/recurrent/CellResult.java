@@ -12,6 +12,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
@@ -38,7 +39,8 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
       int samplesInfinite,
       @Nullable String bestQuality,
       UnknownWords unknownWords,
-      double medianValidPerplexity) {}
+      double medianValidPerplexity,
+      @Nullable FinalsResult finals) {}
 
   static CellResult of(Summary summary) {
     return new CellResult(summary.best(), summary.result().corpus().orElseThrow());
@@ -50,7 +52,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
 
   /** A score on a single minibatch may be optimistic. */
   private static boolean isOnMinibatch(Trial trial) {
-    return trial.stage() != Phase.DERIVATION;
+    return trial.stage() == Phase.CONTROLLER;
   }
 
   private double perplexity() {
@@ -93,7 +95,15 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
   ValueTable table(Summary summary) {
     boolean isEarly = best.filter(CellResult::isOnMinibatch).isPresent();
     List<ValueTable.Row> rows = new ArrayList<>();
-    rows.add(new ValueTable.Row("best cell", perplexity(), isEarly ? "on one minibatch" : ""));
+    Optional<LstmComparison> finals = summary.result().finals().map(LstmComparison::new);
+    if (finals.isPresent()) {
+      rows.add(new ValueTable.Row("best cell", perplexity(), "from scratch"));
+      rows.add(new ValueTable.Row("LSTM", finals.get().lstm(PERPLEXITY.name()), "from scratch"));
+      rows.add(
+          new ValueTable.Row("best sample", summary.samples().values().min(), "shared weights"));
+    } else {
+      rows.add(new ValueTable.Row("best cell", perplexity(), isEarly ? "on one minibatch" : ""));
+    }
     rows.addAll(ValueTable.averages(summary, "cells"));
     rows.add(
         new ValueTable.Row(
@@ -126,6 +136,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
         samples.failed(),
         quality().map(Quality::label).orElse(null),
         text.unknownWords(),
-        samples.values().median());
+        samples.values().median(),
+        summary.result().finals().orElse(null));
   }
 }

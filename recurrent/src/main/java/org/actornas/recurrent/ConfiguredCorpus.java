@@ -11,6 +11,7 @@ import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.recurrent.corpus.GlossCorpus;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.runs.SearchFailedException;

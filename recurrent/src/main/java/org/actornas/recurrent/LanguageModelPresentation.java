@@ -3,6 +3,7 @@ package org.actornas.recurrent;
 import static org.actornas.protocol.trial.Objective.PERPLEXITY;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,16 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.search.Effort;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.RunState;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
 import org.slf4j.Logger;
@@ -29,10 +34,12 @@ import org.slf4j.Logger;
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */
 final class LanguageModelPresentation extends CellPresentation {
   private final LanguageModelSettings model;
+  private final boolean wantsFinals;
 
-  LanguageModelPresentation(LanguageModelSettings model) {
+  LanguageModelPresentation(LanguageModelSettings model, boolean wantsFinals) {
     super(model.cells(), Optional.empty());
     this.model = model;
+    this.wantsFinals = wantsFinals;
   }
 
   @Override
@@ -44,7 +51,8 @@ final class LanguageModelPresentation extends CellPresentation {
             .corpus()
             .orElseThrow(() -> new IOException("run.json has no corpus")),
         run.plan().problem().schedule().candidates().areEstimated(),
-        TrainedResult.read(run.folder()));
+        TrainedResult.read(run.folder()),
+        FinalsResult.read(run.folder()).map(finals -> new LstmComparison(finals).sentence()));
   }
 
   @Override
@@ -72,11 +80,12 @@ final class LanguageModelPresentation extends CellPresentation {
     Map<String, String> words = new HashMap<>(super.words());
     words.put("best", "best ppl on the whole split");
     words.put("in_controller", " on one minibatch");
+    words.put("in_finals", " after training from scratch");
     words.put("in_derivation", " on the whole validation split");
     words.put(
         "list_note",
         "mean ppl: mean perplexity of the last epoch's cells, each on one minibatch. best ppl: the"
-            + " best candidate on the whole validation split.");
+            + " winner of the finals, or else the best candidate, on the whole validation split.");
     words.put(
         "curves_note",
         "Perplexity of the cells of each epoch, each on one minibatch. Lower is better.");
@@ -88,9 +97,9 @@ final class LanguageModelPresentation extends CellPresentation {
     words.put(
         "order_note",
         "Cells of the stage controller were evaluated on one minibatch each, candidates of the stage"
-            + " derivation on the whole validation split, and those of the stage retraining after"
+            + " derivation on the whole validation split, and those of the stages retraining and finals after"
             + " training from scratch. Perplexities are comparable only within a stage and an epoch,"
-            + " so the final candidates rank first, and then the cells of each epoch, the latest"
+            + " so the finalists and the final candidates rank first, and then the cells of each epoch, the latest"
             + " first.");
     return words;
   }
@@ -123,6 +132,13 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public List<Note> notes(RunSnapshot run, List<Note> general) {
     List<Note> notes = new ArrayList<>();
+    run.finals()
+        .map(
+            finals ->
+                new LstmComparison(finals)
+                    .note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
+        .or(() -> missingWinner(run))
+        .ifPresent(notes::add);
     run.corpus().flatMap(text -> new CellResult(run.best(), text).note()).ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {
@@ -132,6 +148,48 @@ final class LanguageModelPresentation extends CellPresentation {
               "Only a comparison with random search shows whether the controller finds better cells. Run nas study."));
     }
     return notes;
+  }
+
+  private Optional<Note> missingWinner(RunSnapshot run) {
+    if (!wantsFinals
+        || run.corpus().isEmpty()
+        || run.best().filter(run.objectives()::isWinner).isPresent()) {
+      return Optional.empty();
+    }
+    if (run.corpus().flatMap(run.problem()::finals).isEmpty()) {
+      return Optional.of(
+          Note.bad(
+              "The search has no finals, because the text is too short for from-scratch.batch-size or from-scratch.score-streams."));
+    }
+    return run.state() == RunState.FINISHED
+        ? Optional.of(
+            Note.bad(
+                "The finals have no winner, so there is no trained model. The finalists diverged, unless the log names another failure. "
+                    + Remedy.DIVERGED_TRAINING.sentence()))
+        : Optional.empty();
+  }
+
+  @Override
+  public Map<String, List<String>> conclusions(Summary summary) {
+    Map<String, List<String>> paragraphs = new LinkedHashMap<>();
+    summary
+        .result()
+        .finals()
+        .ifPresent(
+            finals -> {
+              paragraphs.put("Result", List.of(new LstmComparison(finals).sentence()));
+              paragraphs.put("The model writes", samples(summary.run().folder()));
+            });
+    paragraphs.values().removeIf(List::isEmpty);
+    return paragraphs;
+  }
+
+  private static List<String> samples(Path run) {
+    try {
+      return Files.readAllLines(RunFile.SAMPLES.in(run));
+    } catch (IOException e) {
+      return List.of(); // the result does not depend on them
+    }
   }
 
   @Override
@@ -152,7 +210,12 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public String sentence(Summary summary, Trial best) {
-    return CellResult.of(summary).sentence(best);
+    return CellResult.of(summary).sentence(best)
+        + summary
+            .result()
+            .finals()
+            .map(finals -> ". " + new LstmComparison(finals).sentence())
+            .orElse("");
   }
 
   @Override
@@ -163,7 +226,13 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public Map<String, List<String>> nextCommands(Path run) {
     Map<String, List<String>> commands = new LinkedHashMap<>();
-    commands.put("train the best cell", List.of("train", "--run", run.toString()));
+    boolean isTrained = Files.exists(RunFile.TRAINING_RESULT.in(run));
+    if (isTrained) {
+      commands.put("let the model write", List.of("generate", run.toString()));
+    }
+    commands.put(
+        isTrained ? "train it further" : "train the best cell",
+        List.of("train", "--run", run.toString()));
     commands.put("see what it learned", List.of("report", run.toString()));
     return commands;
   }

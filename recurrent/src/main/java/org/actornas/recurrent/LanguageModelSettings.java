@@ -2,6 +2,7 @@ package org.actornas.recurrent;
 
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 
 /**

@@ -1,6 +1,7 @@
 package org.actornas.recurrent;
 
 import java.util.Optional;
+import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -17,6 +18,7 @@ import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Problem;
@@ -28,6 +30,7 @@ import org.actornas.worker.engine.Engine;
  * Finds the cell with the lowest perplexity in a language model whose weights all cells share.
  *
  * @param retraining the settings for the candidates that are trained from scratch
+ * @param recipe the settings for the finals
  */
 public record RecurrentProblem(
     ConfiguredCorpus corpus,
@@ -36,7 +39,7 @@ public record RecurrentProblem(
     SearchSettings schedule,
     Validation validation,
     ScratchSettings retraining,
-    long seed)
+    FinalistTraining.Recipe recipe)
     implements Problem {
   /**
    * How cells are evaluated.
@@ -88,6 +91,10 @@ public record RecurrentProblem(
     }
     if (schedule.candidates().retrained() > 0) {
       ConfiguredCorpus.requireForTraining(retraining, model.cells(), text);
+    } else if (recipe.limits().budget() > 0) {
+      ScratchSettings.Sizes sizes = recipe.settings().sizes();
+      ConfiguredCorpus.requireSizes(
+          "nas.from-scratch", sizes.embedding(), sizes.hidden(), model.cells().nodeForm(), text);
     }
   }
 
@@ -99,7 +106,7 @@ public record RecurrentProblem(
 
   /** Returns the work on a corpus that fits. */
   public CorpusWorkload on(Corpus text) {
-    CounterRandom random = new CounterRandom(seed);
+    CounterRandom random = new CounterRandom(retraining.seed());
     EngineSettings settings =
         new EngineSettings(
             sharedModel(text),
@@ -117,7 +124,10 @@ public record RecurrentProblem(
     return new CorpusWorkload(text) {
       @Override
       public Engine engine(Seat seat) {
-        return new WorkerEngine(settings, text, seat.session(), random, seat.progress());
+        FinalistTraining finals =
+            new FinalistTraining(recipe, model.cells(), text, seat, System::nanoTime);
+        return new WorkerEngine(
+            settings, text, seat.session(), random, seat.progress(), finals::run);
       }
 
       @Override
@@ -138,11 +148,33 @@ public record RecurrentProblem(
         (double) model.bpttSteps() * model.batch(),
         (double) model.bpttSteps() * validation.batch(),
         text.validTokens(),
-        (double) retraining.limits().maxEpochs() * text.trainTokens());
+        (double) retraining.limits().maxEpochs() * text.trainTokens(),
+        (double) finals(text).map(FinalsPlan::minibatches).orElse(0L)
+            * recipe.settings().sizes().tokens());
+  }
+
+  /** A text that is too short for the settings of a training from scratch has no finals. */
+  @Override
+  public Optional<FinalsPlan> finals(CorpusFacts text) {
+    ScratchSettings settings = recipe.settings();
+    ScratchSettings.Sizes sizes = settings.sizes();
+    long positions = text.trainTokens() / sizes.batch() - 1L;
+    if (positions < 1
+        || Math.min(text.validTokens(), text.testTokens()) / settings.testStreams() < 2) {
+      return Optional.empty();
+    }
+    double searched =
+        (double) schedule.epochs()
+            * schedule.shared().minibatches()
+            * model.batch()
+            * model.bpttSteps();
+    long epoch = (positions + sizes.steps() - 1) / sizes.steps();
+    return FinalsPlan.of(
+        recipe.limits(), searched / sizes.tokens(), settings.limits().maxEpochs() * epoch);
   }
 
   @Override
   public Presentation presentation() {
-    return new LanguageModelPresentation(model);
+    return new LanguageModelPresentation(model, recipe.limits().budget() > 0);
   }
 }

@@ -90,6 +90,11 @@ public interface Presentation {
     return ValueTable.of(summary);
   }
 
+  /** The paragraphs that end a summary, by their titles. */
+  default Map<String, List<String>> conclusions(Summary summary) {
+    return Map.of();
+  }
+
   /** The record that replaces the general results in the summary's JSON. */
   default Optional<Record> json(Summary summary) {
     return Optional.empty();

@@ -1,6 +1,8 @@
 package org.actornas.runs;
 
 import java.util.Map;
+import java.util.Optional;
+import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -40,6 +42,11 @@ public interface Problem {
   /** The sizes of the tasks on a text, for the estimate of the remaining time. */
   default RemainingTime.Sizes sizes(CorpusFacts corpus) {
     return RemainingTime.Sizes.UNKNOWN;
+  }
+
+  /** The finals of a search on a text; empty if it has none. */
+  default Optional<FinalsPlan> finals(CorpusFacts corpus) {
+    return Optional.empty();
   }
 
   default Presentation presentation() {

@@ -46,10 +46,12 @@ public final class RemainingTime {
    * @param evaluation an evaluation in a controller step
    * @param pass the scoring of a candidate on all validation data
    * @param retraining the training of a candidate from scratch
+   * @param finals all training of the finals
    */
-  public record Sizes(double minibatch, double evaluation, double pass, double retraining) {
+  public record Sizes(
+      double minibatch, double evaluation, double pass, double retraining, double finals) {
     /** The estimate then covers only the epochs, until the candidates' own times are known. */
-    public static final Sizes UNKNOWN = new Sizes(0, 0, 0, 0);
+    public static final Sizes UNKNOWN = new Sizes(0, 0, 0, 0, 0);
   }
 
   /**
@@ -66,7 +68,8 @@ public final class RemainingTime {
     Sizes sizes = corpus.map(problem::sizes).orElse(Sizes.UNKNOWN);
     SearchSettings.Candidates candidates = problem.schedule().candidates();
     return new RemainingTime(
-        candidates.passes() * sizes.pass(), candidates.retrained() * sizes.retraining());
+        candidates.passes() * sizes.pass(),
+        candidates.retrained() * sizes.retraining() + sizes.finals());
   }
 
   /**
@@ -86,7 +89,8 @@ public final class RemainingTime {
     return Optional.of(
         new RemainingTime(
                 run.scoringLeft() * schedule.candidates().passes() * sizes.pass(),
-                Math.max(0, run.cellsToRetrain() - run.retrained()) * sizes.retraining())
+                Math.max(0, run.cellsToRetrain() - run.retrained()) * sizes.retraining()
+                    + (1 - run.finalsDone().orElse(0.0)) * sizes.finals())
             .left(
                 schedule.epochs() - run.epochs().size(),
                 Duration.ofMillis(Math.round(millis)),

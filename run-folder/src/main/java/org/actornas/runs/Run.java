@@ -84,7 +84,7 @@ public final class Run {
         () -> {
           RunState state = state(); // first, so that a finished run has all its lines
           List<Trial> trials = history(warning -> {});
-          return snapshot(state, epochs(warning -> {}), trials);
+          return snapshot(state, epochs(warning -> {}), trials).with(FinalsResult.read(folder));
         });
   }
 

@@ -20,7 +20,6 @@ import org.actornas.protocol.trial.Trial;
  *
  * @param corpus the facts about the text; empty if there is none, or until the search has read it
  * @param epochs the finished epochs
- * @param ranking the ranking of the {@linkplain Objectives#deciding deciding} trials of the history
  * @param epochEnded when the last finished epoch ended; if none has finished, when the search
  *     started
  */
@@ -30,8 +29,11 @@ public record RunSnapshot(
     Optional<CorpusFacts> corpus,
     List<EpochsFile.Epoch> epochs,
     List<Trial> history,
-    Ranking ranking,
+    Decided decided,
     Instant epochEnded) {
+
+  /** What says which architecture is best. */
+  public record Decided(Ranking ranking, Optional<FinalsResult> finals) {}
 
   public static RunSnapshot of(
       RunState state,
@@ -42,7 +44,41 @@ public record RunSnapshot(
       Instant epochEnded) {
     Objectives objectives = plan.problem().objectives();
     Ranking ranking = objectives.rank(objectives.deciding(history, epochs.size()));
-    return new RunSnapshot(state, plan, corpus, epochs, history, ranking, epochEnded);
+    return new RunSnapshot(
+        state, plan, corpus, epochs, history, new Decided(ranking, Optional.empty()), epochEnded);
+  }
+
+  /** The ranking of the {@linkplain Objectives#deciding deciding} trials of the history. */
+  public Ranking ranking() {
+    return decided.ranking();
+  }
+
+  public Optional<FinalsResult> finals() {
+    return decided.finals();
+  }
+
+  /** Adds the result of the finals, unless later epochs have outdated it. */
+  public RunSnapshot with(Optional<FinalsResult> result) {
+    boolean isCurrent = best().filter(objectives()::isWinner).isPresent();
+    return new RunSnapshot(
+        state,
+        plan,
+        corpus,
+        epochs,
+        history,
+        new Decided(ranking(), result.filter(any -> isCurrent)),
+        epochEnded);
+  }
+
+  /** The share of the finals' leases that is done; empty unless finals have begun. */
+  public Optional<Double> finalsDone() {
+    return corpus
+        .flatMap(problem()::finals)
+        .filter(any -> scoringLeft() <= 0)
+        .map(
+            all ->
+                Math.min(
+                    1, (double) lastTrials(Phase.FINALS) / all.among(usableCandidates()).trials()));
   }
 
   public Problem problem() {
@@ -83,16 +119,22 @@ public record RunSnapshot(
    */
   public int cellsToRetrain() {
     int most = problem().schedule().candidates().retrained();
-    long distinct =
-        candidates().filter(objectives()::succeeded).map(Trial::architecture).distinct().count();
-    return scoringLeft() > 0 ? most : (int) Math.min(most, distinct);
+    return scoringLeft() > 0 ? most : (int) Math.min(most, usableCandidates());
+  }
+
+  private long usableCandidates() {
+    return candidates().filter(objectives()::succeeded).map(Trial::architecture).distinct().count();
   }
 
   /** The number of candidates that were trained from scratch after the last epoch. */
   public int retrained() {
+    return lastTrials(Phase.RETRAINING);
+  }
+
+  private int lastTrials(Phase stage) {
     return (int)
         history.stream()
-            .filter(cell -> cell.stage() == Phase.RETRAINING && cell.epoch() == epochs.size())
+            .filter(cell -> cell.stage() == stage && cell.epoch() == epochs.size())
             .count();
   }
 
@@ -103,7 +145,7 @@ public record RunSnapshot(
 
   /** The first of the {@link #ranking}, even if its value is infinite; empty if all have failed. */
   public Optional<Trial> best() {
-    return ranking.all().stream()
+    return ranking().all().stream()
         .filter(entry -> !entry.report().hasFailed())
         .findFirst()
         .map(Ranking.Entry::trial);
@@ -111,12 +153,12 @@ public record RunSnapshot(
 
   /** The ten best architectures, best first. */
   public List<Ranking.Entry> top() {
-    return ranking.best(10);
+    return ranking().best(10);
   }
 
   /** Whether the {@link #ranking} has each architecture of the search space. */
   public boolean isExhausted() {
-    return ranking.covers(problem().space());
+    return ranking().covers(problem().space());
   }
 
   /**

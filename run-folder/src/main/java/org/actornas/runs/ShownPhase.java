@@ -18,7 +18,9 @@ public enum ShownPhase {
   /** Scoring the candidates on the whole validation split. */
   FINAL("final samples"),
   /** Training some candidates from scratch. */
-  RETRAINING("from scratch");
+  RETRAINING("from scratch"),
+  /** Training the finalists, the winner and the yardstick. */
+  FINALS("finals");
 
   private final String label;
 
@@ -35,6 +37,7 @@ public enum ShownPhase {
       case MEMORY, EPOCH_END -> MEMORY;
       case DERIVATION, DONE -> FINAL;
       case RETRAINING -> RETRAINING;
+      case FINALS -> FINALS;
     };
   }
 

@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 
@@ -66,9 +65,7 @@ public record Summary(
       Objectives objectives = result.objectives();
       int planned = result.problem().schedule().candidates().count();
       List<Ranking.Entry> all =
-          result.ranking().all().stream()
-              .filter(entry -> planned == 0 || entry.trial().stage() == Phase.DERIVATION)
-              .toList();
+          (planned == 0 ? result.ranking() : objectives.rank(result.candidates().toList())).all();
       double[] complete =
           all.stream()
               .filter(entry -> !entry.report().stopped())

@@ -3,7 +3,9 @@ package org.actornas.runs;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
@@ -20,7 +22,13 @@ public interface Workload {
    * @param copier copies folders to the leader; empty if this node shares its storage
    */
   record Seat(
-      SessionSettings session, AtomicLong progress, Path run, Optional<FolderCopier> copier) {}
+      SessionSettings session, AtomicLong progress, Path run, Optional<FolderCopier> copier) {
+
+    /** The place from which the next worker gets what this one saves. */
+    public FolderShelf shelf() {
+      return copier.isPresent() ? copier.get() : FolderShelf.in(RunStorage.copies(run));
+    }
+  }
 
   /** Opens the engine of a worker. */
   Engine engine(Seat seat);

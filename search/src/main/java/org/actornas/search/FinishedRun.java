@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
@@ -27,6 +28,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report.NamedNumber;
+import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Problem;
@@ -90,6 +92,7 @@ public final class FinishedRun {
     Summary summary = summary(ended, preparing);
     writeFacts(summary, started, workers, devices);
     if (summary.run().complete()) {
+      new WinnerFiles(fence).deleteStates();
       summary.best().ifPresent(best -> logFinished(summary, best.architecture()));
     }
     presentation.warn(summary, LOG);
@@ -124,7 +127,31 @@ public final class FinishedRun {
           ? stopped.best().stream().toList()
           : stopped.candidates();
     }
-    return ((SearchEnd.Completed) end).candidates();
+    SearchEnd.Completed completed = (SearchEnd.Completed) end;
+    return Stream.concat(
+            completed.candidates().stream(),
+            completed.finals().map(finals -> finals.winner().trial()).stream())
+        .toList();
+  }
+
+  private Optional<FinalsResult> installWinner(SearchEnd end, List<String> doubts)
+      throws SearchFailedException {
+    if (!(end instanceof SearchEnd.Completed completed) || completed.finals().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      if (!new WinnerFiles(fence).install(completed.finals().get())) {
+        doubts.add(
+            "The winner's weights in %s are lost. nas train --run trains it again."
+                .formatted(RunStorage.copies(fence.run())));
+      }
+      return completed.finals().map(FinalsResult::of);
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          Reason.SEARCH,
+          "the trained model can't be written: %s. Resume the search to try again".formatted(e),
+          e);
+    }
   }
 
   private Summary summary(Controller.Ended ended, Duration preparing) throws SearchFailedException {
@@ -132,12 +159,13 @@ public final class FinishedRun {
     List<String> doubts = new ArrayList<>();
     RunSnapshot result =
         RunSnapshot.of(
-            complete ? RunState.FINISHED : RunState.STOPPED,
-            parts.config().plan(),
-            parts.corpusFacts(),
-            epochs(doubts),
-            trials(ended.how()),
-            Instant.EPOCH);
+                complete ? RunState.FINISHED : RunState.STOPPED,
+                parts.config().plan(),
+                parts.corpusFacts(),
+                epochs(doubts),
+                trials(ended.how()),
+                Instant.EPOCH)
+            .with(installWinner(ended.how(), doubts));
     doubts.addAll(Note.doubts(result));
     Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
     if (best.isPresent()) {
@@ -178,6 +206,9 @@ public final class FinishedRun {
     Map<String, Path> files = new LinkedHashMap<>();
     files.put("best " + presentation.noun(), RunFile.BEST_SVG.in(run));
     files.put("architecture", RunFile.BEST_ARCHITECTURE.in(run));
+    if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      files.put("trained model", RunFile.BEST.in(run));
+    }
     files.put("epochs", RunFile.EPOCHS.in(run));
     files.put("history", RunFile.HISTORY.in(run));
     files.put("TensorBoard", RunFile.CURVES.in(run));

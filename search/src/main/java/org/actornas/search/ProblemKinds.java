@@ -5,6 +5,7 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.Problem;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -37,7 +38,7 @@ public final class ProblemKinds {
               config.evaluation().splitStreams(),
               config.run().strategy().learnsFromGradients()),
           config.retraining(),
-          config.run().seed());
+          new FinalistTraining.Recipe(config.finals(), config.scratch(), config::trainingOf));
     }
   }
 

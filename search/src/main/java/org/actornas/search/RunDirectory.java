@@ -202,9 +202,13 @@ public record RunDirectory(String id, Path path) {
           "the run in %s is complete. To continue it, add --epochs with more than %d."
               .formatted(path, facts(path).epochs()));
     }
+    // the model of the finals is no obstacle, because the resumed search sets it aside
+    boolean isOfFinals =
+        Files.exists(RunFile.FINALS_RESULT.in(path))
+            && Files.notExists(RunFile.TRAINING_CHECKPOINTS.in(path));
     for (Path trained :
         List.of(RunFile.TRAINING_RESULT.in(path), RunFile.TRAINING_CHECKPOINTS.in(path))) {
-      if (Files.exists(trained)) {
+      if (Files.exists(trained) && !isOfFinals) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,
             "nas train has trained the best cell of this search: %s. A resumed search may find a better cell. To resume it, first move best/ and checkpoints/from-scratch/ elsewhere."

@@ -27,6 +27,7 @@ import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.KeptModel;
 import org.actornas.runs.RunFacts;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;
@@ -100,6 +101,10 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
       try {
         requireEpochs(parts, saved);
         RunFacts.delete(storage.fence());
+        int begun = saved.map(search -> search.search().point().epoch()).orElse(0);
+        if (begun < parts.config().search().epochs()) {
+          KeptModel.setAside(run, "the search goes on");
+        }
         if (parts.corpusFacts().isPresent()) {
           parts.corpusFacts().get().write(storage.fence());
         }

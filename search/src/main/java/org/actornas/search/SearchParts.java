@@ -138,7 +138,7 @@ public final class SearchParts {
 
   /** Returns the blocks of the shared weights that a worker needs for a piece of work. */
   public List<BlockName> blocksOf(Work work) {
-    if (work instanceof Work.TrainFromScratch) {
+    if (work instanceof Work.TrainFromScratch || work instanceof Work.TrainFinalist) {
       return List.of();
     }
     return work instanceof Work.Evaluate && config.run().strategy().learnsFromGradients()
@@ -190,7 +190,8 @@ public final class SearchParts {
         new ControllerSettings.Subject(
             config.problem().objectives(),
             id -> supernet().orElseThrow().start(id),
-            sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst()),
+            sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
+            corpusFacts().flatMap(problem::finals)),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),

@@ -71,9 +71,10 @@ record RunDetails(
   /**
    * The progress of a search.
    *
-   * @param phase {@code controller}, {@code derivation} or {@code retraining}; empty until the
-   *     first controller step of the current epoch
-   * @param done the number of controller steps or candidates that are done in the phase
+   * @param phase {@code controller}, {@code derivation}, {@code retraining} or {@code finals};
+   *     empty until the first controller step of the current epoch
+   * @param done the number of controller steps or candidates that are done in the phase; in the
+   *     finals, a percentage
    * @param fraction the elapsed share of the estimated total time, 0 to 1; NaN if unknown
    */
   record Progress(String phase, int done, int total, double fraction) {
@@ -85,6 +86,10 @@ record RunDetails(
               : summary.seconds() / (summary.seconds() + summary.remainingSeconds());
       int planned = record.cellsToRetrain();
       int scored = (int) record.candidates().count();
+      if (record.finalsDone().isPresent() && record.retrained() >= planned) {
+        return new Progress(
+            Phase.FINALS.label(), (int) (100 * record.finalsDone().get()), 100, fraction);
+      }
       if (planned > 0 && scored == search.candidates().count()) {
         return new Progress(Phase.RETRAINING.label(), record.retrained(), planned, fraction);
       }
@@ -142,7 +147,7 @@ record RunDetails(
       double value) {
     static Best of(Ranking.Entry best, RunSnapshot record) {
       CellRow row = CellRow.of(0, best.trial(), record);
-      String data = best.trial().stage() == Phase.DERIVATION ? "whole-split" : "minibatch";
+      String data = best.trial().stage() == Phase.CONTROLLER ? "minibatch" : "whole-split";
       return new Best(
           row.decisions(),
           best.architecture().text(),

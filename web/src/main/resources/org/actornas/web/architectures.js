@@ -26,7 +26,7 @@ export function Architectures({ run, query, detail }) {
     <div class="controls">
       ${detail.has_candidates && html`<${Choice} name="stage" label="Stage" value=${filters.stage}
         options=${[['', 'all'], ['controller', 'controller'], ['derivation', 'derivation'],
-          ['retraining', 'retraining']]} />`}
+          ['retraining', 'retraining'], ['finals', 'finals']]} />`}
       <${Range} name="epoch" label="Epoch" filters=${filters} />
       <${Range} name=${name} label=${title} filters=${filters} />
       <${Decisions} chosen=${chosen} space=${detail.texts} />

@@ -29,7 +29,8 @@ export function Overview({ detail }) {
 function Progress({ run }) {
   const phase = { derivation: 'Candidate', retraining: 'Training from scratch' }[run.phase]
     ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, controller step`;
-  const steps = `${phase} ${count(run.done)} of ${count(run.total)}`;
+  const steps = run.phase === 'finals' ? `Finals, ${run.done} % of their leases`
+    : `${phase} ${count(run.done)} of ${count(run.total)}`;
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
   const values = [
     ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time', duration(run.seconds)],

@@ -21,6 +21,8 @@ public interface ReportAdditions {
     SCALE,
     /** The result of the best architecture's {@link FullTraining}. */
     TRAINED,
+    /** The sentence that compares the winner of the finals with the yardstick. */
+    RESULT,
     /** The notice that the best architecture still lacks it. {@code %s} is the name of the run. */
     NOT_TRAINED,
     /** An added sentence that compares the best architecture with the {@link #references}. */

@@ -146,9 +146,17 @@ public record RunEvidence(
     return terms.objectives().rank(candidates.isEmpty() ? trials : candidates);
   }
 
-  /** The best candidate under the shared weights; empty if none has a finite value. */
+  /**
+   * The candidate that won the finals, or else the best one under the shared weights; empty if none
+   * has a finite value.
+   */
   public Optional<Trial> bestCandidate() {
-    return terms.objectives().rank(candidates()).best().map(Ranking.Entry::trial);
+    return trials.stream()
+        .filter(terms.objectives()::isWinner)
+        .flatMap(
+            winner -> trials(Phase.DERIVATION).stream().filter(one -> one.step() == winner.step()))
+        .findFirst()
+        .or(() -> terms.objectives().rank(candidates()).best().map(Ranking.Entry::trial));
   }
 
   /** The value of the best candidate after its retraining; NaN if it was not retrained. */

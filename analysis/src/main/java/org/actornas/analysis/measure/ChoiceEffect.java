@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.hipparchus.distribution.continuous.TDistribution;
@@ -50,7 +49,7 @@ public record ChoiceEffect(
       SearchSpace space, Objectives objectives, List<Trial> history) {
     boolean relative = areRelative(objectives, history);
     List<List<Trial>> groups =
-        objectives.groups(history.stream().filter(one -> one.stage() != Phase.RETRAINING).toList());
+        objectives.groups(history.stream().filter(one -> !one.stage().isFromScratch()).toList());
     Map<Architecture, Tally> differences = new LinkedHashMap<>();
     for (List<Trial> group : groups) {
       Map<Architecture, Double> scores =

@@ -21,6 +21,9 @@ final class BestSection {
   static Section of(Study study) {
     RunEvidence run = study.best();
     List<Part> parts = new ArrayList<>();
+    Optional.ofNullable(run.additions().texts().get(Passage.RESULT))
+        .map(VerdictSection::lead)
+        .ifPresent(parts::add);
     run.bestCandidate()
         .ifPresentOrElse(
             best -> {

@@ -58,13 +58,15 @@ public final class ReportFiles {
   private static List<Section> sections(Study study) {
     boolean hasCandidates = study.findings().answers().isPresent();
     List<Section> sections = new ArrayList<>(List.of(VerdictSection.of(study)));
+    if (hasCandidates) {
+      // The verdict compares runs, so it has little to say about a single one.
+      sections.add(study.runs().count() == 1 ? 0 : 1, BestSection.of(study));
+    }
     if (study.findings().bestSoFar().isPresent()) {
       sections.addAll(TrialSections.of(study));
     }
     if (hasCandidates) {
-      sections.addAll(
-          List.of(
-              BestSection.of(study), EpochSections.learning(study), CandidatesSection.of(study)));
+      sections.addAll(List.of(EpochSections.learning(study), CandidatesSection.of(study)));
     }
     if (hasCandidates || study.traced().findAny().isPresent()) {
       sections.addAll(List.of(MemorySection.of(study), Table1Section.of(study)));

@@ -26,8 +26,7 @@ final class VerdictSection {
   static Section of(Study study) {
     StudyFindings findings = study.findings();
     List<Part> parts = new ArrayList<>();
-    parts.add(
-        new Markup("<p class=\"summary\">%s</p>\n".formatted(Markup.escape(findings.summary()))));
+    parts.add(lead(findings.summary()));
     findings
         .answers()
         .filter(answers -> study.hasTrained())
@@ -41,6 +40,11 @@ final class VerdictSection {
     findings.answers().ifPresent(answers -> parts.addAll(candidates(study)));
     findings.bestSoFar().ifPresent(best -> parts.add(table(study, best)));
     return new Section("verdict", "Verdict", parts);
+  }
+
+  /** The emphasized sentence with which a section begins. */
+  static Part lead(String text) {
+    return new Markup("<p class=\"summary\">%s</p>\n".formatted(Markup.escape(text)));
   }
 
   /** Says what the comparison of the candidates lacks, and lists their main numbers. */

@@ -57,7 +57,7 @@ final class Curves {
 
   /** Records the cells of one task, unless they were trained from scratch. */
   void evaluated(List<Trial> lines) {
-    if (lines.isEmpty() || lines.get(0).stage() == Phase.RETRAINING) {
+    if (lines.isEmpty() || lines.get(0).stage().isFromScratch()) {
       return;
     }
     lines.forEach(this::add);

@@ -123,7 +123,8 @@ public final class RunStorage implements AutoCloseable {
 
   /**
    * The folder that holds copies of remote workers' {@linkplain #evaluation evaluation folders}.
-   * The name of a copy begins with the number of the controller step.
+   * The name of a copy begins with the number of the controller step. The saved states of finalists
+   * are there too.
    */
   public static Path copies(Path run) {
     return RunFile.EVALUATIONS.in(run).resolve("copies");
@@ -216,8 +217,11 @@ public final class RunStorage implements AutoCloseable {
   private void deleteCopies(SearchSnapshot search) {
     try {
       for (Path copy : Disk.list(copies(fence.run()))) {
-        Matcher name = COPY.matcher(copy.getFileName().toString());
-        if (name.matches() && search.isEvaluated(Long.parseLong(name.group(1)))) {
+        String file = copy.getFileName().toString();
+        Matcher name = COPY.matcher(file);
+        if (name.matches()
+            ? search.isEvaluated(Long.parseLong(name.group(1)))
+            : search.outdates(file.replace(".zip", ""))) {
           Files.deleteIfExists(copy);
         }
       }

@@ -16,9 +16,11 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.Extent;
@@ -27,6 +29,7 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.search.Finals;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.BlockName;
@@ -44,8 +47,8 @@ import org.actornas.protocol.work.Outcome;
  * outer optimizer, and {@code momentum} has its blocks in the form of {@code weights}.
  */
 final class SavedSearchFormat {
-  /** The version of the format. {@link Format10} is read too, and all others are rejected. */
-  private static final int VERSION = 11;
+  /** The version of the format. 11, which lacks the finals, and {@link Format10} are read too. */
+  private static final int VERSION = 12;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";
@@ -164,7 +167,7 @@ final class SavedSearchFormat {
    */
   static SavedSearch read(Identity identity, SavedParts parts) throws IOException {
     State state = state(parts, identity.settings());
-    state.identity().requireSame(identity);
+    state.identity().requireSame(identity.ignoring(free(state, identity)));
     List<BlockValue> blocks = values(parts, WEIGHTS, state.weights().blocks());
     return new SavedSearch(
         state.search(),
@@ -175,14 +178,38 @@ final class SavedSearchFormat {
         state.files());
   }
 
+  /**
+   * The keys that may change. Finals that are under way must keep their recipe, or be turned off.
+   */
+  private static Set<String> free(State state, Identity now) {
+    Set<String> before = state.identity().settings().keySet();
+    Set<String> free = new HashSet<>(before);
+    free.addAll(now.settings().keySet());
+    free.removeIf(key -> !key.startsWith(Finals.SETTING));
+    if (state.search().isInFinals()) {
+      free.removeIf(key -> before.contains(key) && now.settings().containsKey(key));
+    }
+    free.addAll(now.ignored());
+    return free;
+  }
+
   /** Reads only the memory buffer. The checkpoint may belong to any search. */
   static BufferSnapshot buffer(SavedParts parts) throws IOException {
     return state(parts, Map.of()).buffer();
   }
 
   private static State state(SavedParts parts, Map<String, String> settings) throws IOException {
-    return parts.json(
-        STATE, parts.format() == VERSION ? JSON : Format10.reader(JSON, settings), State.class);
+    return parts.json(STATE, reader(parts.format(), settings), State.class);
+  }
+
+  /** Returns the reader of a format's state. */
+  static JsonMapper reader(int format, Map<String, String> settings) {
+    if (format == VERSION) {
+      return JSON;
+    }
+    JsonMapper reader = format == Format10.VERSION ? Format10.reader(JSON, settings) : JSON.copy();
+    reader.disable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES); // the finals
+    return reader;
   }
 
   /** Writes every float exactly, including NaN. */

@@ -136,6 +136,13 @@ public final class ControllerCore<W> {
         Report diverged = objective.report(objective.worst(), 0);
         onDone(
             lost.id(), lost.worker(), Outcome.Evaluated.of(List.of(diverged)), Duration.ZERO, now);
+      } else if (lost.task() instanceof Task.FinalsLeg leg && leg.finalist().isDispensable()) {
+        onDone(
+            lost.id(),
+            lost.worker(),
+            Outcome.Evaluated.of(List.of(Report.failed(reason))),
+            Duration.ZERO,
+            now);
       } else {
         fail(reason);
       }
@@ -433,6 +440,9 @@ public final class ControllerCore<W> {
     } else if (event instanceof SearchEvent.CandidateRetrained retrained) {
       effects.history().forEach(line -> log.candidate(retrained.taskId(), line, objective));
       checkpoints.request(); // save now, because training from scratch is expensive to repeat
+    } else if (event instanceof SearchEvent.FinalistTrained trained) {
+      log.finalist(trained, objective);
+      checkpoints.request();
     }
     effects.stale().forEach(log::rewardStale);
   }

@@ -47,7 +47,17 @@ public record ControllerSettings(
    * @param guessing the value of the objective that mere guessing reaches; empty if it is unknown
    */
   public record Subject(
-      Objectives objectives, IntFunction<StreamCursor> starts, OptionalDouble guessing) {}
+      Objectives objectives,
+      IntFunction<StreamCursor> starts,
+      OptionalDouble guessing,
+      Optional<FinalsPlan> finals) {
+
+    /** A problem without finals. */
+    public Subject(
+        Objectives objectives, IntFunction<StreamCursor> starts, OptionalDouble guessing) {
+      this(objectives, starts, guessing, Optional.empty());
+    }
+  }
 
   /**
    * When a search is saved.

@@ -38,7 +38,7 @@ final class Endings {
   /** The end of a search that has nothing left to do. */
   SearchEnd finished() {
     if (best().isPresent()) {
-      return new SearchEnd.Completed(best().get(), state.scored());
+      return new SearchEnd.Completed(best().get(), state.scored(), state.finalsResult());
     }
     return new SearchEnd.Failed(
         settings.usesSharedWeights()

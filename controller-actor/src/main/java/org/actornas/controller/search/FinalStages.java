@@ -3,23 +3,26 @@ package org.actornas.controller.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
 /**
- * What follows the last epoch: the {@link Derivation} of a result from the final candidates, and
- * then the {@link Retraining} of some of them. A stage with nothing to do is left out.
+ * What follows the last epoch: the {@link Derivation} of a result from the final candidates, the
+ * {@link Retraining} of some of them, and the {@link Finals}. A stage with nothing to do is left
+ * out.
  */
 final class FinalStages {
   private final SearchSettings.Candidates settings;
   private final Derivation derivation;
   private final Retraining retraining;
+  private final ControllerSettings.Subject subject;
+  private Optional<Finals> finals = Optional.empty();
 
-  FinalStages(SearchSettings.Candidates settings, Objectives objectives) {
+  FinalStages(SearchSettings.Candidates settings, ControllerSettings.Subject subject) {
+    this.subject = subject;
     this.settings = settings;
     this.derivation = new Derivation(settings.raceSize());
-    this.retraining = new Retraining(objectives, settings.retrained());
+    this.retraining = new Retraining(subject.objectives(), settings.retrained());
   }
 
   /** The phase of a search whose epochs are done. */
@@ -27,7 +30,10 @@ final class FinalStages {
     if (settings.count() > 0 && !derivation.isDone()) {
       return Phase.DERIVATION;
     }
-    return retraining.openTasks().isEmpty() ? Phase.DONE : Phase.RETRAINING;
+    if (!retraining.openTasks().isEmpty()) {
+      return Phase.RETRAINING;
+    }
+    return openTasks().isEmpty() ? Phase.DONE : Phase.FINALS;
   }
 
   boolean needsCandidates() {
@@ -46,21 +52,33 @@ final class FinalStages {
     } else if (event instanceof SearchEvent.CandidatesScored scored
         && derivation.isOpen(scored.taskId())) {
       List<Trial> lines = derivation.finish(epoch, scored);
-      List<Task> tasks =
-          derivation.isDone()
-              ? List.copyOf(retraining.plan(derivation.scored(), nextTask))
-              : List.of();
+      List<Task> tasks = new ArrayList<>();
+      if (derivation.isDone()) {
+        tasks.addAll(retraining.plan(scored(), nextTask));
+        finals =
+            subject.finals().flatMap(plan -> Finals.among(scored(), subject.objectives(), plan));
+        finals.ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
+      }
       return Optional.of(new Effects(tasks, lines, List.of()));
     } else if (event instanceof SearchEvent.CandidateRetrained trained
         && retraining.isOpen(trained.taskId())) {
       return Optional.of(Effects.ofHistory(List.of(retraining.finish(trained)), List.of()));
+    } else if (event instanceof SearchEvent.FinalistTrained trained) {
+      return finals
+          .filter(begun -> begun.isOpen(trained.task().id()))
+          .map(begun -> begun.finish(trained, nextTask));
     }
     return Optional.empty();
+  }
+
+  Optional<Finals.Result> result() {
+    return finals.flatMap(Finals::result);
   }
 
   List<Task> openTasks() {
     List<Task> open = new ArrayList<>(derivation.openTasks());
     open.addAll(retraining.openTasks());
+    finals.ifPresent(begun -> open.addAll(begun.openTasks()));
     return open;
   }
 
@@ -69,24 +87,44 @@ final class FinalStages {
     return derivation.scored();
   }
 
-  /** The number of candidates in the current stage. */
+  /** The number of candidates in the current stage; in the finals, of minibatches. */
   int total() {
+    if (phase() == Phase.FINALS) {
+      return finals.orElseThrow().total();
+    }
     return phase() == Phase.DERIVATION ? settings.count() : retraining.planned();
   }
 
-  /** How many candidates of the current stage are done. */
+  /** How many of the {@link #total} are done. */
   int done() {
+    if (phase() == Phase.FINALS) {
+      return finals.orElseThrow().done();
+    }
     return phase() == Phase.DERIVATION ? scored().size() : total() - retraining.openTasks().size();
   }
 
   /** Adds these stages to the snapshots of the other phases. */
   SearchSnapshot.Phases snapshot(SharedTraining.Snapshot training, PolicyProgress.Snapshot policy) {
     return new SearchSnapshot.Phases(
-        training, policy, derivation.snapshot(), retraining.snapshot());
+        training,
+        policy,
+        derivation.snapshot(),
+        retraining.snapshot(),
+        finals.map(Finals::snapshot));
   }
 
   void restore(SearchSnapshot.Phases phases) {
     derivation.restore(phases.derivation());
     retraining.restore(phases.retraining());
+    // Finals keep the plan with which they began, but can be turned off until the winner is
+    // trained.
+    finals =
+        phases
+            .finals()
+            .filter(
+                saved ->
+                    subject.finals().isPresent()
+                        || saved.open().stream().allMatch(task -> task.finalist().yardstick()))
+            .map(saved -> new Finals(subject.objectives(), saved));
   }
 }

@@ -86,7 +86,8 @@ public record FinishedEpochs(
                 (long) epochs * settings.controller().steps(),
                 new ControllerSteps.Snapshot(List.of(), List.of())),
             new Derivation.Snapshot(Optional.empty(), 0, candidates),
-            new Retraining.Snapshot(List.of(), 0)),
+            new Retraining.Snapshot(List.of(), 0),
+            Optional.empty()),
         evaluated.stream()
             .filter(line -> line.epoch() == epochs)
             .min(Objectives.PERPLEXITY.bestFirst()),

@@ -10,10 +10,11 @@ public sealed interface SearchEnd {
   /**
    * All epochs are done and all candidates are scored.
    *
-   * @param best the result of the search
+   * @param best the result of the search, unless the finals have a winner
    * @param candidates the scored candidates; empty if a program evaluates the architectures
    */
-  record Completed(Trial best, List<Trial> candidates) implements SearchEnd {
+  record Completed(Trial best, List<Trial> candidates, Optional<Finals.Result> finals)
+      implements SearchEnd {
     public Completed {
       candidates = List.copyOf(candidates);
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 
 /** An event of a search. Events change the {@link SearchState}. */
 public sealed interface SearchEvent {
@@ -98,13 +99,19 @@ public sealed interface SearchEvent {
   record CandidateRetrained(long taskId, String worker, Outcome.Evaluated outcome)
       implements SearchEvent {}
 
+  /** A lease of the finals is done. */
+  record FinalistTrained(Task.FinalsLeg task, String worker, Report report)
+      implements SearchEvent {}
+
   /** Returns the event for the accepted result of a task. */
   static SearchEvent ofResult(Task task, String worker, Outcome outcome) {
     if (outcome instanceof Outcome.Trained trained) {
       return new TrainingDone(task.id(), worker, trained);
     }
     Outcome.Evaluated evaluated = (Outcome.Evaluated) outcome;
-    if (task instanceof Task.Scoring) {
+    if (task instanceof Task.FinalsLeg leg) {
+      return new FinalistTrained(leg, worker, evaluated.reports().get(0));
+    } else if (task instanceof Task.Scoring) {
       return new CandidatesScored(task.id(), worker, evaluated);
     }
     return task instanceof Task.ScratchTraining

@@ -152,6 +152,22 @@ public final class SearchLog {
         trial.architecture().text());
   }
 
+  void finalist(SearchEvent.FinalistTrained event, Objective objective) {
+    Task.FinalsLeg task = event.task();
+    long number = task.finalist().number();
+    double value = objective.of(event.report());
+    log(
+        LogEvent.FINALIST_TRAINED,
+        task.id(),
+        number,
+        event.worker(),
+        task.until(),
+        new NamedNumber(objective.name(), value));
+    if (!Double.isFinite(value) && !event.report().hasFailed()) {
+      log(LogEvent.FINALIST_DIVERGED, task.id(), number, task.until(), task.finalist().restarts());
+    }
+  }
+
   void rewardStale(StaleStep stale) {
     log(LogEvent.REWARD_STALE, stale.task().id(), stale.task().step(), stale.staleness());
   }

@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,12 +43,25 @@ public record SearchSnapshot(
    * @param policy the policy's updates and the open controller steps
    * @param derivation the final candidates
    * @param retraining the candidates that are trained from scratch
+   * @param finals empty unless they have begun
    */
   public record Phases(
       SharedTraining.Snapshot training,
       PolicyProgress.Snapshot policy,
       Derivation.Snapshot derivation,
-      Retraining.Snapshot retraining) {}
+      Retraining.Snapshot retraining,
+      Optional<Finals.Snapshot> finals) {}
+
+  /** Whether finals have begun and not ended. */
+  @JsonIgnore
+  public boolean isInFinals() {
+    return phases.finals().filter(finals -> !finals.open().isEmpty()).isPresent();
+  }
+
+  /** Whether the finals no longer need the saved state with this name. */
+  public boolean outdates(String state) {
+    return phases.finals().filter(finals -> finals.outdates(state)).isPresent();
+  }
 
   /** Whether a controller step has been evaluated. Steps are numbered from 0. */
   public boolean isEvaluated(long step) {

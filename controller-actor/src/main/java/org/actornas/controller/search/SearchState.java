@@ -27,7 +27,7 @@ import org.actornas.protocol.work.Work;
  * In the schedule {@code overlapped}, the phase OVERLAPPED replaces SHARED and CONTROLLER. After m
  * of the epoch's S minibatches, the policy may have sampled at most {@code 1 + C m / S} controller
  * steps. The training of the next epoch is planned early, so that workers do not run out of tasks.
- * In a study, the phase RETRAINING follows DERIVATION.
+ * The phases RETRAINING and FINALS may follow DERIVATION.
  *
  * <p>The state has no clock and no randomness: the same sequence of events always produces the same
  * state. A state that is restored from a {@linkplain #snapshot snapshot} equals the original. Not
@@ -73,7 +73,7 @@ public final class SearchState {
         new PolicyProgress(
             settings,
             new ControllerSteps.Rewards(objectives, rewardEntropyWeight, coverage.repeats()));
-    this.finals = new FinalStages(settings.candidates(), objectives);
+    this.finals = new FinalStages(settings.candidates(), subject);
     this.best = new BestTrial(objectives);
     this.phase = firstPhase();
   }
@@ -97,7 +97,7 @@ public final class SearchState {
           finals.needsCandidates()
               ? draw(Next.Purpose.CANDIDATES, settings.candidates().count())
               : new Next.Wait();
-      case RETRAINING -> new Next.Wait();
+      case RETRAINING, FINALS -> new Next.Wait();
       case DONE -> new Next.Finish();
     };
   }
@@ -347,6 +347,8 @@ public final class SearchState {
           inRound);
     } else if (task instanceof Task.Evaluation evaluation) {
       return new Work.Evaluate(evaluation.architectures(), evaluation.step());
+    } else if (task instanceof Task.FinalsLeg leg) {
+      return leg.finalist().work(leg.until(), leg.total());
     }
     return task instanceof Task.Scoring
         ? new Work.Score(task.architectures())
@@ -404,6 +406,7 @@ public final class SearchState {
       beginNextEpoch();
     } else {
       finals.restore(snapshot.phases());
+      phase = phase == Phase.FINALS ? finals.phase() : phase;
     }
   }
 
@@ -477,6 +480,10 @@ public final class SearchState {
     return finals.scored();
   }
 
+  Optional<Finals.Result> finalsResult() {
+    return finals.result();
+  }
+
   /** The best final candidate, or the {@link BestTrial} until one has been scored. */
   public Optional<Trial> best() {
     return finals.scored().stream().min(objectives.bestFirst()).or(best::get);
@@ -491,7 +498,7 @@ public final class SearchState {
           standing(
               training.tally().minibatches() + policy.updatesInPhase(),
               settings.shared().minibatches() + settings.controller().steps());
-      case DERIVATION, RETRAINING -> standing(finals.done(), finals.total());
+      case DERIVATION, RETRAINING, FINALS -> standing(finals.done(), finals.total());
       case MEMORY, EPOCH_END, DONE -> standing(1, 1);
     };
   }

@@ -92,4 +92,27 @@ public sealed interface Task {
       return Work.TrainFromScratch.KIND;
     }
   }
+
+  /**
+   * Trains a finalist further.
+   *
+   * @param until its minibatches after this task
+   * @param total the minibatches of its whole training
+   */
+  record FinalsLeg(long id, Finalist finalist, long until, long total) implements Task {
+    @Override
+    public List<Architecture> architectures() {
+      return List.of(finalist.trial().architecture());
+    }
+
+    @Override
+    public long policyVersion() {
+      return finalist.trial().origin().policyVersion();
+    }
+
+    @Override
+    public String kind() {
+      return Work.TrainFinalist.KIND;
+    }
+  }
 }

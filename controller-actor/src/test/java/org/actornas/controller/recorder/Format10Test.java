@@ -8,6 +8,7 @@ import java.util.Map;
 import org.actornas.controller.search.ScriptedSearch;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.trial.Phase;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,11 +19,21 @@ class Format10Test {
       String phase) throws IOException {
     try (InputStream saved = getClass().getResourceAsStream("/format-10/" + phase + ".json")) {
       SearchSnapshot read =
-          Format10.reader(SavedSearchFormat.JSON, Map.of("nas.search.reward-scale", "80.0"))
+          SavedSearchFormat.reader(10, Map.of("nas.search.reward-scale", "80.0"))
               .readValue(saved, SearchSnapshot.class);
 
       assertThat(read.point().phase().label()).isEqualTo(phase);
       assertThat(read).isEqualTo(ScriptedSearch.midway(Phase.labelled(phase)));
     }
+  }
+
+  @Test
+  void a_state_of_format_11_has_no_finals() throws IOException {
+    SearchSnapshot now = ScriptedSearch.midway(Phase.DERIVATION);
+    String saved = SavedSearchFormat.JSON.writeValueAsString(now).replace(",\"finals\":null", "");
+
+    assertThat(saved).doesNotContain("finals");
+    assertThat(SavedSearchFormat.reader(11, Map.of()).readValue(saved, SearchSnapshot.class))
+        .isEqualTo(now);
   }
 }

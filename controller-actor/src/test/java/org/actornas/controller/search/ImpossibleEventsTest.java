@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.trial.Phase;
@@ -24,7 +25,10 @@ class ImpossibleEventsTest {
       SearchSettings settings =
           ScriptedSearch.settings(2, new Asynchrony(Schedule.ALTERNATING, 0, 0, 2), 1);
       ScriptedSearch search =
-          new ScriptedSearch(ScriptedSearch.state(settings, true), 1).playTo(phase);
+          new ScriptedSearch(
+                  ScriptedSearch.state(settings, true, Optional.of(new FinalsPlan(2, 50, 900, 50))),
+                  1)
+              .playTo(phase);
       Next next = search.state.next();
       for (SearchEvent event : eventsOutside(phase)) {
         assertThatThrownBy(() -> search.state.apply(event))

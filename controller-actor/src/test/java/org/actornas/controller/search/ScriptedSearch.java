@@ -74,6 +74,11 @@ public final class ScriptedSearch {
   }
 
   static SearchState state(SearchSettings settings, boolean usesMemory) {
+    return state(settings, usesMemory, Optional.empty());
+  }
+
+  static SearchState state(
+      SearchSettings settings, boolean usesMemory, Optional<FinalsPlan> finals) {
     return new SearchState(
         settings,
         usesMemory,
@@ -81,7 +86,8 @@ public final class ScriptedSearch {
         new ControllerSettings.Subject(
             Objectives.PERPLEXITY,
             id -> new StreamCursor(id, 0, new float[0]),
-            OptionalDouble.empty()),
+            OptionalDouble.empty(),
+            finals),
         Optional.empty());
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.actornas.controller.search.Finals;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.StartFolder;
@@ -84,7 +85,7 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
       throws CommandException {
     Set<String> fixed = new TreeSet<>(stored.settings().searchOf("").settings().keySet());
     fixed.addAll(OF_A_NEW_RUN);
-    fixed.removeIf(key -> stored.agreesWith(now, key));
+    fixed.removeIf(key -> key.startsWith(Finals.SETTING) || stored.agreesWith(now, key));
     if (!fixed.isEmpty()) {
       throw rejected(String.join(", ", fixed) + " cannot change", file);
     }

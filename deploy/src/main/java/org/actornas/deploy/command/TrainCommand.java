@@ -49,6 +49,7 @@ import picocli.CommandLine.Option;
 @Command(
     description = {
       "Train one architecture from scratch, score it on the test split and export it.",
+      "With --run, it continues the training of the finals. More --epochs extend a finished training.",
       "To continue a training that was stopped, repeat the command with --run or the same --run-id."
     })
 final class TrainCommand implements Callable<Integer> {
@@ -140,21 +141,22 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /**
-   * Shows the result if the best cell of a run is already trained. This needs no text and writes
-   * nothing.
+   * Shows the result if the best cell of a run is already trained, and no more is asked for. This
+   * needs no text and writes nothing.
    */
   private boolean showsEarlierResult(Path folder)
       throws InvalidConfigException, CommandException, SearchFailedException {
-    var unused = config.sourcesOver(RunDirectory.config(folder)).resolve(); // rejects wrong options
+    ResolvedConfig wanted = config.sourcesOver(RunDirectory.config(folder)).resolve();
     Optional<TrainingSummary> earlier = TrainingRun.summary(folder);
-    if (earlier.isPresent()) {
-      err.printf(
-          "note: the cell is already trained, so this command only shows the result. To continue"
-              + " with higher limits, remove %s. To start again, also remove %s.%n",
-          RunFile.TRAINING_RESULT.in(folder), RunFile.TRAINING_CHECKPOINTS.in(folder));
-      print(earlier.get());
+    if (earlier.isEmpty() || TrainingRun.goesOn(folder, earlier.get().result(), wanted)) {
+      return false;
     }
-    return earlier.isPresent();
+    err.printf(
+        "note: the cell is already trained, so this command only shows the result. To continue,"
+            + " pass a higher limit, such as --epochs. To start again in a new folder, add --architecture %s.%n",
+        RunFile.BEST_ARCHITECTURE.in(folder));
+    print(earlier.get());
+    return true;
   }
 
   /**
@@ -309,7 +311,7 @@ final class TrainCommand implements Callable<Integer> {
                 plan.directory()));
       } else if (!json) {
         out.println(
-            "stopped; %s continues"
+            "stopped; %s continues, with the same options"
                 .formatted(SuggestedCommand.of("train", "--run", plan.directory().toString())));
       }
     } catch (UnfitFilesException e) {

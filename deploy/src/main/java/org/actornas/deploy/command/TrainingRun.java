@@ -1,20 +1,29 @@
 package org.actornas.deploy.command;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.recurrent.TrainedResult;
+import org.actornas.recurrent.scratch.EndReason;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.RunState;
+import org.actornas.search.config.ResolvedConfig;
 
 /** Reads what {@code nas train} has written to a folder. */
 final class TrainingRun {
+
   private TrainingRun() {}
 
   /** Returns the result; empty if no training has finished in the folder. */
@@ -32,6 +41,32 @@ final class TrainingRun {
     return Optional.of(
         new TrainingSummary(
             GivenArchitecture.best(run).architecture(), result.get(), Optional.empty(), run));
+  }
+
+  /**
+   * Whether {@code nas train} has work in a run that has a result. That of the finals is only a
+   * beginning. Any other is final, unless an option raises the limit that ended it or an extension
+   * was interrupted.
+   */
+  static boolean goesOn(Path run, TrainingResult result, ResolvedConfig wanted) {
+    Identity settings = wanted.settings().trainingOf("");
+    ScratchSettings.Limits limits = wanted.settings().scratch().limits();
+    Path own = RunFile.TRAINING_CHECKPOINTS.in(run);
+    if (result.ended().equals(EndReason.FINALS_BUDGET.label())) {
+      return Files.exists(own)
+          || new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(run), settings)
+              .progress()
+              .map(end -> end.reheated().isWithin(limits))
+              .orElse(true);
+    }
+    String stored = RunFile.CONFIG.in(run).toString();
+    boolean isAsked =
+        Stream.of("epochs", "patience", "time-budget")
+            .anyMatch(limit -> !wanted.source("nas.from-scratch." + limit).contains(stored));
+    return new TrainingCheckpoints(own, settings)
+        .progress()
+        .filter(end -> end.epochsDone() > result.epochs() || (isAsked && end.isWithin(limits)))
+        .isPresent();
   }
 
   /** Describes a training run, finished or not. */

@@ -39,6 +39,7 @@ public record StudyRun(StrategyName strategy, long seed) {
     // do not drop bad candidates early, because the report needs full scores for all of them
     settings.put("search.race-size", "1");
     settings.put("search.retrained-cells", Integer.toString(study.retrainedCells()));
+    settings.put("finals.budget", "0"); // a study trains only the best cell of all its searches
     if (strategy == StrategyName.RANDOM) {
       settings.put("run.warm-start", ""); // random search cannot use a warm start
     }

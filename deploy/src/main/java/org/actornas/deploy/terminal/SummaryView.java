@@ -43,6 +43,7 @@ final class SummaryView {
     view.doubts();
     view.time();
     view.files();
+    summary.presentation().conclusions(summary).forEach(view::paragraphs);
     return view.lines;
   }
 
@@ -154,6 +155,12 @@ final class SummaryView {
 
   private Duration spent(ShownPhase phase) {
     return summary.cost().phases().getOrDefault(phase, Duration.ZERO);
+  }
+
+  private void paragraphs(String title, List<String> texts) {
+    title(title);
+    texts.forEach(
+        text -> lines.addAll(WordWrap.lines("  " + Printable.of(text), style.width(), 4)));
   }
 
   private void files() {

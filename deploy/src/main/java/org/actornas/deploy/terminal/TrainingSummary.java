@@ -60,7 +60,9 @@ public record TrainingSummary(
                       .formatted(known.maxEpochs(), known.patience()))
           .orElse(", because the last ones (from-scratch.patience) were no better");
     }
-    return "";
+    return result.ended().equals(EndReason.FINALS_BUDGET.label())
+        ? ", in the finals; the last one may be incomplete"
+        : "";
   }
 
   private static String text(Duration budget) {

@@ -67,7 +67,8 @@ class DocumentationTest {
       Files.copy(ROOT.resolve("conf").resolve(file), folder.resolve("conf").resolve(file));
     }
     String small =
-        "nas {\n%s\ncorpus.path = FOLDER\n}\n".formatted(String.join("\n", SmallSearch.settings()));
+        "nas {\n%s\ncorpus.path = FOLDER\nfinals.budget = 3\n}\n"
+            .formatted(String.join("\n", SmallSearch.settings()));
     Files.writeString(presets.resolve("demo.conf"), small);
     Files.writeString(presets.resolve("ptb-small.conf"), small);
     Files.move(SmallSearch.corpus(folder), folder.resolve("FOLDER"));

@@ -43,6 +43,7 @@ public final class SmallSearch {
           "from-scratch.epochs=2",
           "from-scratch.learning-rate.initial=1",
           "from-scratch.score-streams=2",
+          "finals.budget=0",
           "study.retrained-cells=2",
           "study.permutations=9");
 

@@ -60,7 +60,7 @@ class TrainCommandTest {
     assertThat(json.out()).containsPattern("\"parameters\":\\d+");
     assertThat(first.out()).endsWith(json.out());
     assertThat(text.code()).isZero();
-    assertThat(text.err()).contains("is already trained", result.toString());
+    assertThat(text.err()).contains("is already trained", "pass a higher limit");
     assertThat(text.out()).contains("trained from scratch   1 0 3").containsPattern("epochs +2\\R");
     assertThat(shown.out().strip()).isEqualTo(text.out().strip());
     assertThat(result).hasContent(written);

@@ -41,7 +41,15 @@ final class RunInterfaces {
     addLines(
         inventory,
         "json nas run " + CELLS,
-        SmallSearch.nas(folder, "run", "--json", "--strategy", "enas-memory", "--run-id", CELLS));
+        SmallSearch.nas(
+            folder,
+            "run",
+            "--json",
+            "--strategy",
+            "enas-memory",
+            "--set=finals.budget=3",
+            "--run-id",
+            CELLS));
     addLines(inventory, "json nas train", SmallSearch.plain("train", "--json", "--run", cells));
     addLines(inventory, "json nas generate", SmallSearch.plain("generate", "--json", cells));
     String text = SmallSearch.corpus(folder).resolve("test.txt").toString();

@@ -309,7 +309,7 @@ class SummaryViewTest {
                 + "'max_valid_perplexity':null,'unigram_valid_perplexity':100.1,'tokens':12345678,"
                 + "'samples_distinct':0,'samples_infinite':0,'best_quality':'useful',"
                 + "'unknown_words':{'train':0.05,'valid':0.06,'test':0.07},'median_valid_perplexity':null,"
-                + "'elapsed_seconds':300.0,'phase_seconds':{'shared':150.0,'controller':100.0,"
+                + "'finals':null,'elapsed_seconds':300.0,'phase_seconds':{'shared':150.0,'controller':100.0,"
                 + "'memory':0.0,'final':50.0},'files':{'best_cell':'runs/a/best/architecture.json',"
                 + "'history':'runs/a/history.jsonl'},'doubts':[]}");
   }

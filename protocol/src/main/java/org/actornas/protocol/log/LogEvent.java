@@ -114,7 +114,7 @@ public enum LogEvent implements Labelled {
       List.of("epoch", "phase"),
       "An epoch enters a phase: `shared`, `controller`, `memory` (if the epoch stores"
           + " cells) or `epoch-end`. At the end of the search, the phases are `derivation`,"
-          + " `retraining` (if `search.retrained-cells` is above 0) and `done`."),
+          + " `retraining` (if `search.retrained-cells` is above 0), `finals` (if `finals.budget` is above 0) and `done`."),
   EPOCH_FINISHED(
       Level.INFO,
       List.of(
@@ -235,6 +235,16 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("task", "candidate", "worker", "perplexity", "architecture"),
       "A worker trained a final candidate from scratch for a short time."),
+  FINALIST_TRAINED(
+      Level.INFO,
+      List.of("task", "candidate", "worker", "minibatches", "perplexity"),
+      "A lease of the finals is done. `candidate` is -1 for the LSTM. `minibatches` counts from the"
+          + " start of its training."),
+  FINALIST_DIVERGED(
+      Level.INFO,
+      List.of("task", "candidate", "minibatches", "restarts"),
+      "A finalist is no better than guessing. It starts again with a lower learning rate, unless it"
+          + " has had three `restarts`. `candidate` is -1 for the LSTM."),
   REWARD_STALE(
       Level.INFO,
       List.of("task", "step", "staleness"),
@@ -386,6 +396,11 @@ public enum LogEvent implements Labelled {
       "An epoch of a training run has ended. `perplexity` is measured on the whole"
           + " validation split, with averaged weights if `averaging` is true. `seconds` counts"
           + " from the start of the training run."),
+  MODEL_SET_ASIDE(
+      Level.INFO,
+      List.of("folder", "reason"),
+      "The model of the finals has moved to `folder`, because the search gets more epochs, or because"
+          + " `nas train --run` cannot continue it and begins with new weights."),
   TRAINING_DIVERGED(
       Level.WARN,
       List.of("epoch", "perplexity", "vocabulary", "remedy"),

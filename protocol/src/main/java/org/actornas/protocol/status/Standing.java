@@ -40,7 +40,7 @@ public record Standing(
     boolean isScored =
         switch (phase) {
           case "derivation" -> done > 0;
-          case "retraining", "done" -> true;
+          case "retraining", "finals", "done" -> true;
           default -> false;
         };
     return isScored ? "whole-split" : "minibatch";

@@ -1,20 +1,26 @@
 package org.actornas.protocol.transfer;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.regex.Pattern;
+import org.actornas.protocol.work.Work;
 
 /**
  * Stores a backup copy of each evaluation program's working folder. Workers on other nodes send the
  * copies to this node with a {@link FolderCopier}. If a worker's node is lost, the next worker gets
- * the copy, so that the program can continue.
+ * the copy, so that the program can continue. The states of finalists are kept in the same way.
  *
  * <p>Each copy is a ZIP file. It is transferred in {@linkplain PieceStream pieces}:
  *
@@ -24,15 +30,16 @@ import java.util.regex.Pattern;
  * 7 Load    name:UTF                               the pieces of the copy; none if there is no copy
  * </pre>
  */
-final class FolderCopies {
+final class FolderCopies implements FolderShelf {
   static final byte SAVE = 6;
   static final byte LOAD = 7;
 
   /**
    * Matches the name of an evaluation. The name is the controller step number, followed by an index
-   * if the step has several architectures.
+   * if the step has several architectures. Also matches the name of a finalist's state.
    */
-  private static final Pattern NAME = Pattern.compile("(\\d{1,18})(/\\d{1,9})?");
+  private static final Pattern NAME =
+      Pattern.compile("(\\d{1,18})(/\\d{1,9})?|" + Work.TrainFinalist.PREFIX + "[-\\d]{1,80}");
 
   private final Path folder;
 
@@ -50,12 +57,15 @@ final class FolderCopies {
 
   void answer(Frame.Head request, FrameChannel frames) throws IOException {
     String name = new DataInputStream(new ByteArrayInputStream(request.fields())).readUTF();
-    if (!NAME.matcher(name).matches()) {
-      throw new ProtocolException("no evaluation is called " + name);
-    }
-    Path copy = folder.resolve(name.replace('/', '-') + ".zip");
+    Path copy = file(name);
     if (request.kind() == SAVE) {
-      save(copy, frames);
+      replace(
+          copy,
+          file ->
+              write(
+                  PieceStream.from(frames, () -> {}),
+                  file,
+                  Files.getFileStore(folder).getUsableSpace()));
       PieceStream.end(frames);
     } else {
       OutputStream pieces = PieceStream.to(frames);
@@ -67,16 +77,50 @@ final class FolderCopies {
     }
   }
 
-  /** Receives a copy. The previous copy is replaced only after the new one is complete. */
-  private void save(Path copy, FrameChannel frames) throws IOException {
+  private Path file(String name) throws ProtocolException {
+    if (!NAME.matcher(name).matches()) {
+      throw new ProtocolException("no evaluation is called " + name);
+    }
+    return folder.resolve(name.replace('/', '-') + ".zip");
+  }
+
+  @Override
+  public void save(String name, Path source, Runnable sent) throws IOException {
+    replace(
+        file(name),
+        file -> {
+          try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            FolderArchive.write(source, out, sent);
+          }
+        });
+  }
+
+  @Override
+  public void load(String name, Path target, Runnable received) throws IOException {
+    if (Files.exists(file(name))) {
+      FolderArchive.read(new BufferedInputStream(Files.newInputStream(file(name))), target);
+    }
+  }
+
+  private interface Writing {
+    void to(Path file) throws IOException;
+  }
+
+  /** Replaces the previous copy only after the new one is complete and on disk. */
+  private void replace(Path copy, Writing writing) throws IOException {
     Files.createDirectories(folder);
-    String name = copy.getFileName().toString();
-    Path incomplete = Files.createTempFile(folder, name, "");
+    // The umask decides who may read the copy, because nodes may run as different users.
+    Path incomplete =
+        Files.createTempFile(
+            folder,
+            copy.getFileName() + ".",
+            "",
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw-rw-")));
     try {
-      write(
-          PieceStream.from(frames, () -> {}),
-          incomplete,
-          Files.getFileStore(folder).getUsableSpace());
+      writing.to(incomplete);
+      try (FileChannel written = FileChannel.open(incomplete, StandardOpenOption.WRITE)) {
+        written.force(true);
+      }
       Files.move(incomplete, copy, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(incomplete);

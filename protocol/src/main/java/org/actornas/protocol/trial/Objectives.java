@@ -19,7 +19,7 @@ public record Objectives(Objective main, Span span) {
   public static final Objectives REWARD = new Objectives(Objective.REWARD, Span.SEARCH);
 
   private static final List<Phase> STAGES =
-      List.of(Phase.CONTROLLER, Phase.RETRAINING, Phase.DERIVATION);
+      List.of(Phase.CONTROLLER, Phase.RETRAINING, Phase.DERIVATION, Phase.FINALS);
 
   /** The lowest perplexity with shared weights. */
   public static final Objectives PERPLEXITY = new Objectives(Objective.PERPLEXITY, Span.STAGE);
@@ -83,7 +83,8 @@ public record Objectives(Objective main, Span span) {
 
   /**
    * Returns the trials among which the best one of a search is found. If not all can be compared,
-   * these are the final candidates, or else the trials of the latest epoch.
+   * these are the trials of finals with a winner, or else the final candidates, or else the trials
+   * of the latest epoch.
    *
    * @param epochs the number of finished epochs. More epochs outdate earlier candidates
    */
@@ -93,8 +94,14 @@ public record Objectives(Objective main, Span span) {
     }
     int last = history.get(history.size() - 1).epoch();
     List<Trial> latest = history.stream().filter(trial -> trial.epoch() == last).toList();
-    List<Trial> candidates =
-        latest.stream().filter(trial -> trial.stage() == Phase.DERIVATION).toList();
+    boolean hasWinner = latest.stream().anyMatch(this::isWinner);
+    Phase stage = hasWinner ? Phase.FINALS : Phase.DERIVATION;
+    List<Trial> candidates = latest.stream().filter(trial -> trial.stage() == stage).toList();
     return candidates.isEmpty() || last < epochs ? latest : candidates;
+  }
+
+  /** Whether a trial is the result of the finals. */
+  public boolean isWinner(Trial trial) {
+    return trial.stage() == Phase.FINALS && trial.result().isComplete();
   }
 }

@@ -19,6 +19,8 @@ public enum Phase implements Labelled {
   DERIVATION,
   /** Some candidates are trained from scratch. */
   RETRAINING,
+  /** The best candidates compete in a training from scratch. */
+  FINALS,
   /** Nothing is left to do. */
   DONE;
 
@@ -29,5 +31,10 @@ public enum Phase implements Labelled {
    */
   public static Phase labelled(String label) {
     return valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+
+  /** Whether the trials of this phase have weights of their own. */
+  public boolean isFromScratch() {
+    return this == RETRAINING || this == FINALS;
   }
 }

@@ -15,10 +15,11 @@ public record Trial(Position position, Architecture architecture, Report result,
    *
    * @param stage how the architecture was evaluated. {@link Phase#CONTROLLER}: on one validation
    *     minibatch. {@link Phase#DERIVATION}: on the whole validation split. {@link
-   *     Phase#RETRAINING}: on the whole validation split, after training from scratch
+   *     Phase#RETRAINING}: on the whole validation split, after training from scratch. {@link
+   *     Phase#FINALS}: during a training from scratch; only the winner's last trial is complete
    * @param epoch the number of the epoch, from 1
-   * @param step the number of the controller step in the whole search, from 0. During derivation
-   *     and retraining, it is the number of the candidate, from 0
+   * @param step the number of the controller step in the whole search, from 0. After the last
+   *     epoch, it is the number of the candidate, from 0
    */
   public record Position(Phase stage, int epoch, long step) {}
 

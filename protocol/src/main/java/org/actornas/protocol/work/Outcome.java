@@ -18,7 +18,7 @@ public sealed interface Outcome {
   record Trained(double loss, int minibatches, int dropped, StreamCursor next) implements Outcome {}
 
   /**
-   * Result of {@link Work.Evaluate}, {@link Work.Score} and {@link Work.TrainFromScratch}.
+   * Result of all other work.
    *
    * @param reports the report on each architecture, in request order
    * @param tokens the mean number of tokens evaluated per architecture

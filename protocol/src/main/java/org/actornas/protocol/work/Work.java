@@ -101,4 +101,45 @@ public sealed interface Work {
       return KIND;
     }
   }
+
+  /**
+   * Continue the training from scratch of one finalist. The result depends only on this work: if
+   * the state at {@code from} is lost, the worker computes it again.
+   *
+   * @param name the name of the training, from which the names of its saved states derive
+   * @param yardstick whether to train the problem's standard model instead of the architecture
+   * @param restarts how often the finalist has diverged. Each time lowers the learning rate
+   * @param from the number of minibatches that are done
+   * @param until the number of minibatches after this work
+   * @param total the number of minibatches of a whole training. The work that reaches it also tests
+   *     and exports the model
+   */
+  record TrainFinalist(
+      List<Architecture> architectures,
+      String name,
+      boolean yardstick,
+      int restarts,
+      long from,
+      long until,
+      long total)
+      implements Work {
+    public static final String KIND = "train-finalist";
+
+    /** The beginning of each name. */
+    public static final String PREFIX = "finals-";
+
+    public TrainFinalist {
+      architectures = List.copyOf(architectures);
+    }
+
+    /** The name under which a training's state after some minibatches is saved. */
+    public static String state(String name, long minibatches) {
+      return name + "-" + minibatches;
+    }
+
+    @Override
+    public String kind() {
+      return KIND;
+    }
+  }
 }

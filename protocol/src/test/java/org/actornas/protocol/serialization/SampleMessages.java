@@ -114,6 +114,13 @@ final class SampleMessages {
                 new Work.TrainFromScratch(List.of(CELL)),
                 0,
                 3)),
+        new WorkerProtocol.LeaseGranted(
+            new Lease(
+                new LeaseId(45, 1, 7),
+                Duration.ofSeconds(1),
+                new Work.TrainFinalist(List.of(CELL), "finals-2-0-1", true, 1, 100, 200, 900),
+                0,
+                3)),
         new WorkerProtocol.LeaseRevoked(LEASE),
         new WorkerProtocol.StopEvaluation(LEASE),
         new WorkerProtocol.WorkerRejected("another corpus"),

@@ -22,7 +22,7 @@ public final class EvaluationGraph {
       float maxHiddenNorm,
       CellWeights weights,
       Wiring wiring) {
-    this.hidden = shape.hidden();
+    this.hidden = shape.state();
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring);
     for (int i = 0; i < scope.shards(); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);

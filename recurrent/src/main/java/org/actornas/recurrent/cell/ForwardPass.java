@@ -13,7 +13,7 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /** Computes the hidden states h_1 to h_T in a loop over the time steps. */
-final class ForwardPass {
+final class ForwardPass implements Unrolling {
   private final Recurrence cell;
   private final Operand<TInt32> steps;
   private final TimeLoop loop;
@@ -95,16 +95,21 @@ final class ForwardPass {
 
   /** Applies dropout to h_{t-1}, or to its gradient, in the body of a loop. */
   Operand<TFloat32> dropped(TimeLoop in, Operand<TFloat32> state) {
-    return stateMask == null ? state : in.tf().math.mul(state, in.invariant(stateMask));
+    return in.masked(state, stateMask);
   }
 
-  /** Returns the hidden state after the last time step, h_T: [H, B]. */
-  Operand<TFloat32> last() {
+  @Override
+  public Operand<TFloat32> last() {
     return last;
   }
 
-  /** Records the hidden states h_1 to h_T, [T, B, H]. */
-  Operand<TFloat32> states() {
+  @Override
+  public BackwardPass.Gradients gradients(Operand<TFloat32> dStates) {
+    return new BackwardPass(this, dStates).weightGradients();
+  }
+
+  @Override
+  public Operand<TFloat32> states() {
     return cell.transposeSteps(loop.collect(List.of(state.state())).get(cell.scope().tf(), 0));
   }
 

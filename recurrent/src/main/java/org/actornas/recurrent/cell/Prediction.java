@@ -17,7 +17,7 @@ public final class Prediction {
   private final DropoutInput dropout;
   private final Operand<TFloat32> words; // x, [T*B, E]
   private final Operand<TFloat32> projection; // x_t W_x + b, [T, B, C]
-  private final ForwardPass forward;
+  private final Unrolling forward;
   private final Operand<TFloat32> states; // h_1 to h_T, [T, B, H]
   private final Operand<TFloat32> outputs; // o, [T*B, H]
   private final SoftmaxLoss softmax;
@@ -37,7 +37,10 @@ public final class Prediction {
     this.dropout = dropout;
     this.words = inputDropout(tf.gather(weights.embedding(), text.tokens(), tf.constant(0)));
     this.projection = projection();
-    this.forward = new ForwardPass(recurrence, text, projection, dropout.state());
+    this.forward =
+        shape.isLstm()
+            ? new LstmPass(recurrence, text, projection, dropout.state())
+            : new ForwardPass(recurrence, text, projection, dropout.state());
     this.states = forward.states();
     this.outputs =
         TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
@@ -86,7 +89,7 @@ public final class Prediction {
     Operand<TFloat32> dOutputs =
         tf.withControlDependencies(loss.dLayer().predicted()).identity(loss.dOutputs());
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
-    BackwardPass.Gradients cell = new BackwardPass(forward, dStates).weightGradients();
+    BackwardPass.Gradients cell = forward.gradients(dStates);
     Operand<TFloat32> dz = cell.projection(); // [T*B, C]
     Operand<TFloat32> dWords = // dx = dz W_x^T
         inputDropout(tf.linalg.matMul(dz, weights.input(), MatMul.transposeB(true)));
@@ -105,8 +108,9 @@ public final class Prediction {
    * @param dOutputs the gradient of the softmax loss with respect to the cell's outputs, [T*B, H]
    */
   Operand<TFloat32> choiceGradients(Operand<TFloat32> dOutputs, Operand<TFloat32> edges) {
-    BackwardPass backward = new BackwardPass(forward, statesGradient(dOutputs, Penalties.NONE));
-    return new ChoiceGradients(recurrence, forward, backward).of(projection, edges);
+    ForwardPass cell = (ForwardPass) forward; // an LSTM has no choices
+    BackwardPass backward = new BackwardPass(cell, statesGradient(dOutputs, Penalties.NONE));
+    return new ChoiceGradients(recurrence, cell, backward).of(projection, edges);
   }
 
   /**

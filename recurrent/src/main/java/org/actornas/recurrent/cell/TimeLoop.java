@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.tensorflow.BackEdges;
+import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -84,6 +85,11 @@ final class TimeLoop {
   /** Returns the current time step's slice of a tensor from outside the loop, [T, ...]. */
   Operand<TFloat32> current(Operand<TFloat32> sequence) {
     return body.gather(invariant(sequence), time, body.constant(0));
+  }
+
+  /** Multiplies a tensor of the body by a mask from outside the loop, if there is one. */
+  Operand<TFloat32> masked(Operand<TFloat32> value, @Nullable Operand<TFloat32> mask) {
+    return mask == null ? value : body.math.mul(value, invariant(mask));
   }
 
   /** Adds a loop variable. The caller must {@linkplain LoopVariable#update update} it once. */

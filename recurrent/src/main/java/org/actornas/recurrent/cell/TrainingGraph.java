@@ -73,7 +73,7 @@ public final class TrainingGraph {
   }
 
   private Replica replica(Ops tf, LanguageModel model, Shard shard) {
-    TextInput text = TextInput.create(tf, shape.hidden());
+    TextInput text = TextInput.create(tf, shape.state());
     DropoutInput dropout = DropoutInput.create(tf, regularization.dropouts(), shape);
     Prediction prediction = model.predict(text, dropout);
     return new Replica(
@@ -95,7 +95,7 @@ public final class TrainingGraph {
    */
   public TrainingStep train(
       Feeds run, Minibatch minibatch, float[] state, float rate, long counter) {
-    TextInput.check(minibatch, state, shape.hidden());
+    TextInput.check(minibatch, state, shape.state());
     if (minibatch.batch() != batch) {
       throw new IllegalArgumentException(
           "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));

@@ -23,9 +23,11 @@ import org.actornas.recurrent.form.RecurrentCell;
  * @param nodes the number of nodes in a cell (N)
  * @param nodeForm the function that a node computes. It determines whether the cell's matrices have
  *     2H or H columns
+ * @param isLstm whether an LSTM takes the place of the cell. It has the blocks of a cell of one
+ *     node, with 4H columns
  */
 public record WeightsShape(
-    int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm) {
+    int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm, boolean isLstm) {
 
   /** The longest array that every JVM allows. */
   private static final int MAX_VALUES = Integer.MAX_VALUE - 8;
@@ -40,6 +42,16 @@ public record WeightsShape(
             problem -> {
               throw new IllegalArgumentException(problem);
             });
+  }
+
+  /** The sizes for cells. */
+  public WeightsShape(int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm) {
+    this(vocabulary, embedding, hidden, nodes, nodeForm, false);
+  }
+
+  /** The number of values that a stream carries from one time step to the next. */
+  public int state() {
+    return isLstm ? 2 * hidden : hidden;
   }
 
   /** Names the first block that would have more values than an array can hold, if there is one. */
@@ -71,7 +83,7 @@ public record WeightsShape(
    * input c. See {@link NodeForm#HIGHWAY}.
    */
   public int cellColumns() {
-    return nodeForm.columns(hidden);
+    return isLstm ? 4 * hidden : nodeForm.columns(hidden);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
@@ -52,6 +53,7 @@ public final class WorkerEngine implements Engine {
   private final Streams validation;
   private final Streams scoring;
   private final AtomicLong progress;
+  private final Function<Work.TrainFinalist, Outcome.Evaluated> finals;
 
   /**
    * Builds the model.
@@ -59,13 +61,16 @@ public final class WorkerEngine implements Engine {
    * @param corpus the corpus, which must be long enough for a minibatch
    * @param random a generator with the run's seed
    * @param progress a counter of processed tokens, which shows that a long task is advancing
+   * @param finals does the leases of the finals
    */
   public WorkerEngine(
       EngineSettings settings,
       Corpus corpus,
       SessionSettings session,
       CounterRandom random,
-      AtomicLong progress) {
+      AtomicLong progress,
+      Function<Work.TrainFinalist, Outcome.Evaluated> finals) {
+    this.finals = finals;
     this.settings = settings;
     this.corpus = corpus;
     this.session = session;
@@ -250,6 +255,11 @@ public final class WorkerEngine implements Engine {
           trainer.progress().steps().taken() * minibatch,
           0);
     }
+  }
+
+  @Override
+  public Outcome.Evaluated trainFinalist(Work.TrainFinalist work) {
+    return finals.apply(work);
   }
 
   private float[] zeroState(Streams streams) {

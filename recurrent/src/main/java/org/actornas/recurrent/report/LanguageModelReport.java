@@ -25,23 +25,27 @@ public final class LanguageModelReport extends CellReport {
   private final int nodes;
   private final CorpusFacts corpus;
   private final boolean estimated;
+  private final Optional<String> comparison;
   private final Optional<TrainedBest> trained;
 
   /**
    * @param estimated whether some candidates may have only an estimated perplexity
    * @param trained the result of the best cell; empty if it was not fully trained from scratch
+   * @param comparison how the winner of the finals compares with the LSTM
    */
   public LanguageModelReport(
       int nodes,
       CellOutput output,
       CorpusFacts corpus,
       boolean estimated,
-      Optional<TrainedBest> trained) {
+      Optional<TrainedBest> trained,
+      Optional<String> comparison) {
     super(nodes, output, Optional.of(corpus));
     this.nodes = nodes;
     this.corpus = corpus;
     this.estimated = estimated;
     this.trained = trained;
+    this.comparison = comparison;
   }
 
   @Override
@@ -51,6 +55,7 @@ public final class LanguageModelReport extends CellReport {
     texts.put(Passage.DATA_NOUN, "corpus");
     corpus.unknownWords().warning().ifPresent(warning -> texts.put(Passage.DATA_DOUBT, warning));
     texts.put(Passage.SCALE, "Perplexity is per word; lower is better.");
+    comparison.ifPresent(sentence -> texts.put(Passage.RESULT, sentence));
     trained.ifPresentOrElse(
         best -> texts.put(Passage.TRAINED, fromScratch(best)),
         () ->

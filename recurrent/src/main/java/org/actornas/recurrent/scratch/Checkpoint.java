@@ -21,4 +21,10 @@ public record Checkpoint(
     SplitScore bestScore,
     WeightSet weights,
     @Nullable WeightSet averages,
-    @Nullable WeightSet best) {}
+    @Nullable WeightSet best) {
+
+  /** Returns the state from which a training continues after the finals. */
+  public Checkpoint reheated() {
+    return new Checkpoint(progress.reheated(), carry, bestScore, weights, averages, best);
+  }
+}

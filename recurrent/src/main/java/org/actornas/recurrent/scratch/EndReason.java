@@ -10,6 +10,8 @@ public enum EndReason implements Labelled {
   NO_GAIN,
   /** The time budget is spent. */
   TIME_BUDGET,
+  /** The finals of a search have spent their budget. */
+  FINALS_BUDGET,
   /** The user stopped the training; it can be resumed. */
   STOPPED
 }

@@ -3,9 +3,13 @@ package org.actornas.recurrent.scratch;
 import java.time.Duration;
 import java.util.Optional;
 import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.model.CellShape;
 
 /**
  * The settings of a training run from scratch.
@@ -34,7 +38,13 @@ public record ScratchSettings(
    * @param batch B, the number of parallel streams in a minibatch
    * @param steps T, the number of time steps to backpropagate through
    */
-  public record Sizes(int embedding, int hidden, int batch, int steps) {}
+  public record Sizes(int embedding, int hidden, int batch, int steps) {
+
+    /** The number of tokens in a minibatch. */
+    public long tokens() {
+      return (long) batch * steps;
+    }
+  }
 
   /**
    * The settings of stochastic gradient descent. When validation stops improving, the trainer
@@ -84,5 +94,26 @@ public record ScratchSettings(
   public ScratchSettings within(Limits other) {
     return new ScratchSettings(
         sizes, weightsRange, regularization, descent, other, testStreams, seed);
+  }
+
+  /** The weights of a cell with these sizes. */
+  public CellShape shape(RecurrentCell cell, NodeForm nodeForm, Corpus corpus) {
+    return new CellShape(
+        cell,
+        new WeightsShape(
+            corpus.vocabulary().size(), sizes.embedding(), sizes.hidden(), cell.nodes(), nodeForm));
+  }
+
+  /** Returns a copy whose initial learning rate is multiplied by a factor. */
+  public ScratchSettings slowed(float factor) {
+    Descent slower =
+        new Descent(
+            factor * descent.learningRate(),
+            descent.decay(),
+            descent.decayAfterEpoch(),
+            descent.decayOnPlateau(),
+            descent.averageAfter());
+    return new ScratchSettings(
+        sizes, weightsRange, regularization, slower, limits, testStreams, seed);
   }
 }

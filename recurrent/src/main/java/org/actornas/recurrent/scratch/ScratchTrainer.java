@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.LongToDoubleFunction;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.recurrent.cell.TrainingStep;
-import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
@@ -38,6 +38,7 @@ public final class ScratchTrainer implements AutoCloseable {
   private static final double NANOS = 1e9;
 
   private final ScratchSettings settings;
+  private final LongToDoubleFunction cooling;
   private final Corpus corpus;
   private final Streams training;
   private final Streams validation;
@@ -63,24 +64,32 @@ public final class ScratchTrainer implements AutoCloseable {
       Corpus corpus,
       SessionSettings session,
       LongSupplier nanoTime) {
+    this(settings, settings.shape(cell, nodeForm, corpus), step -> 1, corpus, session, nanoTime);
+  }
+
+  /**
+   * Builds a model of any shape.
+   *
+   * @param cooling a factor of the learning rate for each step, from 0
+   */
+  public ScratchTrainer(
+      ScratchSettings settings,
+      CellShape shape,
+      LongToDoubleFunction cooling,
+      Corpus corpus,
+      SessionSettings session,
+      LongSupplier nanoTime) {
     this.settings = settings;
+    this.cooling = cooling;
     this.corpus = corpus;
     this.nanoTime = nanoTime;
     settings.requireText(corpus);
     this.training = corpus.streams(Split.TRAIN, settings.sizes().batch());
     this.validation = corpus.streams(Split.VALID, settings.testStreams());
-    CellShape shape =
-        new CellShape(
-            cell,
-            new WeightsShape(
-                corpus.vocabulary().size(),
-                settings.sizes().embedding(),
-                settings.sizes().hidden(),
-                cell.nodes(),
-                nodeForm));
+
     CounterRandom random = new CounterRandom(settings.seed());
     this.progress = TrainingProgress.start(settings.descent());
-    this.carry = zeroState();
+    this.carry = new float[settings.sizes().batch() * shape.sizes().state()];
     this.model =
         new CellModel(shape, settings.sizes().batch(), settings.regularization(), session, random);
     try {
@@ -210,8 +219,9 @@ public final class ScratchTrainer implements AutoCloseable {
   /** Trains on one minibatch and returns the number of its tokens. */
   private int trainStep(TrainingListener listener) {
     Minibatch minibatch = training.at(progress.pass().position(), settings.sizes().steps());
-    TrainingStep step =
-        model.train(minibatch, carry, progress.learningRate(), progress.steps().taken());
+    long taken = progress.steps().taken();
+    float rate = progress.learningRate() * (float) cooling.applyAsDouble(taken);
+    TrainingStep step = model.train(minibatch, carry, rate, taken);
     progress =
         progress.step(minibatch.steps(), minibatch.targets().length, step.loss(), step.applied());
     carry = step.carry();
@@ -224,22 +234,36 @@ public final class ScratchTrainer implements AutoCloseable {
     return minibatch.targets().length;
   }
 
-  private void endEpoch(
-      TrainingListener listener, double tokensPerSecond, LongSupplier spentNanos) {
+  /** Validates the weights, and keeps them if they are the best so far. */
+  private SplitScore validate(TrainingListener listener) {
     CellModel.Weights scored =
         progress.averaging() ? CellModel.Weights.AVERAGED : CellModel.Weights.CURRENT;
     SplitScore score = SplitScore.of(model, scored, validation, listener::validating);
-    TrainingProgress before = progress;
-    progress = before.endEpoch(score.perplexity(), settings.descent());
-    if (before.improves(score.perplexity())) {
+    if (score.perplexity() < bestScore.perplexity()) {
       best = model.read(scored);
       bestScore = score;
     }
+    return score;
+  }
+
+  /** Ends the training of a finalist. Validates the weights if an epoch is under way. */
+  public void conclude(TrainingListener listener) {
+    ended = EndReason.FINALS_BUDGET;
+    if (progress.pass().position() > 0) {
+      progress = progress.validated(validate(listener).perplexity());
+    }
+  }
+
+  private void endEpoch(
+      TrainingListener listener, double tokensPerSecond, LongSupplier spentNanos) {
+    SplitScore score = validate(listener);
+    TrainingProgress before = progress;
+    progress = before.endEpoch(score.perplexity(), settings.descent());
     if (progress.averaging() && !before.averaging()) {
       // the average starts with these weights
       model.write(CellModel.Weights.AVERAGED, model.read(CellModel.Weights.CURRENT));
     }
-    carry = zeroState();
+    carry = new float[carry.length];
     progress = progress.spent(spentNanos.getAsLong() / NANOS);
     listener.epoch(
         new TrainingListener.Epoch(
@@ -270,6 +294,11 @@ public final class ScratchTrainer implements AutoCloseable {
    * @throws IllegalStateException if no epoch has given a finite validation perplexity yet
    */
   public TrainedCell finish() {
+    return finish(TrainingListener.NONE);
+  }
+
+  /** Like {@link #finish()}, and tells a listener about each minibatch. */
+  public TrainedCell finish(TrainingListener listener) {
     if (best == null) {
       throw new IllegalStateException(
           "no epoch of the training has given a finite validation perplexity: %d are done, %d steps were dropped. %s"
@@ -287,7 +316,7 @@ public final class ScratchTrainer implements AutoCloseable {
               model,
               CellModel.Weights.AVERAGED,
               corpus.streams(Split.TEST, settings.testStreams()),
-              () -> {});
+              listener::validating);
     } finally {
       model.write(CellModel.Weights.AVERAGED, averages);
     }
@@ -302,12 +331,8 @@ public final class ScratchTrainer implements AutoCloseable {
             corpus.unigramPerplexity(Split.VALID),
             corpus.unknownWords()),
         settings.seed(),
-        progress.epochsDone(),
+        progress.pass().position() > 0 ? progress.epoch() : progress.epochsDone(),
         ended);
-  }
-
-  private float[] zeroState() {
-    return new float[settings.sizes().batch() * settings.sizes().hidden()];
   }
 
   @Override

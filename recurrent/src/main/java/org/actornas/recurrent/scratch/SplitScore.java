@@ -31,7 +31,7 @@ public record SplitScore(double totalLoss, long tokensScored, int tokensLeftOut)
    */
   static SplitScore of(
       CellModel model, CellModel.Weights weights, Streams streams, Runnable progress) {
-    float[] carry = new float[streams.batch() * model.shape().sizes().hidden()];
+    float[] carry = new float[streams.batch() * model.shape().sizes().state()];
     double totalLoss = 0;
     long tokens = 0;
     for (Minibatch minibatch : streams.pass(STEPS)) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * weights as concatenated arrays.
  */
 public final class TrainingCheckpoints {
+  /** The key of the cell in an identity. */
+  public static final String CELL = "the cell";
+
   private static final int FORMAT = 4;
   private static final String STATE = "state";
   private static final String CARRY = "carry";
@@ -102,6 +106,27 @@ public final class TrainingCheckpoints {
    */
   public Optional<Restored<Checkpoint>> load() throws IOException {
     return folder.restore(this::read);
+  }
+
+  /**
+   * Reads only the progress, and needs no text.
+   *
+   * @return empty if there is no intact checkpoint with the settings of this training run
+   */
+  public Optional<TrainingProgress> progress() {
+    try {
+      Optional<State> state =
+          folder.restore(parts -> parts.json(STATE, JSON, State.class)).map(Restored::value);
+      if (state.isPresent()) {
+        Identity saved = state.get().identity();
+        saved.requireSame(
+            new Identity(saved.corpus(), identity.settings(), identity.implied())
+                .ignoring(Set.of(CELL)));
+      }
+      return state.map(State::progress);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   private Checkpoint read(SavedParts parts) throws IOException {

@@ -62,6 +62,14 @@ public record TrainingProgress(
     return Math.exp(pass.lossSum() / pass.tokens());
   }
 
+  /** The training perplexity since an earlier moment, within this epoch; NaN without a step. */
+  public double perplexitySince(TrainingProgress earlier) {
+    return earlier.epoch < epoch
+        ? trainPerplexity()
+        : Math.exp(
+            (pass.lossSum() - earlier.pass.lossSum()) / (pass.tokens() - earlier.pass.tokens()));
+  }
+
   public int epochsDone() {
     return epoch - 1;
   }
@@ -119,5 +127,27 @@ public record TrainingProgress(
 
   TrainingProgress spent(double seconds) {
     return new TrainingProgress(epoch, pass, steps, learningRate, best, seconds);
+  }
+
+  /** The progress after a validation in the middle of an epoch. */
+  TrainingProgress validated(double perplexity) {
+    Best now = improves(perplexity) ? new Best(perplexity, epoch, 0) : best;
+    return new TrainingProgress(epoch, pass, steps, learningRate, now, secondsSpent);
+  }
+
+  /**
+   * Forgets the time and the validations of the finals. They end with a learning rate near zero, so
+   * the next epochs would look like a plateau.
+   */
+  public TrainingProgress reheated() {
+    return new TrainingProgress(
+        epoch, pass, steps, learningRate, new Best(Double.POSITIVE_INFINITY, 0, 0), 0);
+  }
+
+  /** Whether no limit is reached. */
+  public boolean isWithin(ScratchSettings.Limits limits) {
+    return epochsDone() < limits.maxEpochs()
+        && (limits.patience() == 0 || best.withoutGain() < limits.patience())
+        && limits.timeBudget().stream().allMatch(budget -> secondsSpent < budget.toMillis() / 1e3);
   }
 }

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.RunningClock;
 import org.actornas.controller.recorder.EventFile;
 import org.actornas.protocol.log.LogEvent;
@@ -29,13 +30,14 @@ import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.export.BestCellFolder;
+import org.actornas.runs.KeptModel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Trains a cell from scratch and exports it to a folder. If the folder has checkpoints of the same
- * training run, continues from the last one. Writes curves for TensorBoard, and a checkpoint after
- * each epoch.
+ * training run, continues from the last one, or else from the end of the finals. Writes curves for
+ * TensorBoard, and a checkpoint after each epoch.
  */
 public final class CellTraining {
   private static final Logger LOG = LoggerFactory.getLogger(CellTraining.class);
@@ -74,6 +76,9 @@ public final class CellTraining {
         new TrainingCheckpoints(RunFile.TRAINING_CHECKPOINTS.in(plan.directory()), plan.identity());
     // load the checkpoint first, so that nothing is written if loading fails
     Optional<Restored<Checkpoint>> restored = checkpoints.load();
+    if (restored.isEmpty() && Files.exists(RunFile.FINALS_RESULT.in(plan.directory()))) {
+      restored = ofFinals();
+    }
     ScratchSettings settings = plan.settings();
     try (ScratchTrainer trainer =
             new ScratchTrainer(
@@ -106,6 +111,23 @@ public final class CellTraining {
           reason.label(),
           trainer.progress().secondsSpent());
       return Optional.of(trained);
+    }
+  }
+
+  /** Returns the checkpoint of the winner of the finals, or else sets its model aside. */
+  private Optional<Restored<Checkpoint>> ofFinals() throws IOException {
+    try {
+      Restored<Checkpoint> found =
+          new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(plan.directory()), plan.identity())
+              .load()
+              .orElseThrow(() -> new UnfitFilesException("the checkpoint is missing"));
+      return Optional.of(new Restored<>(found.value().reheated(), found.newest(), found.damaged()));
+    } catch (UnfitFilesException e) {
+      KeptModel.setAside(
+          plan.directory(),
+          "the training begins anew: "
+              + String.valueOf(e.getMessage()).replaceFirst("\\. These settings.*", ""));
+      return Optional.empty();
     }
   }
 

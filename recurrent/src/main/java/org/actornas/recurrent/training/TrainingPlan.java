@@ -6,6 +6,7 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
@@ -33,6 +34,7 @@ public record TrainingPlan(
    */
   Identity identity() {
     return conditions.with(
-        "the cell", "%s (%s, %s)".formatted(cell, nodeForm.label(), cell.output().label()));
+        TrainingCheckpoints.CELL,
+        "%s (%s, %s)".formatted(cell, nodeForm.label(), cell.output().label()));
   }
 }

@@ -3,6 +3,7 @@ package org.actornas.recurrent.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -350,7 +351,13 @@ class WorkerEngineTest {
     Part sameWord = new Part("same word", new int[40]);
     Corpus easy = new Corpus("easy", CORPUS.vocabulary(), sameWord, sameWord, sameWord);
     try (WorkerEngine engine =
-        new WorkerEngine(SETTINGS, easy, SessionSettings.singleThreaded(), RANDOM, progress)) {
+        new WorkerEngine(
+            SETTINGS,
+            easy,
+            SessionSettings.singleThreaded(),
+            RANDOM,
+            progress,
+            any -> fail("no finals"))) {
       Outcome.Evaluated before = engine.trainFromScratch(work, nearlyDone::incrementAndGet);
       engine.install(initial(CHAIN));
       Outcome.Evaluated after = engine.trainFromScratch(work, () -> {});
@@ -413,7 +420,13 @@ class WorkerEngineTest {
   }
 
   private WorkerEngine engine(EngineSettings settings) {
-    return new WorkerEngine(settings, CORPUS, SessionSettings.singleThreaded(), RANDOM, progress);
+    return new WorkerEngine(
+        settings,
+        CORPUS,
+        SessionSettings.singleThreaded(),
+        RANDOM,
+        progress,
+        any -> fail("no finals"));
   }
 
   private static Outcome.Evaluated evaluate(WorkerEngine engine, long minibatch) {

@@ -46,7 +46,7 @@ class CellReportTest {
   private static ReportAdditions model(
       int nodes, UnknownWords unknown, Optional<TrainedBest> best) {
     CorpusFacts corpus = new CorpusFacts("made up", "0a", 1000, 100, 100, 10_000, 700, unknown);
-    return new LanguageModelReport(nodes, CellOutput.LEAVES, corpus, false, best);
+    return new LanguageModelReport(nodes, CellOutput.LEAVES, corpus, false, best, Optional.empty());
   }
 
   private static RunEvidence run(String strategy, int nodes, double lowest) {

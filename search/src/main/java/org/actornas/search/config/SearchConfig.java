@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
+import org.actornas.controller.search.Finals;
+import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -42,6 +44,7 @@ public record SearchConfig(
     PolicySettings policy,
     Evaluation evaluation,
     ScratchSettings scratch,
+    FinalsPlan.Limits finals,
     Study study,
     Workers workers,
     Checkpoints checkpoints,
@@ -275,6 +278,7 @@ public record SearchConfig(
         policy,
         evaluation,
         scratch,
+        finals,
         study,
         new Workers(
             node.workers().givenCount(),
@@ -303,6 +307,10 @@ public record SearchConfig(
       Map<String, String> retraining = settings(RETRAINING);
       retraining.keySet().removeAll(TRAINING_LIMITS);
       settings.putAll(retraining);
+    }
+    if (finals.budget() > 0 && evaluation.kind().reads(Keys.RETRAINING)) {
+      settings(List.of("nas.from-scratch"))
+          .forEach((key, value) -> settings.put(Finals.SETTING + key, value));
     }
     return new Identity(corpusHash, settings, AddedKeys.texts()).ignoring(PROGRAM_CONDITIONS);
   }

@@ -29,13 +29,13 @@ import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.policy.ReconstructionForm;
 import org.actornas.controller.search.Asynchrony;
 import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.buffer.MemorySchedule;
-import org.actornas.recurrent.Cells;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.cell.Dropouts;
@@ -44,6 +44,7 @@ import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -292,6 +293,12 @@ final class SearchKeys {
               whole("evaluation.compare-from-step", 0),
               whole("evaluation.repeats", 0, 1000)),
           SCRATCH,
+          record(
+              FinalsPlan.Limits.class,
+              real("finals.budget", Range.NOT_NEGATIVE),
+              real("finals.halving-share", Range.BELOW_ONE),
+              whole("finals.candidates", 1, 1024),
+              whole("finals.minibatches-per-lease", 50)),
           record(
               SearchConfig.Study.class,
               whole("study.retrained-cells", 0),

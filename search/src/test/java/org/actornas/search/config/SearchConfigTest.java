@@ -55,7 +55,10 @@ class SearchConfigTest {
       })
   void a_setting_that_may_change_in_a_resumed_run_does_not_identify_it(String assignment)
       throws Exception {
-    assertThat(changes(assignment)).isEmpty();
+    assertThat(settings("finals.budget=0", assignment).searchOf("text"))
+        .isEqualTo(settings("finals.budget=0").searchOf("text"));
+    assertThat(changes(assignment))
+        .matches(text -> text.isEmpty() || text.startsWith("the finals' nas.from-scratch."));
   }
 
   @Test

@@ -120,6 +120,17 @@ public interface Engine extends AutoCloseable {
     throw new UnsupportedOperationException("this engine does not train from scratch");
   }
 
+  /**
+   * Trains a finalist further, and saves its state. The objective is not finite if the training has
+   * diverged. After the last minibatch, the state is a folder with the layout of a run, from which
+   * the leader takes the model.
+   *
+   * @throws CancellationException if the thread was interrupted
+   */
+  default Outcome.Evaluated trainFinalist(Work.TrainFinalist work) {
+    throw new UnsupportedOperationException("this engine has no finals");
+  }
+
   /** The mean loss of evaluated architectures, for the log; NaN if it is unknown. */
   default double loss(Outcome.Evaluated outcome) {
     return Double.NaN;

@@ -26,7 +26,7 @@ import org.actornas.recurrent.scratch.TrainedCell;
  */
 public final class BestCellFolder {
   /** The file with generated sentences, one per line. It is empty if the model generates none. */
-  public static final String SAMPLES = "samples.txt";
+  public static final String SAMPLES = RunFile.SAMPLES.fileName();
 
   private static final int SAMPLE_COUNT = 5;
   private static final int SAMPLE_DRAWS = 20;

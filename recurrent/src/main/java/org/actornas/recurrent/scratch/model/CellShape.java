@@ -9,6 +9,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
@@ -34,6 +35,14 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
 
   /** The bias b of the input projection, [C]. */
   static final String INPUT_BIAS = "b_input";
+
+  /** Returns the shape of an LSTM with the same width and vocabulary. */
+  public CellShape asLstm() {
+    return new CellShape(
+        RecurrentCell.of(0),
+        new WeightsShape(
+            sizes.vocabulary(), sizes.embedding(), sizes.hidden(), 1, NodeForm.PLAIN, true));
+  }
 
   /** Returns the name of a node's [H, C] weight matrix. */
   static String matrix(int node) {

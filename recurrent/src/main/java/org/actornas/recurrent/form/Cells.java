@@ -1,11 +1,7 @@
-package org.actornas.recurrent;
+package org.actornas.recurrent.form;
 
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.recurrent.form.ArchitectureJson;
-import org.actornas.recurrent.form.CellOutput;
-import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.RecurrentCell;
 
 /** The structure common to all cells of a search. In formulas, N is the number of cell nodes. */
 public record Cells(int nodes, NodeForm nodeForm, CellOutput output) {

@@ -1,0 +1,57 @@
+package org.actornas.controller.search;
+
+import java.util.List;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Work;
+
+/**
+ * A model in the finals.
+ *
+ * @param trial its latest result; at first, that of the candidate under the shared weights
+ * @param yardstick whether this is the problem's standard model. Then only the trial's epoch and
+ *     result apply
+ * @param restarts how often it has diverged
+ * @param done the minibatches since its last start
+ */
+public record Finalist(Trial trial, boolean yardstick, int restarts, long done) {
+
+  private static final int MAX_RESTARTS = 3;
+
+  /** The number of the candidate; -1 for the yardstick. */
+  long number() {
+    return yardstick ? -1 : trial.step();
+  }
+
+  /** The beginning of the names of all its trainings. */
+  String prefix() {
+    return Work.TrainFinalist.PREFIX + trial.epoch() + "-" + (number() + 1) + "-";
+  }
+
+  /** The name of its latest saved state. */
+  public String state() {
+    return Work.TrainFinalist.state(prefix() + restarts, done);
+  }
+
+  /**
+   * Whether the finals go on without it if the workers keep failing at it. Otherwise the search
+   * fails, so that it can be resumed with the training that is done.
+   */
+  boolean isDispensable() {
+    return yardstick || done == 0;
+  }
+
+  boolean hasGivenUp() {
+    return restarts > MAX_RESTARTS || trial.result().hasFailed();
+  }
+
+  Work.TrainFinalist work(long until, long total) {
+    return new Work.TrainFinalist(
+        List.of(trial.architecture()),
+        prefix() + restarts,
+        yardstick,
+        restarts,
+        done,
+        until,
+        total);
+  }
+}

@@ -1,0 +1,184 @@
+package org.actornas.controller.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FinalsTest {
+
+  private static final FinalsPlan PLAN = new FinalsPlan(5, 50, 1000, 300);
+
+  private final List<Trial> history = new ArrayList<>();
+  private final List<Task.FinalsLeg> done = new ArrayList<>();
+
+  private static Trial candidate(int number, int... decisions) {
+    return new Trial(
+        new Trial.Position(Phase.DERIVATION, 2, number),
+        Architecture.of(decisions),
+        Objective.PERPLEXITY.report(50 + number, 0),
+        new Trial.Origin(1, "w", 3, 4));
+  }
+
+  /** Plays the finals in a random order, and restores them from a snapshot after each task. */
+  private Finals play(long seed, ToDoubleFunction<Task.FinalsLeg> perplexity) {
+    Finals finals =
+        Finals.among(
+                IntStream.range(0, 9).mapToObj(i -> candidate(i, i)).toList(),
+                Objectives.PERPLEXITY,
+                PLAN)
+            .orElseThrow();
+    long next = finals.plan(0).size();
+    Random random = new Random(seed);
+    while (!finals.openTasks().isEmpty()) {
+      assertThat(finals.result()).isEmpty();
+      assertThat(history).noneMatch(Objectives.PERPLEXITY::isWinner);
+      Task.FinalsLeg task = finals.openTasks().get(random.nextInt(finals.openTasks().size()));
+      Effects effects =
+          finals.finish(
+              new SearchEvent.FinalistTrained(
+                  task, "w", Objective.PERPLEXITY.report(perplexity.applyAsDouble(task), 0)),
+              next);
+      next += effects.tasks().size();
+      history.addAll(effects.history());
+      done.add(task);
+      finals = new Finals(Objectives.PERPLEXITY, finals.snapshot());
+    }
+    return finals;
+  }
+
+  /** Reverses the order of the shared weights. */
+  private static double reversed(Task.FinalsLeg task) {
+    return 40.0 - task.finalist().number();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void the_better_half_goes_on_in_whatever_order_the_results_arrive(long seed) {
+    Finals finals = play(seed, FinalsTest::reversed);
+
+    assertThat(
+            done.stream()
+                .collect(
+                    Collectors.toMap(
+                        task -> task.finalist().number(), Task.FinalsLeg::until, Math::max)))
+        .isEqualTo(Map.of(0L, 50L, 1L, 50L, 2L, 100L, 3L, 200L, 4L, 1000L, -1L, 1000L));
+    assertThat(done).allMatch(task -> task.until() - task.finalist().done() <= 300);
+    assertThat(finals.done()).isEqualTo(2400).isEqualTo(finals.total());
+    assertThat(history).hasSize((int) PLAN.trials());
+    assertThat(Objectives.PERPLEXITY.rank(Objectives.PERPLEXITY.deciding(history, 2)).all())
+        .extracting(Ranking.Entry::step)
+        .containsExactly(4L, 3L, 2L, 1L, 0L);
+    assertThat(finals.result().orElseThrow().winner().state()).isEqualTo("finals-2-5-0-1000");
+  }
+
+  @Test
+  void a_finalist_that_diverges_starts_again_and_can_win() {
+    Finals finals =
+        play(
+            1,
+            task ->
+                task.until() > 500 && task.finalist().restarts() == 0
+                    ? Double.NaN
+                    : reversed(task));
+
+    assertThat(finals.result().orElseThrow().winner().state()).isEqualTo("finals-2-4-1-1000");
+    assertThat(finals.result().orElseThrow().yardstick().orElseThrow().restarts()).isEqualTo(1);
+  }
+
+  @Test
+  void the_second_takes_over_from_a_winner_that_always_diverges() {
+    Finals finals =
+        play(
+            1,
+            task ->
+                task.until() > 500 && task.finalist().number() != 3 ? Double.NaN : reversed(task));
+
+    assertThat(finals.result().orElseThrow().winner().state()).isEqualTo("finals-2-4-0-1000");
+    assertThat(finals.result().orElseThrow().yardstick()).isEmpty();
+  }
+
+  @Test
+  void finals_end_without_a_winner_if_all_diverge_four_times() {
+    assertThat(play(1, task -> Double.POSITIVE_INFINITY).result()).isEmpty();
+    assertThat(done).hasSize(20);
+  }
+
+  @Test
+  void only_the_earlier_states_of_a_finalist_are_outdated() {
+    Finals.Snapshot end = play(1, FinalsTest::reversed).snapshot();
+
+    assertThat(
+            Stream.of(
+                    "finals-2-4-0-100",
+                    "finals-2-4-0-200",
+                    "finals-2-4-0-400",
+                    "finals-2-4-1-50",
+                    "finals-2-4-0.17",
+                    "17")
+                .filter(end::outdates))
+        .containsExactly("finals-2-4-0-100");
+  }
+
+  @Test
+  void a_near_copy_of_a_better_candidate_comes_last_and_a_copy_not_at_all() {
+    Finals finals =
+        Finals.among(
+                List.of(
+                    candidate(0, 0, 0, 0, 0, 0),
+                    candidate(1, 0, 0, 0, 0, 1),
+                    candidate(2, 0, 0, 0, 1, 1),
+                    candidate(3, 0, 0, 0, 0, 0)),
+                Objectives.PERPLEXITY,
+                PLAN)
+            .orElseThrow();
+
+    assertThat(finals.plan(0))
+        .extracting(task -> ((Task.FinalsLeg) task).finalist().number())
+        .containsExactly(0L, 2L, 1L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 7, 99, 100, 333, 4500, 1_000_000})
+  void a_plan_keeps_its_budget_and_the_limit_of_a_training(int searched) {
+    FinalsPlan plan =
+        FinalsPlan.of(new FinalsPlan.Limits(3, 0.3f, 8, 500), searched, 20_000).orElseThrow();
+
+    assertThat(plan.minibatches()).isBetween(2L, 3L * searched);
+    assertThat(plan.total()).isLessThanOrEqualTo(20_000);
+    assertThat(plan.finalists() == 1 || plan.first() >= 50).isTrue();
+    assertThat(FinalsPlan.of(new FinalsPlan.Limits(0, 0.3f, 8, 500), searched, 20_000)).isEmpty();
+  }
+
+  @Test
+  void a_finalist_at_which_the_workers_fail_is_not_started_again() {
+    Finals finals =
+        Finals.among(List.of(candidate(0, 0), candidate(1, 1)), Objectives.PERPLEXITY, PLAN)
+            .orElseThrow();
+    Task.FinalsLeg first = (Task.FinalsLeg) finals.plan(0).get(0);
+
+    Effects effects =
+        finals.finish(new SearchEvent.FinalistTrained(first, "w", Report.failed("no memory")), 2);
+
+    assertThat(effects.tasks()).isEmpty();
+    assertThat(effects.history())
+        .extracting(trial -> trial.result().failure())
+        .containsExactly("no memory");
+  }
+}

@@ -1,0 +1,185 @@
+package org.actornas.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.TrainedResult;
+import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.runs.FinalsResult;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Searches that end with finals, and the commands that follow them. */
+class FinalsRunTest {
+
+  private static final String COMPARISON = "than an LSTM of the same width after the same";
+
+  @TempDir private static Path shared;
+  private static Ended first;
+  @TempDir private Path folder;
+
+  private static List<String> search(Path in, String... more) throws IOException {
+    List<String> words =
+        SmallSearch.arguments(
+            in,
+            "run",
+            "--run-id=run",
+            "--workers=2",
+            "--set=finals.budget=75",
+            "--set=from-scratch.patience=0",
+            "--set=finals.candidates=2",
+            "--set=finals.minibatches-per-lease=100",
+            "--set=from-scratch.epochs=12");
+    words.addAll(List.of(more));
+    return words;
+  }
+
+  private static Ended nas(String... words) {
+    Ended ended = SmallSearch.plain(words);
+    assertThat(ended.code()).as(ended.err()).isZero();
+    return ended;
+  }
+
+  @BeforeAll
+  static void searchOnce() throws IOException {
+    first = nas(search(shared).toArray(String[]::new));
+  }
+
+  private Path copy() throws IOException {
+    return SmallSearch.copy(shared.resolve("run"), folder.resolve("run"));
+  }
+
+  private static TrainingResult result(Path run) throws IOException {
+    return TrainedResult.whole(run).orElseThrow();
+  }
+
+  private static String flat(String text) {
+    return text.replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void all_views_show_the_same_winner_and_compare_it_with_the_lstm() throws Exception {
+    Path run = shared.resolve("run");
+    FinalsResult finals = FinalsResult.read(run).orElseThrow();
+    String valid = Objective.PERPLEXITY.text(result(run).validPerplexity());
+    String best = "best cell " + GivenArchitecture.best(run).architecture();
+    nas("report", run.toString(), "--out", folder.toString());
+
+    assertThat(finals.finalists()).isEqualTo(2);
+    assertThat(finals.winner()).containsEntry("test_perplexity", result(run).testPerplexity());
+    assertThat(finals.yardstick()).containsEntry("parameters", 8 * 8 + 8 + 4 * (2 * 64 + 8.0));
+    assertThat(flat(first.out()))
+        .contains(best, "best cell " + valid, COMPARISON, "The model writes");
+    assertThat(flat(nas("show", run.toString()).out()))
+        .contains(best, "its perplexity " + valid, COMPARISON);
+    assertThat(nas("ls", shared.toString()).out()).contains(valid);
+    assertThat(Files.readString(folder.resolve("report.html")))
+        .containsSubsequence(COMPARISON, "id=\"verdict\"");
+    assertThat(RunFile.EVALUATIONS.in(run)).doesNotExist();
+  }
+
+  @Test
+  void nas_train_continues_the_winner_and_more_epochs_extend_a_finished_training()
+      throws IOException {
+    Path run = copy();
+    TrainingResult ofFinals = result(run);
+
+    assertThat(nas("train", "--run", run.toString(), "--epochs=1").err())
+        .contains("already trained");
+
+    assertThat(nas("train", "--run", run.toString(), "--json").out())
+        .startsWith("{\"step\":" + ofFinals.epochs());
+    assertThat(result(run).epochs()).isEqualTo(12);
+    assertThat(result(run).validPerplexity()).isLessThanOrEqualTo(ofFinals.validPerplexity());
+    assertThat(nas("train", "--run", run.toString()).err()).contains("already trained");
+    assertThat(nas("train", "--run", run.toString(), "--json", "--epochs=13").out())
+        .startsWith("{\"step\":13");
+    assertThat(result(run).epochs()).isEqualTo(13);
+  }
+
+  @Test
+  void nas_train_with_another_size_begins_anew_and_says_so() throws IOException {
+    Path run = copy();
+
+    assertThat(
+            nas("train", "--run", run.toString(), "--epochs=1", "--set=from-scratch.hidden-size=6")
+                .err())
+        .contains("model-set-aside", "hidden-size has changed from 8 to 6");
+    assertThat(result(run).epochs()).isEqualTo(1);
+    assertThat(run.resolve("best-of-finals-1/weights.npz"))
+        .hasSameBinaryContentAs(shared.resolve("run/best/weights.npz"));
+  }
+
+  @Test
+  void an_extended_search_has_new_finals_and_keeps_the_earlier_model() throws IOException {
+    Path run = copy();
+
+    nas(
+        "run",
+        "--resume",
+        run.toString(),
+        "--epochs=3",
+        "--set=finals.budget=5",
+        "--set=from-scratch.hidden-size=6");
+
+    assertThat(run.resolve("best-of-finals-1/weights.npz"))
+        .hasSameBinaryContentAs(shared.resolve("run/best/weights.npz"));
+    assertThat(result(run).parameters()).isLessThan(result(shared.resolve("run")).parameters());
+  }
+
+  @Test
+  void a_search_that_is_killed_in_its_finals_ends_with_the_same_model() throws Exception {
+    Path run = folder.resolve("run");
+    Path log = run.resolve("logs/local.jsonl");
+    Process process = SmallSearch.process(folder.resolve("out.txt"), search(folder));
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(3))
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> Files.exists(log) && isSavedInFinals(Files.readString(log)));
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+    Path without = SmallSearch.copy(run, folder.resolve("without"));
+
+    assertThat(
+            SmallSearch.plain("run", "--resume", run.toString(), "--set=from-scratch.l2=0").err())
+        .contains("the finals' nas.from-scratch.l2 has changed");
+    nas("run", "--resume", run.toString(), "--workers=1");
+    assertThat(run.resolve("best/weights.npz"))
+        .hasSameBinaryContentAs(shared.resolve("run/best/weights.npz"));
+    assertThat(flat(nas("run", "--resume", without.toString(), "--set=finals.budget=0").out()))
+        .contains("Search finished")
+        .doesNotContain(COMPARISON);
+  }
+
+  private static boolean isSavedInFinals(String log) {
+    return log.contains("finalist-trained")
+        && log.lastIndexOf("checkpoint-written") > log.indexOf("finalist-trained");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "learning-rate.initial=1e9, The finals have no winner",
+    "batch-size=500, the text is too short"
+  })
+  void a_search_without_a_model_keeps_its_cell_and_says_why(String setting, String doubt)
+      throws IOException {
+    assertThat(
+            flat(nas(search(folder, "--set=from-scratch." + setting).toArray(String[]::new)).out()))
+        .contains(doubt);
+    assertThat(RunFile.BEST_ARCHITECTURE.in(folder.resolve("run"))).exists();
+    assertThat(RunFile.TRAINING_RESULT.in(folder.resolve("run"))).doesNotExist();
+  }
+}

@@ -1,0 +1,60 @@
+package org.actornas.protocol.transfer;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.ProtocolException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/** The form in which a folder is copied. */
+final class FolderArchive {
+
+  private FolderArchive() {}
+
+  /** Writes the regular files. Closes the stream only on success, which marks it as complete. */
+  static void write(Path folder, OutputStream out, Runnable sent) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(folder)) {
+      files = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)).toList();
+    } catch (UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    ZipOutputStream zip = new ZipOutputStream(out);
+    zip.setLevel(Deflater.NO_COMPRESSION); // weights cannot be compressed much
+    for (Path file : files) {
+      zip.putNextEntry(new ZipEntry(folder.relativize(file).toString()));
+      try (InputStream in = Files.newInputStream(file)) {
+        byte[] piece = new byte[1 << 16];
+        for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+          zip.write(piece, 0, count);
+          sent.run();
+        }
+      }
+    }
+    zip.close();
+  }
+
+  /** Unpacks the files, and closes the stream. */
+  static void read(InputStream in, Path into) throws IOException {
+    Path folder = into.toAbsolutePath();
+    try (ZipInputStream zip = new ZipInputStream(in)) {
+      for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+        Path target = folder.resolve(file.getName());
+        if (!target.normalize().startsWith(folder.normalize())) {
+          throw new ProtocolException("a copied file is outside its folder: " + file.getName());
+        }
+        Files.createDirectories(target.resolveSibling(""));
+        Files.copy(zip, target);
+      }
+    }
+  }
+}

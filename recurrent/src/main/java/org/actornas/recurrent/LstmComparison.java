@@ -1,0 +1,68 @@
+package org.actornas.recurrent;
+
+import java.util.Locale;
+import java.util.Objects;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.training.FinalistTraining;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.Note;
+
+/** Says how the winner of the finals compares with the LSTM. */
+record LstmComparison(FinalsResult finals) {
+
+  /** Two trainings of one model with different seeds can differ by this share. */
+  private static final double NOISE = 0.01;
+
+  /** The share by which the cell's test perplexity is below the LSTM's; NaN without an LSTM. */
+  private double gain() {
+    return 1 - cell(FinalistTraining.TEST) / lstm(FinalistTraining.TEST);
+  }
+
+  /** Beating the LSTM is good only if the cell also beats word frequencies. */
+  Note note(double frequencies) {
+    return new Note(
+        gain() >= NOISE && cell(Objective.PERPLEXITY.name()) < frequencies ? "good" : "info",
+        sentence());
+  }
+
+  String sentence() {
+    String test = Objective.PERPLEXITY.text(cell(FinalistTraining.TEST));
+    if (finals.yardstick().isEmpty()) {
+      return "In the finals, the found cell has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison."
+          .formatted(test);
+    }
+    return String.format(
+        Locale.ROOT,
+        "In the finals, the found cell is %s an LSTM of the same width after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.",
+        gain() >= NOISE
+            ? "better than"
+            : gain() > 0 ? "not clearly better than" : "not better than",
+        finals.minibatches(),
+        slowed(),
+        test,
+        Objective.PERPLEXITY.text(lstm(FinalistTraining.TEST)),
+        Math.abs(100 * gain()),
+        gain() > 0 ? "lower" : "higher",
+        cell(FinalistTraining.PARAMETERS),
+        lstm(FinalistTraining.PARAMETERS),
+        1e6 * cell(FinalistTraining.SECONDS_PER_TOKEN),
+        1e6 * cell(FinalistTraining.LSTM_SECONDS_PER_TOKEN));
+  }
+
+  private String slowed() {
+    int order =
+        Double.compare(cell(FinalistTraining.LEARNING_RATE), lstm(FinalistTraining.LEARNING_RATE));
+    return order == 0
+        ? ""
+        : " (the %s needed a lower learning rate)".formatted(order < 0 ? "cell" : "LSTM");
+  }
+
+  private double cell(String name) {
+    return Objects.requireNonNullElse(finals.winner().get(name), Double.NaN);
+  }
+
+  /** A number of the LSTM; NaN if it diverged. */
+  double lstm(String name) {
+    return Objects.requireNonNullElse(finals.yardstick().get(name), Double.NaN);
+  }
+}

@@ -1,0 +1,97 @@
+package org.actornas.recurrent.scratch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.actornas.checkpoint.Identity;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.search.FinalsPlan;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.training.FinalistTraining;
+import org.actornas.runs.Workload;
+import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FinalistTrainingTest {
+
+  @TempDir private Path run;
+  private final AtomicLong tokens = new AtomicLong();
+  private float rate = 2;
+
+  private Report train(String name, boolean lstm, int restarts, long from, long until) {
+    FinalistTraining.Recipe recipe =
+        new FinalistTraining.Recipe(
+            new FinalsPlan.Limits(1, 0, 1, 1),
+            SmallTraining.settings(8, rate, 0),
+            hash -> new Identity(hash, Map.of()));
+    Workload.Seat seat =
+        new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());
+    return new FinalistTraining(
+            recipe,
+            new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
+            SmallTraining.CORPUS,
+            seat,
+            () -> 0)
+        .run(
+            new Work.TrainFinalist(
+                List.of(Architecture.of(0, 0, 1)), name, lstm, restarts, from, until, 150))
+        .reports()
+        .get(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leases_give_the_result_of_one_training_even_if_a_state_is_damaged(boolean lstm)
+      throws IOException {
+    Report whole = train("finals-1", lstm, 0, 0, 150);
+    train("finals-2", lstm, 0, 0, 34); // exactly one epoch
+    train("finals-2", lstm, 0, 34, 120);
+    tokens.set(0);
+
+    assertThat(train("finals-2", lstm, 0, 120, 150)).isEqualTo(whole);
+    assertThat(tokens.get() / 24).isBetween(30L, 32L);
+    assertThat(whole.number(FinalistTraining.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
+
+    Path state = RunStorage.copies(run).resolve("finals-2-120.zip");
+    Files.write(state, Arrays.copyOf(Files.readAllBytes(state), 900));
+    assertThat(train("finals-2", lstm, 0, 120, 150)).isEqualTo(whole);
+  }
+
+  @Test
+  void a_diverged_training_saves_nothing_and_a_restart_has_a_lower_rate() {
+    rate = 64;
+
+    assertThat(train("finals-1", false, 0, 0, 60).number("perplexity")).isInfinite();
+    assertThat(RunStorage.copies(run)).isEmptyDirectory();
+    assertThat(train("finals-1", false, 3, 0, 150).number(FinalistTraining.LEARNING_RATE))
+        .isEqualTo(1);
+  }
+
+  @Test
+  void an_interrupted_lease_is_cancelled() {
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(() -> train("finals-1", false, 0, 0, 60))
+          .isInstanceOf(CancellationException.class);
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+  }
+}

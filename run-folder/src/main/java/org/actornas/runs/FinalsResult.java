@@ -1,0 +1,54 @@
+package org.actornas.runs;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.search.Finals;
+import org.actornas.runs.json.JsonText;
+
+/**
+ * {@code best/finals.json}: the named numbers of the winner and the yardstick at the end of the
+ * finals.
+ *
+ * @param finalists the number of candidates that took part
+ * @param minibatches the length of the winner's training, and of the yardstick's
+ * @param yardstick empty if it diverged each time
+ */
+public record FinalsResult(
+    int finalists, long minibatches, Map<String, Double> winner, Map<String, Double> yardstick) {
+
+  public FinalsResult {
+    Objects.requireNonNull(winner, "it has no winner");
+    Objects.requireNonNull(yardstick, "it has no yardstick");
+  }
+
+  public static FinalsResult of(Finals.Result result) {
+    return new FinalsResult(
+        result.finalists(),
+        result.winner().done(),
+        result.winner().trial().result().numbersByName(),
+        result.yardstick().map(one -> one.trial().result().numbersByName()).orElse(Map.of()));
+  }
+
+  /** Reads the file of a run; empty if it has none. */
+  public static Optional<FinalsResult> read(Path run) throws IOException {
+    Path file = RunFile.FINALS_RESULT.in(run);
+    if (Files.notExists(file)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          JsonText.read(
+              new String(Files.readAllBytes(file), StandardCharsets.UTF_8), FinalsResult.class));
+    } catch (JsonProcessingException e) {
+      throw new DamagedFileException(file, e.getOriginalMessage(), e);
+    }
+  }
+}

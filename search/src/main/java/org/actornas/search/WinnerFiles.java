@@ -1,0 +1,109 @@
+package org.actornas.search;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipException;
+import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.Fence;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.search.Finals;
+import org.actornas.protocol.transfer.FolderShelf;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.json.JsonText;
+
+/** The files that the finals leave in the folder of a run. */
+final class WinnerFiles {
+
+  private final Fence fence;
+  private final Path run;
+
+  WinnerFiles(Fence fence) {
+    this.fence = fence;
+    this.run = fence.run();
+  }
+
+  /**
+   * Puts the winner's model and checkpoint into the run. A leader that repeats this after a crash
+   * gets the same files.
+   *
+   * @return false if the winner's saved state is lost, so that the run has no model
+   */
+  boolean install(Finals.Result result) throws IOException {
+    Files.createDirectories(RunFile.BEST.in(run));
+    fence.write(
+        RunFile.FINALS_RESULT.in(run),
+        (JsonText.write(FinalsResult.of(result)) + "\n").getBytes(StandardCharsets.UTF_8));
+    if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      return true;
+    }
+    Path copies = Files.createDirectories(RunStorage.copies(run));
+    Path unpacked = Files.createTempDirectory(copies, Work.TrainFinalist.PREFIX);
+    try {
+      FolderShelf.in(copies).load(result.winner().state(), unpacked, () -> {});
+    } catch (ZipException | EOFException e) {
+      return false;
+    }
+    if (Files.notExists(RunFile.TRAINING_RESULT.in(unpacked))) {
+      return false;
+    }
+    if (Files.exists(RunFile.WINNER_CHECKPOINT.in(run))) {
+      fence.require();
+      Disk.deleteAll(RunFile.WINNER_CHECKPOINT.in(run));
+    }
+    copy(unpacked, RunFile.WINNER_CHECKPOINT);
+    copy(unpacked, RunFile.BEST);
+    return true;
+  }
+
+  /** Copies a folder. Its result.json comes last, because it marks the model as complete. */
+  private void copy(Path unpacked, RunFile folder) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(folder.in(unpacked))) {
+      files =
+          all.filter(Files::isRegularFile)
+              .sorted(Comparator.comparing(RunFile.TRAINING_RESULT.in(unpacked)::equals))
+              .toList();
+    }
+    for (Path file : files) {
+      Path parent =
+          Files.createDirectories(run.resolve(unpacked.relativize(file)).resolveSibling(""));
+      fence.create(parent, () -> file.getFileName().toString(), out -> stream(file, out)).close();
+      fence.forceNames(parent);
+    }
+  }
+
+  private static void stream(Path file, OutputStream out) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] chunk = new byte[1 << 18];
+      for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
+        out.write(chunk, 0, count);
+        out.flush();
+      }
+    }
+  }
+
+  /** Deletes the saved states of all finalists. */
+  void deleteStates() {
+    try {
+      for (Path state : Disk.list(RunStorage.copies(run))) {
+        if (state.getFileName().toString().startsWith(Work.TrainFinalist.PREFIX)) {
+          Disk.deleteAll(state);
+        }
+      }
+      Files.delete(RunStorage.copies(run));
+      Files.delete(RunFile.EVALUATIONS.in(run));
+    } catch (IOException e) {
+      // The folders are missing or have other files. What remains costs only space.
+    }
+  }
+}
