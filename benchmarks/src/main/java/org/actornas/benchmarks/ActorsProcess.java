@@ -31,6 +31,7 @@ final class ActorsProcess {
   static List<Result> measure(int rounds) throws Exception {
     SearchConfig config =
         ProductSettings.preset("demo")
+            .with("search.shared-minibatches", 300)
             .plain()
             .with("search.epochs", EPOCHS)
             .with("search.final-samples", 10)

@@ -58,7 +58,10 @@ final class CheckpointProcess {
 
   static List<Result> measure(int rounds, int searches) throws Exception {
     List<Result> results = new ArrayList<>(searches(searches));
-    for (ProductSettings size : List.of(ProductSettings.preset("demo"), ProductSettings.large())) {
+    for (ProductSettings size :
+        List.of(
+            ProductSettings.preset("demo").with("search.shared-minibatches", 300),
+            ProductSettings.large())) {
       try (TemporaryFolder run = TemporaryFolder.create()) {
         SearchParts parts = ProductSettings.parts(size.resolve());
         results.addAll(new CheckpointProcess(parts, run.path()).saves(rounds, run.path()));
@@ -83,6 +86,7 @@ final class CheckpointProcess {
 
   private static SearchConfig search(String interval) {
     return ProductSettings.preset("demo")
+        .with("search.shared-minibatches", 300)
         .plain()
         .with("search.epochs", 1)
         .with("search.final-samples", 10)

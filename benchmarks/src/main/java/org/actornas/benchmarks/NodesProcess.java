@@ -106,6 +106,7 @@ final class NodesProcess {
             "--run-id=" + run,
             "--epochs=" + epochs,
             "--set=finals.budget=0",
+            "--set=search.shared-minibatches=300",
             "--set=search.final-samples=2",
             "--set=search.race-size=1");
     return System.nanoTime();

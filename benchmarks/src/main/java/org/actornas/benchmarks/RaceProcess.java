@@ -61,6 +61,7 @@ final class RaceProcess {
             .with("run.strategy", strategy)
             .with("run.seed", seed)
             .with("search.epochs", EPOCHS)
+            .with("search.shared-minibatches", 300)
             .resolve();
     RaceProcess races = new RaceProcess(ProductSettings.parts(config));
     List<double[]> recorded = races.recordLosses();

@@ -1,6 +1,7 @@
 package org.actornas.recurrent;
 
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -10,7 +11,13 @@ import org.actornas.recurrent.form.RecurrentCell;
  * ({@code hidden}), E ({@code embedding}), B ({@code batch}) and T ({@code bpttSteps}).
  */
 public record LanguageModelSettings(
-    int hidden, int embedding, Cells cells, int batch, int bpttSteps, float initialRange) {
+    int hidden,
+    int embedding,
+    Cells cells,
+    int batch,
+    int bpttSteps,
+    float initialRange,
+    Normalization normalization) {
   /** Converts an architecture to a cell. */
   public RecurrentCell cell(Architecture architecture) {
     return cells.cell(architecture);
@@ -18,6 +25,7 @@ public record LanguageModelSettings(
 
   /** The sizes of the shared weights for a vocabulary of V words. */
   public WeightsShape shape(int vocabulary) {
-    return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm());
+    return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm())
+        .with(normalization);
   }
 }

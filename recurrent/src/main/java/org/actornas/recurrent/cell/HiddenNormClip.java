@@ -10,7 +10,7 @@ import org.tensorflow.types.TFloat32;
  *
  * @param maxNorm the maximum norm r, which must be positive; infinity for no limit
  */
-record HiddenNormClip(float maxNorm) {
+record HiddenNormClip(float maxNorm) implements StateScaling {
 
   /**
    * @param state the clipped state h, [H, B]
@@ -24,7 +24,8 @@ record HiddenNormClip(float maxNorm) {
    *
    * @param mean the hidden state before clipping, [H, B]
    */
-  Clipped clip(Ops tf, Operand<TFloat32> mean) {
+  @Override
+  public Clipped clip(Ops tf, Operand<TFloat32> mean) {
     Operand<TFloat32> squares = columnSums(tf, tf.math.square(mean)); // [1, B]
     // a column of zeros gives 1/0 = infinity, so its scale is 1
     Operand<TFloat32> scale =
@@ -40,7 +41,8 @@ record HiddenNormClip(float maxNorm) {
    * @param clipped the result of the clipping
    * @return the gradient dm of the state before clipping, [H, B]
    */
-  Operand<TFloat32> gradient(Ops tf, Operand<TFloat32> dh, Clipped clipped) {
+  @Override
+  public Operand<TFloat32> gradient(Ops tf, Operand<TFloat32> dh, Clipped clipped) {
     Operand<TFloat32> state = clipped.state();
     Operand<TFloat32> scale = clipped.scale();
     Operand<TFloat32> wasScaled =

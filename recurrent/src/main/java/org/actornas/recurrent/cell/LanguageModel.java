@@ -35,7 +35,7 @@ public final class LanguageModel {
             scope,
             shape.hidden(),
             new NodeEquations(shape.nodeForm()),
-            new HiddenNormClip(maxHiddenNorm),
+            StateScaling.of(shape.normalization(), maxHiddenNorm),
             wiring,
             matrices);
     this.softmax = SoftmaxLoss.Layer.of(scope.tf(), weights.decoder(), weights.softmaxBias());

@@ -22,7 +22,7 @@ record Recurrence(
     GraphScope scope,
     int hidden,
     NodeEquations equations,
-    HiddenNormClip normClip,
+    StateScaling normClip,
     Wiring wiring,
     List<GroupMatrix> matrices) {
 

@@ -27,7 +27,13 @@ import org.actornas.recurrent.form.RecurrentCell;
  *     node, with 4H columns
  */
 public record WeightsShape(
-    int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm, boolean isLstm) {
+    int vocabulary,
+    int embedding,
+    int hidden,
+    int nodes,
+    NodeForm nodeForm,
+    boolean isLstm,
+    Normalization normalization) {
 
   /** The longest array that every JVM allows. */
   private static final int MAX_VALUES = Integer.MAX_VALUE - 8;
@@ -46,7 +52,11 @@ public record WeightsShape(
 
   /** The sizes for cells. */
   public WeightsShape(int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm) {
-    this(vocabulary, embedding, hidden, nodes, nodeForm, false);
+    this(vocabulary, embedding, hidden, nodes, nodeForm, false, Normalization.NONE);
+  }
+
+  public WeightsShape with(Normalization other) {
+    return new WeightsShape(vocabulary, embedding, hidden, nodes, nodeForm, isLstm, other);
   }
 
   /** The number of values that a stream carries from one time step to the next. */

@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Arrays;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.scratch.model.CellModel;
@@ -22,12 +23,12 @@ class LstmPassTest {
 
   private final WeightSet weights = SHAPE.initialWeights(Drawn.RANDOM, 0.9f);
 
-  private CellModel model() {
+  private static CellModel model(CellShape shape, WeightSet weights) {
     Regularization dropout =
         new Regularization(new Dropouts(0.1f, 0.2f, 0.3f, 0.2f, 0.2f), Penalties.NONE, 25, 1e9f);
     CellModel model =
         new CellModel(
-            SHAPE, Drawn.BATCH, dropout, new SessionSettings(Device.CPU, 1, 2), Drawn.RANDOM);
+            shape, Drawn.BATCH, dropout, new SessionSettings(Device.CPU, 1, 2), Drawn.RANDOM);
     model.write(CellModel.Weights.CURRENT, weights);
     return model;
   }
@@ -52,7 +53,7 @@ class LstmPassTest {
       }
     }
 
-    try (CellModel model = model()) {
+    try (CellModel model = model(SHAPE, weights)) {
       assertThat(model.evaluate(CellModel.Weights.CURRENT, TEXT, STATE).carry())
           .containsExactly(expected, within(1e-5f));
     }
@@ -65,8 +66,13 @@ class LstmPassTest {
 
   @Test
   void the_gradients_with_dropout_are_the_finite_differences() {
-    try (CellModel model = model()) {
-      model.train(TEXT, STATE, 1, 0);
+    requireFiniteDifferences(SHAPE, 0.02f, 1e-4);
+  }
+
+  static void requireFiniteDifferences(CellShape shape, float step, double tolerance) {
+    WeightSet weights = shape.initialWeights(Drawn.RANDOM, 0.9f);
+    try (CellModel model = model(shape, weights)) {
+      model.train(TEXT, state(model), 1, 0);
       WeightSet after = model.read(CellModel.Weights.CURRENT);
       weights
           .arrays()
@@ -75,20 +81,27 @@ class LstmPassTest {
                 float[] values = array.values();
                 for (int i = 0; i < values.length; i++) {
                   double slope =
-                      (loss(model, values, i, 0.02f) - loss(model, values, i, -0.02f)) / 0.04;
+                      (loss(model, weights, values, i, step)
+                              - loss(model, weights, values, i, -step))
+                          / (2 * step);
                   assertThat((double) values[i] - after.get(name).values()[i])
                       .as(name + i)
-                      .isCloseTo(slope, within(1e-4));
+                      .isCloseTo(slope, within(tolerance));
                 }
               });
     }
   }
 
-  private double loss(CellModel model, float[] values, int index, float change) {
+  private static float[] state(CellModel model) {
+    return Arrays.copyOf(STATE, Drawn.BATCH * model.shape().sizes().state());
+  }
+
+  private static double loss(
+      CellModel model, WeightSet weights, float[] values, int index, float change) {
     float before = values[index];
     values[index] += change;
     model.write(CellModel.Weights.CURRENT, weights);
     values[index] = before;
-    return model.train(TEXT, STATE, 0, 0).loss();
+    return model.train(TEXT, state(model), 0, 0).loss();
   }
 }

@@ -39,6 +39,7 @@ import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.cell.Dropouts;
+import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.Penalties;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.corpus.Reading;
@@ -107,7 +108,8 @@ final class SearchKeys {
               choice("search-space.output", CellOutput.class)),
           whole("model.batch-size", 1, MAX_SIZE),
           whole("model.bptt-steps", 1, MAX_SIZE),
-          real("model.initial-range", Range.POSITIVE));
+          real("model.initial-range", Range.POSITIVE),
+          choice("model.normalization", Normalization.class));
 
   private static final Setting<Regularization> REGULARIZATION =
       record(

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.recurrent.cell.CellWeights;
+import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -41,7 +42,13 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
     return new CellShape(
         RecurrentCell.of(0),
         new WeightsShape(
-            sizes.vocabulary(), sizes.embedding(), sizes.hidden(), 1, NodeForm.PLAIN, true));
+            sizes.vocabulary(),
+            sizes.embedding(),
+            sizes.hidden(),
+            1,
+            NodeForm.PLAIN,
+            true,
+            Normalization.NONE));
   }
 
   /** Returns the name of a node's [H, C] weight matrix. */
