@@ -47,6 +47,7 @@ class RunSnapshotTest {
         RunState.RUNNING,
         new ConfigSources()
             .assignment("search.epochs=4")
+            .assignment("finals.budget=0")
             .assignment("search.final-samples=" + CANDIDATES)
             .assignment("search.race-size=1")
             .assignment("model.batch-size=10")

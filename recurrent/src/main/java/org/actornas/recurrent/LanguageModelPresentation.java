@@ -20,6 +20,8 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.report.LanguageModelReport;
+import org.actornas.recurrent.report.TrainedBest;
+import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -34,12 +36,12 @@ import org.slf4j.Logger;
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */
 final class LanguageModelPresentation extends CellPresentation {
   private final LanguageModelSettings model;
-  private final boolean wantsFinals;
+  private final FinalistTraining.Recipe recipe;
 
-  LanguageModelPresentation(LanguageModelSettings model, boolean wantsFinals) {
+  LanguageModelPresentation(LanguageModelSettings model, FinalistTraining.Recipe recipe) {
     super(model.cells(), Optional.empty());
     this.model = model;
-    this.wantsFinals = wantsFinals;
+    this.recipe = recipe;
   }
 
   @Override
@@ -80,7 +82,7 @@ final class LanguageModelPresentation extends CellPresentation {
     Map<String, String> words = new HashMap<>(super.words());
     words.put("best", "best ppl on the whole split");
     words.put("in_controller", " on one minibatch");
-    words.put("in_finals", " after training from scratch");
+    words.put("in_finals", " in the finals");
     words.put("in_derivation", " on the whole validation split");
     words.put(
         "list_note",
@@ -151,9 +153,14 @@ final class LanguageModelPresentation extends CellPresentation {
   }
 
   private Optional<Note> missingWinner(RunSnapshot run) {
-    if (!wantsFinals
-        || run.corpus().isEmpty()
-        || run.best().filter(run.objectives()::isWinner).isPresent()) {
+    if (run.best().filter(run.objectives()::isWinner).isPresent()) {
+      return Optional.of(
+              new Note(
+                  "info",
+                  "best/ no longer has the model of the finals. Look for it in the folders best-of-finals-N/."))
+          .filter(note -> run.state() == RunState.FINISHED);
+    }
+    if (recipe.limits().budget() == 0 || run.corpus().isEmpty()) {
       return Optional.empty();
     }
     if (run.corpus().flatMap(run.problem()::finals).isEmpty()) {
@@ -215,7 +222,7 @@ final class LanguageModelPresentation extends CellPresentation {
             .result()
             .finals()
             .map(finals -> ". " + new LstmComparison(finals).sentence())
-            .orElse("");
+            .orElse(summary.run().complete() ? "" : "; there is no trained model yet");
   }
 
   @Override
@@ -230,10 +237,21 @@ final class LanguageModelPresentation extends CellPresentation {
     if (isTrained) {
       commands.put("let the model write", List.of("generate", run.toString()));
     }
-    commands.put(
-        isTrained ? "train it further" : "train the best cell",
-        List.of("train", "--run", run.toString()));
+    List<String> train = new ArrayList<>(List.of("train", "--run", run.toString()));
+    int epochs = trainedEpochs(run);
+    if (epochs >= recipe.settings().limits().maxEpochs()) {
+      train.addAll(List.of("--epochs", Integer.toString(2 * epochs)));
+    }
+    commands.put(isTrained ? "train it further" : "train the best cell", train);
     commands.put("see what it learned", List.of("report", run.toString()));
     return commands;
+  }
+
+  private static int trainedEpochs(Path run) {
+    try {
+      return TrainedResult.read(run).map(TrainedBest::epochs).orElse(0);
+    } catch (IOException e) {
+      return 0; // nas train says what is wrong with the file
+    }
   }
 }

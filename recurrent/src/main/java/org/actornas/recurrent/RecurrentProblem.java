@@ -175,6 +175,6 @@ public record RecurrentProblem(
 
   @Override
   public Presentation presentation() {
-    return new LanguageModelPresentation(model, recipe.limits().budget() > 0);
+    return new LanguageModelPresentation(model, recipe);
   }
 }

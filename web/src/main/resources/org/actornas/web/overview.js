@@ -33,7 +33,7 @@ function Progress({ run }) {
     : `${phase} ${count(run.done)} of ${count(run.total)}`;
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
   const values = [
-    ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time', duration(run.seconds)],
+    ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time of the epochs', duration(run.seconds)],
     [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)],
     [words(run).best, valueText(run.objective, run.best_value)],
     ...(run.trained ? [['test ppl, trained from scratch', decimal(run.trained.test_perplexity)]] : [])

@@ -44,7 +44,7 @@ final class GivenModel {
     for (String file : FILES) {
       if (!Files.isRegularFile(best.resolve(file))) {
         throw unreadable(
-            "%s is missing. A model needs the whole folder best/ of a trained run."
+            "%s is missing. A model needs the whole folder best/ of a trained run. A stopped search has none until you resume it."
                 .formatted(best.resolve(file)));
       }
     }

@@ -74,7 +74,9 @@ class FinalsRunTest {
     FinalsResult finals = FinalsResult.read(run).orElseThrow();
     String valid = Objective.PERPLEXITY.text(result(run).validPerplexity());
     String best = "best cell " + GivenArchitecture.best(run).architecture();
-    nas("report", run.toString(), "--out", folder.toString());
+
+    assertThat(nas("report", run.toString(), "--out", folder.toString()).out())
+        .startsWith("In the finals");
 
     assertThat(finals.finalists()).isEqualTo(2);
     assertThat(finals.winner()).containsEntry("test_perplexity", result(run).testPerplexity());

@@ -226,33 +226,50 @@ public final class FinalistTraining {
 
     numbers.put(LEARNING_RATE, plan.settings().descent().learningRate());
     if (!trained.shape().sizes().isLstm()) {
-      numbers.put(SECONDS_PER_TOKEN, secondsPerToken(trained.shape()));
-      numbers.put(LSTM_SECONDS_PER_TOKEN, secondsPerToken(trained.shape().asLstm()));
+      addTimes(trained.shape(), numbers);
       BestCellFolder.write(RunFile.BEST.in(plan.directory()), trained, corpus);
     }
     return Report.of(0, Report.NamedNumber.all(numbers));
   }
 
-  /** Scores a minibatch several times, and takes the shortest time. The weights do not matter. */
-  private double secondsPerToken(CellShape shape) {
-    ScratchSettings settings = recipe.settings();
-    int batch = settings.sizes().batch();
-    Minibatch text = corpus.streams(Split.TRAIN, batch).at(0, settings.sizes().steps());
-    CounterRandom random = new CounterRandom(settings.seed());
-    try (CellModel model =
-        new CellModel(shape, batch, settings.regularization(), seat.session(), random)) {
-      model.write(CellModel.Weights.CURRENT, shape.initialWeights(random, settings.weightsRange()));
-      long shortest = Long.MAX_VALUE;
-      for (int i = 0; i < TIMINGS; i++) {
-        long began = nanoTime.getAsLong();
-        var unused =
-            model.evaluate(
-                CellModel.Weights.CURRENT, text, new float[batch * shape.sizes().state()]);
-        shortest = Math.min(shortest, nanoTime.getAsLong() - began);
-        progress.validating();
+  /** Lets the cell and the LSTM score a minibatch in turns, and takes the shortest time of each. */
+  private void addTimes(CellShape shape, Map<String, Number> numbers) {
+    ScratchSettings.Sizes sizes = recipe.settings().sizes();
+    Minibatch text = corpus.streams(Split.TRAIN, sizes.batch()).at(0, sizes.steps());
+    try (CellModel cell = model(shape);
+        CellModel lstm = model(shape.asLstm())) {
+      for (CellModel model : List.of(cell, lstm)) { // the weights do not affect the time
+        model.write(
+            CellModel.Weights.CURRENT,
+            model.shape().initialWeights(new CounterRandom(0), recipe.settings().weightsRange()));
       }
-      return shortest / 1e9 / text.targets().length;
+      double ofCell = Double.POSITIVE_INFINITY;
+      double ofLstm = Double.POSITIVE_INFINITY;
+      for (int i = 0; i < TIMINGS; i++) {
+        ofCell = Math.min(ofCell, secondsPerToken(cell, text));
+        ofLstm = Math.min(ofLstm, secondsPerToken(lstm, text));
+      }
+      numbers.put(SECONDS_PER_TOKEN, ofCell);
+      numbers.put(LSTM_SECONDS_PER_TOKEN, ofLstm);
     }
+  }
+
+  private CellModel model(CellShape shape) {
+    ScratchSettings settings = recipe.settings();
+    return new CellModel(
+        shape,
+        settings.sizes().batch(),
+        settings.regularization(),
+        seat.session(),
+        new CounterRandom(0));
+  }
+
+  private double secondsPerToken(CellModel model, Minibatch text) {
+    float[] state = new float[text.batch() * model.shape().sizes().state()];
+    progress.validating();
+    long began = nanoTime.getAsLong();
+    long tokens = model.evaluate(CellModel.Weights.CURRENT, text, state).tokens();
+    return (nanoTime.getAsLong() - began) / 1e9 / tokens;
   }
 
   private long minibatch() {

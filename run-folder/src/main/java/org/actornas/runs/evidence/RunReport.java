@@ -2,8 +2,10 @@ package org.actornas.runs.evidence;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.ReportFiles;
@@ -37,7 +39,19 @@ public record RunReport(Path page, String summary, List<String> verdict) {
     List<Path> runs = ComparedRuns.folders(given);
     StudyFindings findings =
         StudyFindings.of(ComparedRuns.read(runs, plans, new EvidenceReader(warnings)), settings);
+    List<String> sentences = new ArrayList<>();
+    if (runs.size() == 1) {
+      findings
+          .runs()
+          .values()
+          .forEach(run -> sentences.add(run.evidence().text(ReportAdditions.Passage.RESULT, "")));
+      sentences.removeIf(String::isEmpty);
+    }
+    sentences.add(findings.summary());
+    sentences.addAll(findings.verdict());
     return new RunReport(
-        ReportFiles.write(directory, findings), findings.summary(), findings.verdict());
+        ReportFiles.write(directory, findings),
+        sentences.get(0),
+        sentences.stream().skip(1).toList());
   }
 }
