@@ -34,7 +34,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
-              + " scaling, nodes, ranking, race, search; pytorch, which needs PyTorch; release, which needs"
+              + " scaling, nodes, ranking, worth, race, search; pytorch, which needs PyTorch; release, which needs"
               + " --against. Default: all but pytorch and release.")
   private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.PYTORCH, Part.RELEASE));
 

@@ -23,6 +23,7 @@ enum Part {
   SCALING,
   NODES,
   RANKING,
+  WORTH,
   RACE,
   SEARCH,
   RELEASE;
@@ -52,6 +53,7 @@ enum Part {
               .flatMap(seed -> Stream.of("1;4500;", "4;1250;", "16;560;").map(team -> team + seed))
               .toList();
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
+      case WORTH -> List.of("1", "2", "3", "4", "5");
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH, RELEASE -> List.of();
     };
@@ -106,6 +108,7 @@ enum Part {
       case SCALING -> ScalingProcess.measure();
       case NODES -> NodesProcess.measure();
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
+      case WORTH -> WorthProcess.measure(Integer.parseInt(variant), directory);
       case RACE -> {
         String[] words = variant.split(" ");
         yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));

@@ -75,8 +75,13 @@ final class SequentialSearch {
   }
 
   Result run() {
-    try (SearchStrategy strategy = parts.strategy(Optional.empty());
-        Engine engine = parts.engine(Device.CPU, new AtomicLong())) {
+    try (Engine engine = parts.engine(Device.CPU, new AtomicLong())) {
+      return run(engine);
+    }
+  }
+
+  Result run(Engine engine) {
+    try (SearchStrategy strategy = parts.strategy(Optional.empty())) {
       initialize(engine);
       for (int epoch = 1; epoch <= settings.epochs(); epoch++) {
         trainShared(strategy, engine, epoch);

@@ -1,0 +1,81 @@
+package org.actornas.benchmarks;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.actornas.search.config.SearchConfig;
+
+/**
+ * Compares the model of the default search with its LSTM, and with random cells whose finals also
+ * get the time of the search. Both winners are trained for the same number of minibatches.
+ */
+final class WorthProcess {
+
+  private static final int RANDOM_CELLS = 16;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private WorthProcess() {}
+
+  static List<Result> measure(int seed, Path directory) throws IOException, InterruptedException {
+    Path runs = Files.createTempDirectory(directory, "worth-" + seed + "-");
+    JsonNode search = run(runs, "search", "--seed=" + seed);
+    JsonNode random = random(runs, seed, search);
+    double found = test(search, "winner");
+    return List.of(
+        Result.of("Test perplexity after the finals", "seed " + seed)
+            .with("search", found)
+            .with("LSTM", test(search, "yardstick"))
+            .with("random cells", test(random, "winner"))
+            .with("search against LSTM, %", 100 * (found / test(search, "yardstick") - 1))
+            .with("search against random, %", 100 * (found / test(random, "winner") - 1))
+            .with("seconds of the search", search.required("elapsed_seconds").asDouble())
+            .with("seconds of random cells", random.required("elapsed_seconds").asDouble()));
+  }
+
+  private static JsonNode random(Path runs, int seed, JsonNode search)
+      throws IOException, InterruptedException {
+    SearchConfig config = ProductSettings.preset("demo").resolve();
+    JsonNode phases = search.required("phase_seconds");
+    double searching =
+        search.required("elapsed_seconds").asDouble()
+            - phases.required("preparing").asDouble()
+            - phases.required("finals").asDouble();
+    double perSecond =
+        (double) config.search().epochs()
+            * config.search().shared().minibatches()
+            / phases.required("shared").asDouble();
+    long trainings = 2 * search.requiredAt("/finals/minibatches").asLong();
+    double share = config.finals().halvingShare();
+    long halving = Math.round(trainings * share / (1 - share) + searching * perSecond);
+    // With one minibatch of shared training, the budget counts minibatches.
+    return run(
+        runs,
+        "random",
+        "--seed=" + seed,
+        "--strategy=random",
+        "--epochs=1",
+        "--set=search.shared-minibatches=1",
+        "--set=search.controller-steps=1",
+        "--set=search.final-samples=" + RANDOM_CELLS,
+        "--set=finals.candidates=" + RANDOM_CELLS,
+        "--set=finals.budget=" + (halving + trainings),
+        "--set=finals.halving-share=" + (double) halving / (halving + trainings));
+  }
+
+  private static JsonNode run(Path runs, String name, String... options)
+      throws IOException, InterruptedException {
+    Stream<String> command =
+        Stream.of(NasCommand.OWN, "run", "--json", "--out=" + runs, "--run-id=" + name);
+    List<String> lines =
+        NasCommand.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    return JSON.readTree(lines.get(lines.size() - 1));
+  }
+
+  private static double test(JsonNode summary, String model) {
+    return summary.requiredAt("/finals/" + model + "/test_perplexity").asDouble();
+  }
+}
