@@ -135,6 +135,7 @@ class SequentialSearchTest {
     ConfigSources sources = new ConfigSources();
     Stream.concat(
             Stream.of(
+                "finals.budget=0",
                 "weights.momentum=several-workers",
                 "model.hidden-size=6",
                 "model.batch-size=4",
