@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.actornas.controller.search.FinalsPlan;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
 
 /**
@@ -38,19 +42,26 @@ final class WorthProcess {
 
   private static JsonNode random(Path runs, int seed, JsonNode search)
       throws IOException, InterruptedException {
-    SearchConfig config = ProductSettings.preset("demo").resolve();
+    SearchConfig config = settings(runs.resolve("search"));
     JsonNode phases = search.required("phase_seconds");
     double searching =
         search.required("elapsed_seconds").asDouble()
             - phases.required("preparing").asDouble()
             - phases.required("finals").asDouble();
+    long length = search.requiredAt("/finals/minibatches").asLong();
+    long trainings = 2 * length;
     double perSecond =
-        (double) config.search().epochs()
-            * config.search().shared().minibatches()
-            / phases.required("shared").asDouble();
-    long trainings = 2 * search.requiredAt("/finals/minibatches").asLong();
-    double share = config.finals().halvingShare();
-    long halving = Math.round(trainings * share / (1 - share) + searching * perSecond);
+        tokensOfFinals(runs.resolve("search"))
+            / config.scratch().sizes().tokens()
+            / phases.required("finals").asDouble();
+    long shared = (long) config.search().epochs() * config.search().shared().minibatches();
+    double wanted = minibatches(config.finals(), shared, length) + searching * perSecond;
+    long halving =
+        LongStream.rangeClosed(1, RANDOM_CELLS * length)
+            .filter(some -> minibatches(limits(some, trainings), 1, length) >= wanted)
+            .findFirst()
+            .orElse(RANDOM_CELLS * length);
+    FinalsPlan.Limits limits = limits(halving, trainings);
     // With one minibatch of shared training, the budget counts minibatches.
     return run(
         runs,
@@ -62,8 +73,37 @@ final class WorthProcess {
         "--set=search.controller-steps=1",
         "--set=search.final-samples=" + RANDOM_CELLS,
         "--set=finals.candidates=" + RANDOM_CELLS,
-        "--set=finals.budget=" + (halving + trainings),
-        "--set=finals.halving-share=" + (double) halving / (halving + trainings));
+        "--set=finals.budget=" + limits.budget(),
+        "--set=finals.halving-share=" + limits.halvingShare());
+  }
+
+  private static SearchConfig settings(Path run) throws IOException {
+    try {
+      return new ConfigSources().file(run.resolve("config.conf")).resolve().settings();
+    } catch (InvalidConfigException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private static FinalsPlan.Limits limits(long halving, long trainings) {
+    float budget = halving + trainings;
+    return new FinalsPlan.Limits(budget, halving / budget, RANDOM_CELLS, Integer.MAX_VALUE);
+  }
+
+  private static long minibatches(FinalsPlan.Limits limits, long shared, long length) {
+    return FinalsPlan.of(limits, (double) shared, length).orElseThrow().minibatches();
+  }
+
+  /** Includes the trainings that diverged, because they took time too. */
+  private static double tokensOfFinals(Path run) throws IOException {
+    double tokens = 0;
+    for (String line : Files.readAllLines(run.resolve("logs/local.jsonl"))) {
+      JsonNode event = JSON.readTree(line);
+      if (event.path("work").asText().equals("train-finalist")) {
+        tokens += event.path("tokens").asDouble();
+      }
+    }
+    return tokens;
   }
 
   private static JsonNode run(Path runs, String name, String... options)
