@@ -41,7 +41,7 @@ public final class ChoiceGraph {
       ArchitectureInput architecture) {
     this.hidden = shape.hidden();
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, architecture);
-    for (int i = 0; i < scope.shards(); i++) {
+    for (int i = 0; i < scope.shardsFor(shape); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);
       Prediction prediction = model.predict(text);
       SoftmaxLoss.WithGradients softmax = prediction.softmax().meanWithGradients(1);

@@ -24,7 +24,7 @@ public final class EvaluationGraph {
       Wiring wiring) {
     this.hidden = shape.state();
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring);
-    for (int i = 0; i < scope.shards(); i++) {
+    for (int i = 0; i < scope.shardsFor(shape); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);
       Prediction prediction = model.predict(text);
       replicas.add(new Replica(text, prediction.softmax().total(), prediction.carry()));

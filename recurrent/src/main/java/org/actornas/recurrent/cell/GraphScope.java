@@ -34,6 +34,11 @@ public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards) {
     return new GraphScope(graph, Ops.create(graph), false, 1);
   }
 
+  /** The most shards for a model. Batch normalization needs all streams together. */
+  int shardsFor(WeightsShape shape) {
+    return shape.normalization() == Normalization.BATCH ? 1 : shards;
+  }
+
   /** Returns a scope that prefixes operation names with {@code name}. */
   public GraphScope named(String name) {
     return new GraphScope(graph, tf.withSubScope(name), isCpu, shards);

@@ -55,7 +55,7 @@ public final class TrainingGraph {
     CellWeights weights = weightDropout.apply(tf, variables.weights());
     LanguageModel model =
         new LanguageModel(scope, shape, regularization.maxHiddenNorm(), weights, wiring);
-    for (Shard shard : Shard.divide(batch, scope.shards())) {
+    for (Shard shard : Shard.divide(batch, scope.shardsFor(shape))) {
       replicas.add(replica(tf, model, shard));
     }
     this.carry =

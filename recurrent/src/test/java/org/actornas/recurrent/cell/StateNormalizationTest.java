@@ -8,6 +8,7 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,21 +29,29 @@ class StateNormalizationTest {
 
   @Test
   void a_cell_that_would_explode_has_a_state_of_fixed_scale() {
-    CellShape shape = shape(Normalization.LAYER);
-    try (CellModel model =
-        new CellModel(
-            shape, 1, Regularization.none(25, 1), SessionSettings.singleThreaded(), Drawn.RANDOM)) {
-      model.write(CellModel.Weights.CURRENT, shape.initialWeights(Drawn.RANDOM, 9));
-      float[] state =
-          model
-              .evaluate(
-                  CellModel.Weights.CURRENT, Drawn.minibatch(1, 30, 1), new float[Drawn.HIDDEN])
-              .carry();
+    float[] state = state(Normalization.LAYER, 1, 1);
 
-      assertThat(IntStream.range(0, state.length).mapToDouble(i -> state[i]).sum())
-          .isCloseTo(0, within(1e-5));
-      assertThat(IntStream.range(0, state.length).mapToDouble(i -> state[i] * state[i]).sum())
-          .isCloseTo(Drawn.HIDDEN / 16.0, within(0.01));
+    assertThat(IntStream.range(0, state.length).mapToDouble(i -> state[i]).sum())
+        .isCloseTo(0, within(1e-5));
+    assertThat(IntStream.range(0, state.length).mapToDouble(i -> state[i] * state[i]).sum())
+        .isCloseTo(Drawn.HIDDEN / 16.0, within(0.01));
+  }
+
+  @Test
+  void batch_normalization_gives_the_same_state_with_any_number_of_threads() {
+    assertThat(state(Normalization.BATCH, 4, 3)).isEqualTo(state(Normalization.BATCH, 4, 1));
+  }
+
+  private static float[] state(Normalization normalization, int streams, int threads) {
+    CellShape shape = shape(normalization);
+    SessionSettings session = new SessionSettings(Device.CPU, 1, threads);
+    try (CellModel model =
+        new CellModel(shape, streams, Regularization.none(25, 1), session, Drawn.RANDOM)) {
+      model.write(CellModel.Weights.CURRENT, shape.initialWeights(Drawn.RANDOM, 9));
+      float[] zero = new float[streams * Drawn.HIDDEN];
+      return model
+          .evaluate(CellModel.Weights.CURRENT, Drawn.minibatch(1, 30, streams), zero)
+          .carry();
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
@@ -15,6 +16,9 @@ import org.actornas.search.config.ProblemKind.Keys;
 
 /** Validation rules that involve two search configuration keys. */
 final class SearchRules {
+  private static final List<String> STREAMS =
+      List.of("model.batch-size", "evaluation.batch-size", "evaluation.split-streams");
+
   private SearchRules() {}
 
   /** Reports each broken rule to the {@link SettingsReader}. */
@@ -29,8 +33,7 @@ final class SearchRules {
                     Vocabulary.LEAST, embedding == 0 ? hidden : embedding, hidden, form)
                 .isEmpty(),
         "too large with nas.model.embedding-size = %s: an array can't hold a block of the weights");
-    for (String streams :
-        List.of("model.batch-size", "evaluation.batch-size", "evaluation.split-streams")) {
+    for (String streams : STREAMS) {
       for (String other : List.of("model.hidden-size", "model.bptt-steps")) {
         keys.compare(
             streams,
@@ -86,6 +89,13 @@ final class SearchRules {
           "evaluation.timeout",
           (Duration budget, Duration timeout) -> budget.compareTo(timeout) < 0,
           "expected less than nas.evaluation.timeout, which is %s: the timeout would kill each training run");
+    }
+    for (String streams : STREAMS) {
+      keys.compare(
+          streams,
+          "model.normalization",
+          (Integer count, Normalization kind) -> count > 1 || kind != Normalization.BATCH,
+          "expected at least 2 with nas.model.normalization = %s, which makes the state of a single stream 0");
     }
     if (keys.has("search.schedule", Schedule.OVERLAPPED)) {
       keys.compare(

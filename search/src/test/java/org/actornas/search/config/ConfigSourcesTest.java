@@ -186,6 +186,7 @@ class ConfigSourcesTest {
           workers.retry-delay=2s;workers.max-retry-delay=1s | expected at least nas.workers.retry-delay, which is 2s
           checkpoint.interval=1h;checkpoint.max-age=1h | expected more than nas.checkpoint.interval, which is 1h
           cluster.tls.certificate=a;cluster.tls.authority=a;cluster.tls.enabled=true;cluster.tls.key= | expected a PEM file, because nas.cluster.tls.enabled is true
+          model.normalization=batch;evaluation.batch-size=1 | expected at least 2 with nas.model.normalization = batch, which makes the state of a single stream 0
           search.schedule=overlapped;policy.max-lag=0 | expected at least 1 with nas.search.schedule = overlapped, which samples a step while others are under way
           search.schedule=overlapped;policy.max-lag=4;policy.max-staleness=3 | expected at least nas.policy.max-lag, which is 4: most steps are that far behind
           model.embedding-size=1;model.hidden-size=40000 | too large with nas.model.embedding-size = 1: an array can't hold a block of the weights
