@@ -178,9 +178,7 @@ final class SavedSearchFormat {
         state.files());
   }
 
-  /**
-   * The keys that may change. Finals that are under way must keep their recipe, or be turned off.
-   */
+  /** The keys that may change. Finals that are under way must keep their recipe. */
   private static Set<String> free(State state, Identity now) {
     Set<String> before = state.identity().settings().keySet();
     Set<String> free = new HashSet<>(before);

@@ -2,11 +2,14 @@ package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.trial.Objective;
@@ -100,8 +103,11 @@ class FinalsRunTest {
     assertThat(nas("train", "--run", run.toString(), "--epochs=1").err())
         .contains("already trained");
 
-    assertThat(nas("train", "--run", run.toString(), "--json").out())
-        .startsWith("{\"step\":" + ofFinals.epochs());
+    String output = nas("train", "--run", run.toString(), "--json").out();
+    JsonNode epoch = new ObjectMapper().readTree(output.lines().findFirst().orElseThrow());
+    assertThat(epoch.required("step").asInt()).isEqualTo(ofFinals.epochs());
+    assertThat(epoch.required("loss").asDouble())
+        .isLessThanOrEqualTo(Math.log(ofFinals.validPerplexity()));
     assertThat(result(run).epochs()).isEqualTo(12);
     assertThat(result(run).validPerplexity()).isLessThanOrEqualTo(ofFinals.validPerplexity());
     assertThat(nas("train", "--run", run.toString()).err()).contains("already trained");
@@ -141,23 +147,19 @@ class FinalsRunTest {
   }
 
   @Test
-  void a_search_that_is_killed_in_its_finals_ends_with_the_same_model() throws Exception {
+  void a_search_that_is_stopped_and_killed_in_its_finals_ends_with_the_same_model()
+      throws Exception {
     Path run = folder.resolve("run");
-    Path log = run.resolve("logs/local.jsonl");
-    Process process = SmallSearch.process(folder.resolve("out.txt"), search(folder));
-    try {
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(3))
-          .pollInterval(Duration.ofMillis(10))
-          .until(() -> Files.exists(log) && isSavedInFinals(Files.readString(log)));
-    } finally {
-      process.destroyForcibly().waitFor();
-    }
+    // A stop waits for its checkpoint, so the saved search is in its finals even on a slow disk.
+    endAfterAFinalist(search(folder), Process::destroy);
     Path without = SmallSearch.copy(run, folder.resolve("without"));
 
-    assertThat(
-            SmallSearch.plain("run", "--resume", run.toString(), "--set=from-scratch.l2=0").err())
-        .contains("the finals' nas.from-scratch.l2 has changed");
+    for (String budget : List.of("--set=finals.budget=75", "--set=finals.budget=0")) {
+      assertThat(
+              SmallSearch.plain("run", "--resume=" + run, "--set=from-scratch.l2=0", budget).err())
+          .contains("the finals' nas.from-scratch.l2 has changed");
+    }
+    endAfterAFinalist(List.of("run", "--resume=" + run), Process::destroyForcibly);
     nas("run", "--resume", run.toString(), "--workers=1");
     assertThat(run.resolve("best/weights.npz"))
         .hasSameBinaryContentAs(shared.resolve("run/best/weights.npz"));
@@ -166,9 +168,19 @@ class FinalsRunTest {
         .doesNotContain(COMPARISON);
   }
 
-  private static boolean isSavedInFinals(String log) {
-    return log.contains("finalist-trained")
-        && log.lastIndexOf("checkpoint-written") > log.indexOf("finalist-trained");
+  private void endAfterAFinalist(List<String> command, Consumer<Process> end) throws Exception {
+    Path output = Files.createTempFile(folder, "output", ".txt");
+    Process process = SmallSearch.process(output, command);
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(3))
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> Files.readString(output), text -> text.contains("finalist-trained"));
+    } finally {
+      end.accept(process);
+      process.waitFor();
+    }
+    assertThat(Files.readString(output)).doesNotContain("search-finished");
   }
 
   @ParameterizedTest

@@ -269,7 +269,7 @@ public final class ScratchTrainer implements AutoCloseable {
         new TrainingListener.Epoch(
             before.epoch(),
             new TrainingListener.Perplexities(
-                before.trainPerplexity(), score.perplexity(), progress.best().perplexity()),
+                before.trainPerplexity(), score.perplexity(), bestScore.perplexity()),
             before.learningRate(),
             tokensPerSecond,
             before.averaging(),

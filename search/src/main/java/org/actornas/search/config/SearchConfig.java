@@ -308,7 +308,7 @@ public record SearchConfig(
       retraining.keySet().removeAll(TRAINING_LIMITS);
       settings.putAll(retraining);
     }
-    if (finals.budget() > 0 && evaluation.kind().reads(Keys.RETRAINING)) {
+    if (evaluation.kind().reads(Keys.RETRAINING)) {
       settings(List.of("nas.from-scratch"))
           .forEach((key, value) -> settings.put(Finals.SETTING + key, value));
     }

@@ -49,14 +49,13 @@ class SearchConfigTest {
         "log.console-level=warn",
         "search.epochs=16",
         "from-scratch.epochs=3",
+        "finals.budget=0",
         "study.permutations=99",
         "cluster.name=n",
         "search.learning-rate.initial=10"
       })
   void a_setting_that_may_change_in_a_resumed_run_does_not_identify_it(String assignment)
       throws Exception {
-    assertThat(settings("finals.budget=0", assignment).searchOf("text"))
-        .isEqualTo(settings("finals.budget=0").searchOf("text"));
     assertThat(changes(assignment))
         .matches(text -> text.isEmpty() || text.startsWith("the finals' nas.from-scratch."));
   }
