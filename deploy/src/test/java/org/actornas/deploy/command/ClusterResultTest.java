@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the commands that get a result from a cluster, with a real node in this process. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClusterResultTest {
-  private static final ClusterSearch SEARCH = new ClusterSearch(10);
+  private static final ClusterSearch SEARCH = new ClusterSearch(3);
 
   @TempDir private Path folder;
   private final ExecutorService terminals = Executors.newCachedThreadPool();
@@ -41,7 +41,6 @@ class ClusterResultTest {
   void start() throws Exception {
     http = TestMachine.freePort();
     Files.writeString(folder.resolve("search.conf"), SEARCH.config(folder));
-    node = node();
   }
 
   @AfterEach
@@ -51,23 +50,43 @@ class ClusterResultTest {
   }
 
   @Test
-  void a_stopped_search_and_a_waiting_user_get_their_results_after_a_restart() throws Exception {
-    Path run = folder.resolve("runs/first");
-    Path epochs = run.resolve("epochs.csv");
-    Future<Integer> first = submitAndWait("first");
+  void a_stopped_search_can_be_fetched_and_goes_on_where_it_was() throws Exception {
+    node = node("core,worker");
+    Files.writeString(folder.resolve("search.conf"), new ClusterSearch(10_000).config(folder));
+    Path epochs = folder.resolve("runs/long/epochs.csv");
+    Future<Integer> waiting = submitAndWait("long");
+    awaitMoreLines(epochs, 1);
+
+    assertThat(nas("stop", "long").code()).isZero();
+    assertThat(waiting.get()).isEqualTo(ExitCode.SEARCH_STOPPED.code());
+    assertThat(nas("fetch", "long", "--out=" + folder.resolve("early")).code()).isZero();
+    List<String> before = Files.readAllLines(epochs);
+    assertThat(nas("resume", "long").out()).contains("long is resumed");
+
+    awaitMoreLines(epochs, before.size());
+    assertThat(Files.readAllLines(epochs).subList(0, before.size())).isEqualTo(before);
+  }
+
+  private static void awaitMoreLines(Path file, int lines) {
     await()
         .atMost(2, TimeUnit.MINUTES)
-        .pollInterval(10, TimeUnit.MILLISECONDS)
-        .until(() -> Files.exists(epochs) && Files.readAllLines(epochs).size() > 1);
+        .until(() -> Files.exists(file) && Files.readAllLines(file).size() > lines);
+  }
+
+  @Test
+  void a_stopped_search_and_a_waiting_user_get_their_results_after_a_restart() throws Exception {
+    node = node("core"); // without a worker, no search can finish too early
+    Path run = folder.resolve("runs/first");
+    Future<Integer> first = submitAndWait("first");
+    awaitOutput("search first is submitted");
     assertThat(nas("stop", "first").code()).isZero();
     assertThat(first.get()).isEqualTo(ExitCode.SEARCH_STOPPED.code());
-    assertThat(nas("fetch", "first", "--out=" + folder.resolve("early")).code()).isZero();
 
     Future<Integer> second = submitAndWait("second");
     awaitOutput("search second is submitted");
     endNode();
     awaitOutput("the cluster does not answer");
-    node = node();
+    node = node("core,worker");
     assertThat(second.get()).isZero();
     assertThat(console.out())
         .containsSubsequence(
@@ -78,7 +97,9 @@ class ClusterResultTest {
             "nas fetch second --core http://127.0.0.1:" + http);
 
     assertThat(nas("resume", "first").out()).contains("first is resumed");
-    assertThat(nas("top", "first").out()).contains("search first: finished");
+    await()
+        .atMost(2, TimeUnit.MINUTES)
+        .until(() -> nas("top", "first").out(), out -> out.contains("search first: finished"));
     SEARCH.requireWhole(run);
     assertThat(nas("fetch", "first", "--out=" + folder.resolve("late")).code()).isZero();
     assertThat(folder.resolve("late/architecture.json"))
@@ -107,13 +128,13 @@ class ClusterResultTest {
     return all.toArray(String[]::new);
   }
 
-  private ClusterNode node() throws Exception {
+  private ClusterNode node(String roles) throws Exception {
     int port = TestMachine.freePort();
     Path runs = folder.resolve("runs");
     ConfigSources sources = new ConfigSources();
     List.of(
             "run.directory=" + runs,
-            "cluster.roles=core,worker",
+            "cluster.roles=" + roles,
             "cluster.directory=" + Files.createDirectories(folder.resolve("node")),
             "cluster.port=" + port,
             "cluster.seeds=127.0.0.1:" + port,
