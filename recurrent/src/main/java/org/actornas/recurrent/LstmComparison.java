@@ -10,8 +10,8 @@ import org.actornas.runs.Note;
 /** Says how the winner of the finals compares with the LSTM. */
 record LstmComparison(FinalsResult finals) {
 
-  /** Two trainings of one model with different seeds can differ by this share. */
-  private static final double NOISE = 0.01;
+  /** Two trainings of one model with different seeds often differ by up to this share. */
+  private static final double NOISE = 0.03;
 
   /** The share by which the cell's test perplexity is below the LSTM's; NaN without an LSTM. */
   private double gain() {

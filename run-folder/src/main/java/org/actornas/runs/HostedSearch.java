@@ -113,7 +113,7 @@ public record HostedSearch(
           + ". Once this is repaired, the search goes on by itself; nas stop ends it instead";
     }
     if (now == Hosting.ENDING) {
-      return "it ends: its last files are being written";
+      return "its last files are being written";
     }
     return stop.isEmpty() ? "" : stop + ". It ends when its final state is saved";
   }

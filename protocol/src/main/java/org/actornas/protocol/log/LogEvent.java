@@ -165,7 +165,7 @@ public enum LogEvent implements Labelled {
       Level.DEBUG,
       List.of("task", "attempt", "worker", "work", "architectures"),
       "The controller leased a task to a worker. `work` is `train-shared`, `evaluate`,"
-          + " `score` or `train-from-scratch`; `architectures` counts the cells."),
+          + " `score`, `train-from-scratch` or `train-finalist`; `architectures` counts the cells."),
   LEASE_REISSUED(
       Level.INFO,
       List.of("task", "attempt", "worker"),
