@@ -41,6 +41,7 @@ class ClusterResultTest {
   void start() throws Exception {
     http = TestMachine.freePort();
     Files.writeString(folder.resolve("search.conf"), SEARCH.config(folder));
+    node = node("core"); // without a worker, no search can finish too early
   }
 
   @AfterEach
@@ -51,6 +52,7 @@ class ClusterResultTest {
 
   @Test
   void a_stopped_search_can_be_fetched_and_goes_on_where_it_was() throws Exception {
+    endNode();
     node = node("core,worker");
     Files.writeString(folder.resolve("search.conf"), new ClusterSearch(10_000).config(folder));
     Path epochs = folder.resolve("runs/long/epochs.csv");
@@ -75,7 +77,6 @@ class ClusterResultTest {
 
   @Test
   void a_stopped_search_and_a_waiting_user_get_their_results_after_a_restart() throws Exception {
-    node = node("core"); // without a worker, no search can finish too early
     Path run = folder.resolve("runs/first");
     Future<Integer> first = submitAndWait("first");
     awaitOutput("search first is submitted");
