@@ -67,6 +67,7 @@ enum IdleLoad {
           .with("corpus.path", "glosses")
           .with("corpus.vocabulary.max-size", 2_000)
           .with("search.epochs", 2)
+          .with("evaluation.batch-size", 64)
           .with("search.shared-minibatches", 80)
           .with("search.minibatches-per-lease", 4)
           .with("search.controller-steps", 40)
