@@ -3,6 +3,7 @@ package org.actornas.runs;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -59,6 +60,11 @@ public final class Run {
         && Stream.of(RunFile.HISTORY, RunFile.EPOCHS, RunFile.FACTS)
             .map(file -> file.in(folder))
             .noneMatch(Files::exists);
+  }
+
+  /** Whether the folder belongs to a search that was submitted to a cluster. */
+  public static boolean isSubmitted(Path folder) {
+    return Files.isRegularFile(RunFile.CLUSTER_SEARCH.in(folder), LinkOption.NOFOLLOW_LINKS);
   }
 
   public RunState state() throws IOException {
@@ -142,7 +148,7 @@ public final class Run {
             if (!facts.complete()) {
               throw new UnreadableRunException(
                   folder,
-                  "the run was stopped after %d epochs. nas run --resume completes it"
+                  "the run was stopped after %d epochs. nas resume completes it"
                       .formatted(facts.epochs()));
             }
             return function.of(facts);

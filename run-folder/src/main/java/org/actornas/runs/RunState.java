@@ -21,7 +21,7 @@ public enum RunState implements Labelled {
   PAUSED,
   /** The search ran to completion. */
   FINISHED,
-  /** The search was interrupted. {@code nas run --resume} continues it. */
+  /** The search was interrupted. {@code nas resume} continues it. */
   UNFINISHED,
   /** A user has stopped the search on a cluster. */
   STOPPED,

@@ -2,6 +2,8 @@ package org.actornas.deploy.command;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
@@ -25,6 +27,7 @@ final class Arguments {
         .registerConverter(Level.class, choice(Level.values()))
         .registerConverter(int.class, text -> (int) whole(text, Integer.MAX_VALUE))
         .registerConverter(Long.class, text -> whole(text, Long.MAX_VALUE))
+        .registerConverter(GivenRun.class, Arguments::run)
         .registerConverter(URI.class, Arguments::address);
   }
 
@@ -55,6 +58,15 @@ final class Arguments {
     }
     throw new TypeConversionException(
         "expected a whole number of at most %,d, but found '%s'".formatted(most, text));
+  }
+
+  private static GivenRun run(String text) {
+    try {
+      var unused = Path.of(text);
+      return new GivenRun(text);
+    } catch (InvalidPathException e) {
+      throw new TypeConversionException("expected a name or a folder, but found '" + text + "'");
+    }
   }
 
   private static URI address(String text) {

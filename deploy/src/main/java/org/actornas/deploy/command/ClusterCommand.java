@@ -51,11 +51,11 @@ abstract class ClusterCommand implements Callable<Integer> {
     @Parameters(
         paramLabel = "RUN",
         arity = "0..1",
-        description = "Name of the search. Needed if several are open.")
-    private String run = "";
+        description = "Name or folder of the search. Needed if several are open.")
+    private GivenRun run = GivenRun.NONE;
 
-    String run() {
-      return run;
+    String run() throws CommandException {
+      return run.search();
     }
   }
 
@@ -82,13 +82,6 @@ abstract class ClusterCommand implements Callable<Integer> {
     }
   }
 
-  @Command(description = "Resume a paused search, or a stopped search by its name.")
-  static final class Resume extends SearchCommand {
-    Resume() {
-      super("resume");
-    }
-  }
-
   @Command(description = "Stop a search and write its result so far; the nodes keep running.")
   static final class Stop extends SearchCommand {
     Stop() {
@@ -105,8 +98,8 @@ abstract class ClusterCommand implements Callable<Integer> {
 
     /** The new priority and weight of a search. */
     private static final class Change {
-      @Parameters(paramLabel = "RUN", description = "Name of the search that changes.")
-      private String run = "";
+      @Parameters(paramLabel = "RUN", description = "Name or folder of the search that changes.")
+      private GivenRun run = GivenRun.NONE;
 
       @Option(
           names = "--priority",
@@ -131,17 +124,18 @@ abstract class ClusterCommand implements Callable<Integer> {
     }
 
     private static String change(ClusterClient client, Change change) throws Exception {
+      String run = change.run.search();
       List<String> answers = new ArrayList<>();
       if (change.priority != null) {
-        answers.add(client.prioritize(change.run, change.priority));
+        answers.add(client.prioritize(run, change.priority));
       }
       if (change.weight != null) {
-        answers.add(client.weigh(change.run, change.weight));
+        answers.add(client.weigh(run, change.weight));
       }
       if (answers.isEmpty()) {
         throw new CommandException(
             ExitCode.USAGE,
-            "nas queue %s changes nothing: add --priority N or --weight N".formatted(change.run));
+            "nas queue %s changes nothing: add --priority N or --weight N".formatted(run));
       }
       return String.join(System.lineSeparator(), answers);
     }

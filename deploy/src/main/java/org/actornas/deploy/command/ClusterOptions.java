@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.cluster.HttpToken;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.Token;
@@ -51,6 +52,19 @@ final class ClusterOptions {
           ExitCode.USAGE, "--core %s: expected http://HOST:PORT".formatted(core));
     }
     return new ClusterClient(core, token());
+  }
+
+  /** Whether the command line has the address or the token of a cluster. */
+  boolean isOnCommandLine() {
+    return tokenFile != null || spec.commandLine().getParseResult().hasMatchedOption("--core");
+  }
+
+  /** Whether the command line or the environment has the address or the token of a cluster. */
+  boolean isNamed() {
+    return isOnCommandLine()
+        || Stream.of("NAS_CORE", TOKEN)
+            .map(System::getenv)
+            .anyMatch(value -> value != null && !value.isBlank());
   }
 
   /** Formats a command about a search, with the options by which the user named this cluster. */

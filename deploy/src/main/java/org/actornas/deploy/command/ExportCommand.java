@@ -34,7 +34,7 @@ final class ExportCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "CELL",
-      description = "A run's folder (its best cell), a file, or text such as the 23 integers.")
+      description = "A run (its best cell), a file, or text such as the 23 integers.")
   private String cell = "";
 
   @Option(

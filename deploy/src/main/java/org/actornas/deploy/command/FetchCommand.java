@@ -22,13 +22,13 @@ import picocli.CommandLine.Spec;
 final class FetchCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "RUN", description = "Name of the search to download.")
-  private String run = "";
+  @Parameters(paramLabel = "RUN", description = "Name or folder of the search to download.")
+  private GivenRun given = GivenRun.NONE;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "New or empty folder for the files (RUN/best).")
+      description = "New or empty folder for the files (NAME/best).")
   private @Nullable Path out;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
@@ -40,6 +40,7 @@ final class FetchCommand implements Callable<Integer> {
   }
 
   private ExitCode fetch() throws CommandException, ClusterException, InterruptedException {
+    String run = given.search();
     Path target = out == null ? RunFile.BEST.in(Path.of(run)) : out;
     try (FetchedFolder folder = FetchedFolder.at(target)) {
       cluster.client().downloadBest(run, folder.zip());

@@ -41,8 +41,8 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
   }
 
   /**
-   * Reads the architecture that an argument specifies. The argument is a run folder, a file or the
-   * architecture's text. A run folder stands for the run's best cell.
+   * Reads the architecture that an argument specifies. The argument is a run, a file or the
+   * architecture's text. A run stands for the run's best cell.
    */
   static GivenArchitecture read(String given) throws CommandException {
     Optional<Path> path = path(given);
@@ -121,9 +121,26 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     }
   }
 
+  private static boolean hasArchitecture(Path path) {
+    return Files.isRegularFile(path)
+        || GivenRun.isRun(path)
+        || Files.exists(RunFile.BEST_ARCHITECTURE.in(path));
+  }
+
+  /** A cell with one node, such as {@code 1}, looks like the name of a run. */
+  private static boolean isArchitecture(String text) {
+    try {
+      var unused = ArchitectureText.parse(text);
+      return true;
+    } catch (InvalidArchitectureException e) {
+      return false;
+    }
+  }
+
   private static Optional<Path> path(String given) {
     try {
-      return Optional.of(Path.of(given));
+      return Optional.of(
+          new GivenRun(given).folder(path -> hasArchitecture(path) || isArchitecture(given)));
     } catch (InvalidPathException e) {
       return Optional.empty();
     }

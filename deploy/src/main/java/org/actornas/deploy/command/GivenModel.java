@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
 
 /** The trained model that a command line names. */
 final class GivenModel {
-  private static final Path RUNS = Path.of("runs");
   private static final List<String> FILES =
       List.of(
           RunFile.TRAINING_RESULT.fileName(), Lexicon.VOCABULARY_FILE, ExportedModel.GRAPH_FILE);
@@ -31,13 +30,13 @@ final class GivenModel {
       index = "0",
       paramLabel = "RUN",
       description = "Name or folder of a trained run, or a copy of its folder best/.")
-  private Path given = Path.of("");
+  private GivenRun given = GivenRun.NONE;
 
   /** Loads the model. The caller closes it. */
   ExportedModel open() throws CommandException {
     Path best = best();
     Path run = best.resolveSibling("");
-    boolean isInRun = best.endsWith(RunFile.BEST.fileName()) && isRun(run);
+    boolean isInRun = best.endsWith(RunFile.BEST.fileName()) && GivenRun.isRun(run);
     if (isInRun && !Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       throw untrained(run);
     }
@@ -67,27 +66,30 @@ final class GivenModel {
   CommandException diverged() {
     return unreadable(
         "the model of %s computes no finite probabilities. Its state has diverged, or its weights are damaged."
-            .formatted(given));
+            .formatted(given.text()));
   }
 
   /** Finds the folder of the model, which may be incomplete or not exist yet. */
   private Path best() throws CommandException {
-    for (Path folder : List.of(given, RUNS.resolve(given))) {
-      if (isRun(folder) || Files.isDirectory(RunFile.BEST.in(folder))) {
-        return RunFile.BEST.in(folder);
-      }
-      if (Stream.concat(FILES.stream(), Stream.of(RunFile.BEST_ARCHITECTURE.fileName()))
-          .anyMatch(file -> Files.exists(folder.resolve(file)))) {
-        return folder;
-      }
+    Path folder = given.folder(path -> isAboveModel(path) || isModel(path));
+    if (isAboveModel(folder)) {
+      return RunFile.BEST.in(folder);
+    }
+    if (isModel(folder)) {
+      return folder;
     }
     throw unreadable(
         "%s is not a run. Give a name in %s/, the folder of a run, or a copy of its folder best/."
-            .formatted(given, RUNS));
+            .formatted(given.text(), GivenRun.RUNS));
   }
 
-  private static boolean isRun(Path folder) {
-    return Files.isRegularFile(RunFile.CONFIG.in(folder));
+  private static boolean isAboveModel(Path folder) {
+    return GivenRun.isRun(folder) || Files.isDirectory(RunFile.BEST.in(folder));
+  }
+
+  private static boolean isModel(Path folder) {
+    return Stream.concat(FILES.stream(), Stream.of(RunFile.BEST_ARCHITECTURE.fileName()))
+        .anyMatch(file -> Files.exists(folder.resolve(file)));
   }
 
   private static CommandException untrained(Path run) throws CommandException {
@@ -98,7 +100,7 @@ final class GivenModel {
     return unreadable(
         Files.exists(RunFile.BEST_ARCHITECTURE.in(run))
             ? "%s has no trained model yet. Train it with: %s"
-                .formatted(run, SuggestedCommand.of("train", "--run", run.toString()))
+                .formatted(run, SuggestedCommand.of("train", run.toString()))
             : run + " has no trained model yet. Let its search finish first.");
   }
 

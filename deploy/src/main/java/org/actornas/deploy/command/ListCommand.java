@@ -34,11 +34,12 @@ final class ListCommand implements Callable<Integer> {
       paramLabel = "DIR",
       arity = "0..1",
       defaultValue = "runs",
-      description = "Folder of runs (${DEFAULT-VALUE}).")
-  private Path folder = Path.of("runs");
+      description = "Folder of runs (${DEFAULT-VALUE}), or name of a run or a study.")
+  private GivenRun given = GivenRun.NONE;
 
   @Override
   public Integer call() throws CommandException {
+    Path folder = given.folderOfRuns();
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE"));
     try {

@@ -30,11 +30,11 @@ final class LogsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
-      paramLabel = "DIR",
+      paramLabel = "RUN",
       arity = "0..1",
       description =
-          "Folder of a run, or cluster.directory of a node (default: the latest run in runs).")
-  private List<Path> folder = List.of();
+          "Name or folder of a run, or cluster.directory of a node (default: the latest run).")
+  private GivenRun run = GivenRun.NONE;
 
   @Option(
       names = {"-f", "--follow"},
@@ -88,7 +88,7 @@ final class LogsCommand implements Callable<Integer> {
   }
 
   private Path logs() throws CommandException, IOException {
-    Path given = folder.isEmpty() ? latest() : folder.get(0);
+    Path given = run.equals(GivenRun.NONE) ? latest() : run.folder(LogsCommand::hasLogs);
     Path logs = RunFile.LOGS.in(given);
     if (!Files.isDirectory(logs)) {
       throw new CommandException(
@@ -99,8 +99,12 @@ final class LogsCommand implements Callable<Integer> {
     return logs;
   }
 
+  private static boolean hasLogs(Path folder) {
+    return Files.isDirectory(RunFile.LOGS.in(folder));
+  }
+
   private static Path latest() throws CommandException, IOException {
-    List<Run> runs = Runs.below(Path.of("runs")).runs();
+    List<Run> runs = Runs.below(GivenRun.RUNS).runs();
     if (runs.isEmpty()) {
       throw new CommandException(
           ExitCode.USAGE, "the folder runs has no searches; name the folder of a run or a node");

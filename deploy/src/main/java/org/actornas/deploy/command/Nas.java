@@ -17,6 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The {@code nas} command. */
 @Command(
@@ -26,6 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
     mixinStandardHelpOptions = true,
     versionProvider = Nas.VersionLine.class,
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "%nA command takes a run by its name or by its folder: first or runs/first.%n",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:success",
@@ -118,11 +120,12 @@ public final class Nas {
     return commandLine(commands(runner, System.out, System.err), System.out, System.err);
   }
 
-  /** All commands by name, in the order that the help lists them. */
+  /** All commands by name, in the order of the manual. The help has {@link CommandGroups}. */
   private static Map<String, Supplier<Object>> commands(
       SearchRunner runner, PrintStream out, PrintStream err) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
     commands.put("run", () -> new RunCommand(runner, out, err));
+    commands.put("resume", () -> new ResumeCommand(words -> execute(runner, out, err, words)));
     commands.put("study", () -> new StudyCommand(runner, out, err));
     commands.put("ls", ListCommand::new);
     commands.put("show", ShowCommand::new);
@@ -142,7 +145,6 @@ public final class Nas {
     commands.put("top", () -> new TopCommand(out));
     commands.put("queue", ClusterCommand.Queue::new);
     commands.put("pause", ClusterCommand.Pause::new);
-    commands.put("resume", ClusterCommand.Resume::new);
     commands.put("stop", ClusterCommand.Stop::new);
     commands.put("drain", ClusterCommand.Drain::new);
     commands.put("validate", ValidateCommand::new);
@@ -162,6 +164,7 @@ public final class Nas {
         .setExpandAtFiles(false)
         .setUsageHelpAutoWidth(true);
     Arguments.register(nas);
+    nas.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
     for (CommandLine command : nas.getSubcommands().values()) {
       // skip the stubs, which exist only so that the help can list every command
       if (command.getCommand() != null) {

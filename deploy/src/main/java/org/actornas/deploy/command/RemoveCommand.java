@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
 final class RemoveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "RUN", arity = "1..*", description = "Folder of a run.")
-  private List<Path> runs = new ArrayList<>();
+  @Parameters(paramLabel = "RUN", arity = "1..*", description = "Name or folder of a run.")
+  private List<GivenRun> given = new ArrayList<>();
 
   @Option(
       names = {"-y", "--yes"},
@@ -35,6 +35,7 @@ final class RemoveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException, SearchFailedException, IOException {
+    List<Path> runs = given.stream().map(GivenRun::folder).distinct().toList();
     for (Path run : runs) {
       requireIdle(run);
     }

@@ -32,8 +32,8 @@ final class ReportCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "RUN",
       arity = "1..*",
-      description = "Folder of a finished run or of a study; several runs are compared.")
-  private List<Path> runs = new ArrayList<>();
+      description = "Name or folder of a finished run or of a study; several runs are compared.")
+  private List<GivenRun> given = new ArrayList<>();
 
   @Option(
       names = "--out",
@@ -56,6 +56,7 @@ final class ReportCommand implements Callable<Integer> {
           ExitCode.USAGE, "--permutations %d: expected at least 1".formatted(permutations));
     }
     PrintWriter err = spec.commandLine().getErr();
+    List<Path> runs = given.stream().map(GivenRun::folderOfRuns).toList();
     Path directory = out != null ? out : runs.size() == 1 ? runs.get(0) : Path.of("report");
     RunReport report;
     try {

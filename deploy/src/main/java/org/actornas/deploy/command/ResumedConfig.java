@@ -91,13 +91,13 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
     }
   }
 
-  /** Returns the error for an option that {@code --resume} does not take. */
+  /** Returns the error for an option that a resumed run does not take. */
   static CommandException rejected(String problem, Path file) {
     return new CommandException(
         ExitCode.USAGE,
-        ("--resume takes no other configuration than settings that change no existing result, such"
-                + " as --epochs, --workers or --set evaluation.timeout=2h: %s. The run continues"
-                + " with its own, %s")
+        ("a resumed run takes no other configuration than settings that change no existing result,"
+                + " such as --epochs, --workers or --set evaluation.timeout=2h: %s. The run"
+                + " continues with its own, %s")
             .formatted(problem, file));
   }
 }

@@ -73,10 +73,8 @@ final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--resume",
       paramLabel = "RUN",
-      description =
-          "Continue the run in this folder with its own configuration. --epochs extends it."
-              + " Settings that change no existing result, such as evaluation.timeout, may change.")
-  private @Nullable Path resumed;
+      description = "Continue this search, as nas resume does.")
+  private @Nullable GivenRun resumed;
 
   @Option(
       names = "--json",
@@ -101,7 +99,7 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (Preloading libraries = new Preloading()) {
-      return resumed == null ? begin(libraries) : resume(resumed, libraries);
+      return resumed == null ? begin(libraries) : resume(resumed.folder(), libraries);
     }
   }
 
@@ -127,6 +125,12 @@ final class RunCommand implements Callable<Integer> {
   /** Continues a run with the configuration that it was started with. */
   private int resume(Path directory, Preloading libraries) throws Exception {
     RunDirectory run = RunDirectory.existing(directory);
+    if (Files.notExists(RunFile.HISTORY.in(directory)) && GivenRun.hasSearches(directory)) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "%s is a study. To continue it, repeat its nas study command with --run-id %s"
+              .formatted(directory, run.id()));
+    }
     if (config.hasPresetOrFile()) {
       throw ResumedConfig.rejected(
           "--preset and --config cannot be used", RunDirectory.config(run.path()));

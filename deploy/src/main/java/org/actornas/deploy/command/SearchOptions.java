@@ -1,5 +1,7 @@
 package org.actornas.deploy.command;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.actornas.search.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -30,7 +32,7 @@ class SearchOptions extends SourceOptions {
       names = "--warm-start",
       paramLabel = "RUN",
       description = "Begin with what this run has learned.")
-  private @Nullable String warmStart;
+  private @Nullable GivenRun warmStart;
 
   @Override
   ConfigSources over(ConfigSources sources) {
@@ -39,7 +41,10 @@ class SearchOptions extends SourceOptions {
     set(sources, "--seed", "run.seed", seed);
     set(sources, "--strategy", "run.strategy", strategy);
     set(sources, "--run-id", "run.id", id);
-    set(sources, "--warm-start", "run.warm-start", warmStart);
+    if (warmStart != null) {
+      Path earlier = warmStart.folder(path -> GivenRun.isRun(path) || Files.isRegularFile(path));
+      set(sources, "--warm-start", "run.warm-start", earlier.toString());
+    }
     return sources;
   }
 }

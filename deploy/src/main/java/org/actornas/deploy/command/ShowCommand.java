@@ -47,12 +47,12 @@ import picocli.CommandLine.Spec;
 final class ShowCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "RUN", description = "Folder of the run.")
-  private Path folder = Path.of("");
+  @Parameters(paramLabel = "RUN", description = "Name or folder of the run.")
+  private GivenRun given = GivenRun.NONE;
 
   @Override
   public Integer call() throws SearchFailedException, UnreadableRunException, CommandException {
-    Path run = RunDirectory.config(folder).resolveSibling("");
+    Path run = RunDirectory.config(given.folder()).resolveSibling("");
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
     if (Run.isTraining(run)) {

@@ -51,6 +51,7 @@ final class TopCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.USAGE, "--interval %d: expected at least 1".formatted(interval));
     }
+    String run = search.run();
     ClusterClient client = cluster.client();
     CountDownLatch end = new CountDownLatch(1);
     TerminalProbe probe = TerminalProbe.ofThisProcess();
@@ -59,8 +60,8 @@ final class TopCommand implements Callable<Integer> {
       interruption.onInterrupt(cause -> end.countDown());
       do {
         if (probe.live() && !json) {
-          terminal.show(read(client, search.run(), probe.style()));
-        } else if (isLast(print(client))) {
+          terminal.show(read(client, run, probe.style()));
+        } else if (isLast(run, print(client, run))) {
           break;
         }
       } while (!end.await(interval, TimeUnit.SECONDS));
@@ -69,8 +70,9 @@ final class TopCommand implements Callable<Integer> {
   }
 
   /** Prints the state of the cluster for a script or a file. */
-  private ClusterStatus print(ClusterClient client) throws ClusterException, InterruptedException {
-    String answer = client.statusJson(search.run());
+  private ClusterStatus print(ClusterClient client, String run)
+      throws ClusterException, InterruptedException {
+    String answer = client.statusJson(run);
     ClusterStatus status = client.parseStatus(answer);
     if (json) {
       out.println(answer);
@@ -82,8 +84,8 @@ final class TopCommand implements Callable<Integer> {
   }
 
   /** Whether the user named a search and that search has ended. */
-  private boolean isLast(ClusterStatus status) {
-    return !search.run().isEmpty() && QueueView.isOver(status.stage());
+  private static boolean isLast(String run, ClusterStatus status) {
+    return !run.isEmpty() && QueueView.isOver(status.stage());
   }
 
   /** Draws the means of the last epochs as a curve, if there are at least two epochs. */

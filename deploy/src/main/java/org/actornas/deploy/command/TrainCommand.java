@@ -45,12 +45,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
     description = {
       "Train one architecture from scratch, score it on the test split and export it.",
-      "With --run, it continues the training of the finals. More --epochs extend a finished training.",
-      "To continue a training that was stopped, repeat the command with --run or the same --run-id."
+      "With RUN, it continues the training of the finals. More --epochs extend a finished training.",
+      "To continue a training that was stopped, repeat the command with RUN or the same --run-id."
     })
 final class TrainCommand implements Callable<Integer> {
   private static final String BEST = "best";
@@ -59,18 +60,22 @@ final class TrainCommand implements Callable<Integer> {
   private final PrintStream out;
   private final PrintStream err;
 
-  @Option(
-      names = "--run",
-      paramLabel = "DIR",
+  @Parameters(
+      paramLabel = "RUN",
+      arity = "0..1",
       description =
-          "Folder of a run. Takes its configuration and best cell, and writes to its folder best/.")
-  private @Nullable Path run;
+          "Name or folder of a run. Takes its configuration and best cell, and writes to its"
+              + " folder best/.")
+  private @Nullable GivenRun argument;
+
+  @Option(names = "--run", paramLabel = "RUN", description = "The same as the argument RUN.")
+  private @Nullable GivenRun option;
 
   @Option(
       names = "--architecture",
       paramLabel = "CELL",
       description =
-          "best (the best cell of --run, the default), a file, or text such as the 23 integers. A"
+          "best (the best cell of RUN, the default), a file, or text such as the 23 integers. A"
               + " file or text is trained in a folder of its own.")
   private @Nullable String architecture;
 
@@ -114,14 +119,15 @@ final class TrainCommand implements Callable<Integer> {
     if (strategy != null) {
       err.println("note: --strategy has no effect, because nas train does not search");
     }
+    Path run = run();
     if (isBest() && run != null && showsEarlierResult(run)) {
       return ExitCode.OK.code();
     }
-    Assignment assignment = assignment();
+    Assignment assignment = assignment(run);
     try (FolderLock lock = lock(assignment.directory());
         Interruption interruption =
             Interruption.listen(
-                () -> err.println("stopping ... (nas train --run continues the training)"));
+                () -> err.println("stopping ... (nas train RUN continues the training)"));
         RunLogging logging =
             RunLogging.open(
                 assignment.config().log(),
@@ -134,6 +140,17 @@ final class TrainCommand implements Callable<Integer> {
       train(assignment, () -> interruption.cause().isPresent());
       return interruption.exitCode();
     }
+  }
+
+  private @Nullable Path run() throws CommandException {
+    if (argument != null && option != null) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "nas train takes one run, but found %s and --run %s"
+              .formatted(argument.text(), option.text()));
+    }
+    GivenRun given = argument == null ? option : argument;
+    return given == null ? null : given.folder();
   }
 
   private boolean isBest() {
@@ -183,13 +200,13 @@ final class TrainCommand implements Callable<Integer> {
   /**
    * Decides what to train and in which folder. Checks all preconditions before creating the folder.
    */
-  private Assignment assignment()
+  private Assignment assignment(@Nullable Path run)
       throws InvalidConfigException, CommandException, SearchFailedException {
     boolean best = isBest();
     if (best && run == null) {
       throw new CommandException(
           ExitCode.USAGE,
-          "nas train needs an architecture: use --run DIR for the best cell of a run, or"
+          "nas train needs an architecture: name a run to train its best cell, or use"
               + " --architecture");
     }
     ConfigSources sources =
@@ -312,7 +329,7 @@ final class TrainCommand implements Callable<Integer> {
       } else if (!json) {
         out.println(
             "stopped; %s continues, with the same options"
-                .formatted(SuggestedCommand.of("train", "--run", plan.directory().toString())));
+                .formatted(SuggestedCommand.of("train", plan.directory().toString())));
       }
     } catch (UnfitFilesException e) {
       throw new CommandException(

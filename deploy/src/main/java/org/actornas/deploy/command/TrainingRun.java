@@ -83,6 +83,6 @@ final class TrainingRun {
             List.of("its epochs", SuggestedCommand.of("logs", run.toString())),
             List.of(
                 running ? "to continue after a stop" : "to continue",
-                SuggestedCommand.of("train", "--run", run.toString()))));
+                SuggestedCommand.of("resume", run.toString()))));
   }
 }

@@ -29,8 +29,8 @@ final class WebCommand implements Callable<Integer> {
       paramLabel = "DIR",
       arity = "0..1",
       defaultValue = "runs",
-      description = "Folder of runs (${DEFAULT-VALUE}).")
-  private Path folder = Path.of("runs");
+      description = "Folder of runs (${DEFAULT-VALUE}), or name of a run or a study.")
+  private GivenRun given = GivenRun.NONE;
 
   @Option(
       names = "--port",
@@ -60,6 +60,7 @@ final class WebCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.USAGE, "--port %d: expected 0 to %d".formatted(port, LAST_PORT));
     }
+    Path folder = given.folderOfRuns();
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new CommandException(
           ExitCode.USAGE, "%s is a file; expected a folder of runs".formatted(folder));

@@ -18,7 +18,7 @@ public final class SuggestedCommand {
   /**
    * Formats a command, naming the program as the user invoked it, for example {@code ./nas}.
    *
-   * @param arguments one string per argument, such as {@code "train", "--run", "runs/a"}
+   * @param arguments one string per argument, such as {@code "train", "runs/a"}
    */
   public static String of(String... arguments) {
     String program =

@@ -176,7 +176,7 @@ final class SummaryView {
     Map<String, List<String>> commands =
         run.complete()
             ? summary.presentation().nextCommands(run.folder())
-            : Map.of("continue the search", List.of("run", "--resume", run.folder().toString()));
+            : Map.of("continue the search", List.of("resume", run.folder().toString()));
     List<String> lines = new ArrayList<>(List.of("", "  " + style.bold("Next")));
     commands.forEach(
         (purpose, words) ->

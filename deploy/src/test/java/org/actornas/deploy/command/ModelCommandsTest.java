@@ -232,7 +232,7 @@ class ModelCommandsTest {
 
     Path run = SmallSearch.copy(words, folder.resolve("run"));
     Files.delete(run.resolve("best/result.json"));
-    assertFails(nas("generate", run), ExitCode.UNREADABLE_RUN, "train --run");
+    assertFails(nas("generate", run), ExitCode.UNREADABLE_RUN, "nas train " + run);
     assertFails(
         nas("generate", copyOfBest(run)), ExitCode.UNREADABLE_RUN, "result.json is missing");
 

@@ -344,6 +344,17 @@ class NasTest {
   }
 
   @Test
+  void the_help_lists_every_command_under_a_purpose() {
+    nas("--help");
+
+    assertThat(console.out())
+        .containsSubsequence("on this machine:", "  run ", "Operate a cluster:", "  node ");
+    for (String command : Nas.commandLine().getSubcommands().keySet()) {
+      assertThat(console.out()).containsPattern("(?m)^  (\\w+, )?" + command + "[ ,]");
+    }
+  }
+
+  @Test
   void the_quick_help_lists_the_same_as_the_full_command_line() {
     assertThat(SmallSearch.plain("--help").out())
         .contains("report, compare")

@@ -56,6 +56,27 @@ class ResumeOptionTest {
   }
 
   @Test
+  void the_command_resume_passes_its_options_to_the_search() {
+    nas("resume", run.toString(), "--epochs=5", "--set=log.max-files=3", "--workers=3");
+
+    assertThat(started).as(console.err()).hasSize(1);
+    assertThat(started.get(0).run().path()).isEqualTo(run);
+    assertThat(started.get(0).settings().values())
+        .containsEntry("nas.search.epochs", "5")
+        .containsEntry("nas.log.max-files", "3")
+        .containsEntry("nas.workers.count", "3");
+  }
+
+  @Test
+  void a_study_is_not_resumed_as_a_search() throws IOException {
+    Files.createFile(Files.createDirectory(run.resolve("enas-1")).resolve("history.jsonl"));
+
+    assertThat(nas("resume", run.toString())).isEqualTo(ExitCode.USAGE.code());
+    assertThat(console.err()).contains("is a study", "--run-id r");
+    assertThat(started).isEmpty();
+  }
+
+  @Test
   void a_complete_run_is_rejected() throws IOException {
     facts(true).write(run, FileChanges.unfenced());
 
@@ -118,7 +139,7 @@ class ResumeOptionTest {
       strings = {"--seed=8", "--preset=demo", "--set=search.controller-steps=3", "--out=elsewhere"})
   void other_options_of_the_configuration_are_rejected(String option) {
     assertThat(resume(option)).isEqualTo(ExitCode.USAGE.code());
-    assertThat(console.err()).contains("--resume takes no other configuration");
+    assertThat(console.err()).contains("a resumed run takes no other configuration");
   }
 
   @Test

@@ -74,6 +74,6 @@ class TrainCommandTest {
 
     Files.delete(result);
     assertThat(SmallSearch.plain("show", run.toString()).out())
-        .contains("unfinished", "1 0 3", "train --run");
+        .contains("unfinished", "1 0 3", "nas resume ");
   }
 }

@@ -170,7 +170,7 @@ class SummaryViewTest {
             COST);
 
     assertThat(SummaryView.nextSteps(stopped, Style.PLAIN))
-        .containsExactly("", "  Next", "  continue the search   nas run --resume 'my runs/b'");
+        .containsExactly("", "  Next", "  continue the search   nas resume 'my runs/b'");
   }
 
   @Test
