@@ -173,6 +173,9 @@ public final class Run {
   /** The finished epochs. An incomplete last row is left out, with a warning. */
   public List<EpochsFile.Epoch> epochs(Consumer<String> warnings) throws IOException {
     Path file = RunFile.EPOCHS.in(folder);
+    if (isUnwritten(file)) {
+      return List.of();
+    }
     RecordedLines<EpochsFile.Epoch> epochs = EpochsFile.read(file);
     if (epochs.torn()) {
       warnings.accept(file + ": the last row is incomplete and was left out");
@@ -181,7 +184,13 @@ public final class Run {
   }
 
   private List<Trial> results(Objectives objectives) throws IOException {
-    return HistoryFile.end(RunFile.HISTORY.in(folder), objectives::isResult);
+    Path file = RunFile.HISTORY.in(folder);
+    return isUnwritten(file) ? List.of() : HistoryFile.end(file, objectives::isResult);
+  }
+
+  /** Whether a file is missing only because the cluster has not started the search. */
+  private boolean isUnwritten(Path file) {
+    return Files.notExists(file) && isSubmitted(folder) && !RunStorage.exists(folder);
   }
 
   private RunSnapshot snapshot(RunState state, List<EpochsFile.Epoch> epochs, List<Trial> trials)
@@ -247,6 +256,9 @@ public final class Run {
   public synchronized List<Trial> history(Consumer<String> warnings) throws IOException {
     SearchSpace space = plan().problem().space();
     Path file = RunFile.HISTORY.in(folder);
+    if (isUnwritten(file)) {
+      return List.of();
+    }
     GrowingLines<Trial> lines =
         Optional.ofNullable(history.get()).orElseGet(() -> HistoryFile.growing(file, space));
     history = new SoftReference<>(lines);

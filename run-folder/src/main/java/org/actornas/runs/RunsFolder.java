@@ -69,7 +69,7 @@ public final class RunsFolder {
   }
 
   private Optional<Run> runIn(Path path) {
-    return Files.isRegularFile(RunFile.HISTORY.in(path), NOFOLLOW_LINKS)
+    return Files.isRegularFile(RunFile.HISTORY.in(path), NOFOLLOW_LINKS) || Run.isSubmitted(path)
         ? Optional.of(known.computeIfAbsent(path, run -> new Run(name(run), run, plans)))
         : Optional.empty();
   }

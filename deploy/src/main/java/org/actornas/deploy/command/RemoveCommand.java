@@ -57,6 +57,12 @@ final class RemoveCommand implements Callable<Integer> {
       throws CommandException, SearchFailedException, IOException {
     RunDirectory.config(run);
     RunState state = Runs.at(run).state();
+    if (state == RunState.QUEUED) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "%s waits in the queue of a cluster, so it was not deleted. Stop the search first"
+              .formatted(run));
+    }
     if (RunState.isLocked(run) || state == RunState.RUNNING || state == RunState.PAUSED) {
       throw new CommandException(
           ExitCode.CONFIGURATION,

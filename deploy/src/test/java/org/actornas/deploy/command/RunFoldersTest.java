@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.runs.HostedSearch;
 import org.actornas.runs.RunFacts;
+import org.actornas.runs.SearchBook;
 import org.actornas.search.FolderLock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -73,6 +76,25 @@ class RunFoldersTest {
       Files.writeString(copy.resolve("config.conf"), config);
       assertThat(lines("ls", copy.toString())).anyMatch(line -> line.matches(listed));
     }
+  }
+
+  @Test
+  void a_search_that_a_cluster_has_not_started_is_queued(@TempDir Path runs) throws IOException {
+    Path waiting = Files.createDirectory(runs.resolve("waiting"));
+    Files.copy(run.resolve("config.conf"), waiting.resolve("config.conf"));
+    HostedSearch search = HostedSearch.accepted("waiting", 0, "2026-01-02T03:04:05Z", "");
+    SearchBook book = SearchBook.open(runs);
+    book.save(search);
+
+    assertThat(lines("ls", runs.toString()).get(1)).matches("waiting +queued +random +1 +0/2 .*");
+    assertThat(lines("show", waiting.toString()).get(0)).matches("state +queued");
+    assertThat(error(3, "rm", "--yes", waiting.toString())).contains("waits in the queue");
+
+    book.save(search.over(SearchStage.STOPPED, ""));
+    assertThat(lines("ls", runs.toString()).get(1)).matches("waiting +stopped .*");
+
+    Files.createDirectory(waiting.resolve("checkpoints")); // now the missing files are damage
+    assertThat(lines("ls", runs.toString()).get(1)).matches("waiting +unreadable .*");
   }
 
   @Test
