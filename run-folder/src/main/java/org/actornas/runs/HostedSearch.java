@@ -8,8 +8,8 @@ import org.actornas.protocol.cluster.SearchStage;
  *
  * @param version the version of the file's format, {@value #VERSION}
  * @param run the name of the search
- * @param stage the stage of the search. Until the search ends, this is {@link SearchStage#RUNNING}
- *     or {@link SearchStage#PAUSED}, even if the search has no leader
+ * @param stage the stage of the search. Until the search ends, this is {@link SearchStage#RUNNING},
+ *     {@link SearchStage#PAUSED} or, only in the file, {@link SearchStage#QUEUED}
  * @param priority the queue priority. Searches with a higher priority run first
  * @param weight the search's relative share of the devices. A search with weight 2 gets twice as
  *     many devices as one with weight 1

@@ -14,7 +14,7 @@ import org.actornas.protocol.log.Labelled;
 
 /** The state of a search, read from its folder. */
 public enum RunState implements Labelled {
-  /** The search waits for its first turn on a cluster. */
+  /** The search waits for its turn on a cluster. It may have run before. */
   QUEUED,
   RUNNING,
   /** A user has paused the search on a cluster. */
@@ -38,7 +38,9 @@ public enum RunState implements Labelled {
     Optional<SearchStage> stage = SearchBook.stage(run);
     if (stage.isPresent()) {
       return switch (stage.get()) {
-        case QUEUED, STARTING, RUNNING, BROKEN -> RunStorage.exists(run) ? RUNNING : QUEUED;
+        case QUEUED -> QUEUED;
+        // earlier releases saved every waiting search as running
+        case STARTING, RUNNING, BROKEN -> RunStorage.exists(run) ? RUNNING : QUEUED;
         case PAUSED -> PAUSED;
         case FINISHED -> FINISHED;
         case STOPPED -> STOPPED;

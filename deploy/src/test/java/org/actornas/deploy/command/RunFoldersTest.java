@@ -98,6 +98,18 @@ class RunFoldersTest {
   }
 
   @Test
+  void a_preempted_search_is_queued(@TempDir Path runs) throws IOException {
+    Files.delete(SmallSearch.copy(run, runs.resolve("low")).resolve("run.json"));
+    HostedSearch search = HostedSearch.accepted("low", 0, "2026-01-02T03:04:05Z", "");
+    SearchBook book = SearchBook.open(runs);
+
+    book.save(search);
+    assertThat(lines("ls", runs.toString()).get(1)).matches("low +running .*");
+    book.save(search.at(SearchStage.QUEUED));
+    assertThat(lines("ls", runs.toString()).get(1)).matches("low +queued .*");
+  }
+
+  @Test
   void a_search_is_shown_with_its_epochs_and_its_best_cell() {
     List<String> shown = lines("show", run.toString());
 
