@@ -2,6 +2,7 @@
 # Builds the program if it is missing or older than its sources, then runs the nas command: ./nas run
 #
 #   NAS_BUILD=never  run the last build without checking its age
+#   NAS_GPU=1        build for CUDA, also in later calls; NAS_GPU=0 returns to the build for CPUs
 set -eu
 unset CDPATH
 
@@ -9,10 +10,52 @@ root=$(cd -- "$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || echo "$0")")" &
 distribution=$root/deploy/target/actor-nas
 built=$root/deploy/target/nas-built
 archived=$root/deploy/target/nas-archived
+# outside target/, so that the choice survives mvnw clean
+gpu_chosen=$root/.nas-gpu
+
+fail() {
+  echo "nas: $1" >&2
+  exit 1
+}
+
+# succeeds if the distribution has this variant of TensorFlow's native library
+has_native() {
+  for jar in "$distribution"/lib/tensorflow-core-native-*-"$1".jar; do
+    [ -f "$jar" ] || return 1
+  done
+}
+
+# sets native to the variant that this machine needs, as the profiles in pom.xml name it
+choose_native() {
+  platform=$(uname -sm)
+  if ldd --version 2>&1 | grep -q musl; then
+    platform="$platform with musl"
+  fi
+  case $platform in
+    'Linux x86_64') native=linux-x86_64 ;;
+    'Linux aarch64') native=linux-arm64 ;;
+    'Darwin arm64') native=macosx-arm64 ;;
+    *) fail "this machine is $platform; expected Linux with glibc on x86-64 or Arm64, or macOS on Arm64" ;;
+  esac
+  case ${NAS_GPU:-} in
+    0) rm -f -- "$gpu_chosen" ;;
+    1)
+      [ $native = linux-x86_64 ] || fail "NAS_GPU is 1 on $platform; the CUDA build needs Linux on x86-64"
+      [ -f "$gpu_chosen" ] || : >"$gpu_chosen"
+      native=$native-gpu
+      ;;
+    '')
+      if [ $native = linux-x86_64 ] && { [ -f "$gpu_chosen" ] || has_native $native-gpu; }; then
+        native=$native-gpu
+      fi
+      ;;
+    *) fail "NAS_GPU is $NAS_GPU; expected 1 for CUDA or 0 for CPUs" ;;
+  esac
+}
 
 # prints something if a build is needed
 due() {
-  if [ ! -x "$distribution/bin/nas" ]; then
+  if [ ! -x "$distribution/bin/nas" ] || ! has_native "$native"; then
     echo missing
     return
   fi
@@ -43,20 +86,24 @@ if [ "${NAS_BUILD:-}" != never ] && command -v flock >/dev/null; then
   flock 9 2>/dev/null || true # some file systems have no locks
 fi
 
+[ "${NAS_BUILD:-}" = never ] || choose_native
+
 if [ "${NAS_BUILD:-}" != never ] && [ -n "$(due)" ]; then
-  if [ -x "$distribution/bin/nas" ]; then
+  case $native in
+    *-gpu) gpu=1 megabytes=900 ;;
+    *) gpu=0 megabytes=500 ;;
+  esac
+  if has_native "$native"; then
     echo "nas: building, because the sources have changed ..." >&2
   else
-    echo "nas: building; the first time downloads about 500 MB and takes some minutes ..." >&2
+    echo "nas: building for $native; the first time downloads about $megabytes MB and takes some minutes ..." >&2
   fi
   mkdir -p "$root/deploy/target"
   # the time before the build, so that a change during the build causes another one
   : >"$built.begun"
-  (cd -- "$root" && ./mvnw -q -pl deploy -am -Dmaven.test.skip=true -Dspotless.check.skip=true \
-    package </dev/null >&2) || {
-    echo "nas: the build failed" >&2
-    exit 1
-  }
+  (cd -- "$root" && NAS_GPU=$gpu ./mvnw -q -pl deploy -am -Dmaven.test.skip=true -Dspotless.check.skip=true \
+    package </dev/null >&2) || fail "the build failed"
+  rm -f -- "$archived" # another native library changes no jar of ours
   mv -f -- "$built.begun" "$built"
 fi
 

@@ -44,7 +44,8 @@
     <akka.version>2.8.5</akka.version>
     <scala.binary.version>2.13</scala.binary.version>
     <tensorflow.version>1.1.0</tensorflow.version>
-    <tf.classifier>linux-x86_64</tf.classifier>
+    <!-- the variant of TensorFlow's native library; the profiles choose it -->
+    <tf.classifier>unsupported-platform</tf.classifier>
     <!-- the newest version with which the generated classes of TensorFlow Java work -->
     <protobuf.version>4.31.1</protobuf.version>
     <akka-http.version>10.5.3</akka-http.version>
@@ -571,6 +572,22 @@
         <version>3.7.0</version>
         <executions>
           <execution>
+            <id>platform</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireProperty>
+                  <property>tf.classifier</property>
+                  <regex>linux-x86_64(-gpu)?|linux-arm64|macosx-arm64</regex>
+                  <regexMessage>actor-nas has no TensorFlow for ${tf.classifier} (this Java is for ${os.name} on ${os.arch}). It needs Linux on x86-64 or Arm64, or macOS on Arm64: see docs/install.md.</regexMessage>
+                </requireProperty>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
             <id>house-rules</id>
             <goals>
               <goal>enforce</goal>
@@ -704,9 +721,52 @@
         </plugins>
       </build>
     </profile>
+    <!-- Maven also activates the following profiles in the build of a project that depends on this one. -->
     <profile>
-      <!-- uses the CUDA build of TensorFlow's native library instead of the CPU build -->
+      <id>linux-x86_64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <tf.classifier>linux-x86_64</tf.classifier>
+      </properties>
+    </profile>
+    <profile>
+      <id>linux-arm64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <tf.classifier>linux-arm64</tf.classifier>
+      </properties>
+    </profile>
+    <profile>
+      <id>macosx-arm64</id>
+      <activation>
+        <os>
+          <name>mac os x</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <tf.classifier>macosx-arm64</tf.classifier>
+      </properties>
+    </profile>
+    <profile>
+      <!-- uses the CUDA build of TensorFlow's native library. It comes last, because the last active profile wins -->
       <id>gpu</id>
+      <activation>
+        <property>
+          <name>env.NAS_GPU</name>
+          <value>1</value>
+        </property>
+      </activation>
       <properties>
         <tf.classifier>linux-x86_64-gpu</tf.classifier>
       </properties>

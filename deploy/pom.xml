@@ -71,6 +71,33 @@
   <build>
     <plugins>
       <plugin>
+        <!-- the assembly only adds files, so it would keep the native library of an earlier build -->
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>other-natives</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/actor-nas/lib</directory>
+                  <includes>
+                    <include>tensorflow-core-native-*-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>*-${tensorflow.version}-${tf.classifier}.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
