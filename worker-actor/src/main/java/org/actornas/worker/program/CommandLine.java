@@ -12,6 +12,17 @@ import java.util.regex.Pattern;
 final class CommandLine {
   private static final Pattern SEPARATOR = Pattern.compile(Pattern.quote(File.pathSeparator));
 
+  /** Does what {@code setsid} does, with the same exit codes. macOS has Perl, but no setsid. */
+  private static final String SETSID_IN_PERL =
+      """
+      use POSIX ();
+      POSIX::setsid();
+      exec { $ARGV[0] } @ARGV;
+      my $code = $! == POSIX::ENOENT() ? 127 : 126;
+      print STDERR "failed to execute $ARGV[0]: $!\\n";
+      exit $code;
+      """;
+
   private final Path folder;
   private final String searchPath;
 
@@ -27,14 +38,17 @@ final class CommandLine {
   /**
    * Replaces the program, and each argument that names an existing file, by an absolute path.
    * {@code architecture.json} stays relative, because each evaluation has its own copy. If {@code
-   * setsid} is installed, the program runs in a session of its own. Without a separate session,
-   * Ctrl+C in the terminal would kill the program, and the evaluation would appear to have failed.
+   * setsid} or Perl is installed, the program runs in a session of its own. Otherwise Ctrl+C in the
+   * terminal would kill the program, and the evaluation would appear to have failed.
    *
    * @throws ProgramMissingException if the program does not exist or is not executable
    */
   List<String> resolve(List<String> command) {
     List<String> resolved = new ArrayList<>();
-    find("setsid").ifPresent(setsid -> resolved.add(setsid.toString()));
+    find("setsid")
+        .map(setsid -> List.of(setsid.toString()))
+        .or(() -> find("perl").map(perl -> List.of(perl.toString(), "-e", SETSID_IN_PERL)))
+        .ifPresent(resolved::addAll);
     resolved.add(program(command.get(0)).toString());
     resolved.addAll(new CommandPaths(command, folder, false).arguments());
     return resolved;

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * The processes that a program has started, directly or indirectly. Once a process is orphaned, the
  * operating system no longer lists it as a descendant of the program. This class finds orphans by
  * searching {@code /proc} for the program's session id or for a marker in their environment.
+ * Without {@code /proc}, it asks {@code ps} for the program's process group.
  */
 final class ProcessFamily {
   /** How long a program may clean up between SIGTERM and SIGKILL. */
@@ -155,9 +156,7 @@ final class ProcessFamily {
     String[] names = new File("/proc").list();
     Optional<Stat> own = Stat.of(ProcessHandle.current().pid());
     if (names == null || own.isEmpty()) {
-      return Stream.concat(Stream.of(program.toHandle()), program.descendants())
-          .filter(ProcessHandle::isAlive)
-          .toList();
+      return membersWithoutProc(program);
     }
     List<Stat> younger =
         Stream.of(names)
@@ -176,6 +175,31 @@ final class ProcessFamily {
       }
     }
     return family.stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
+  }
+
+  /** Finds the program, its process group, and the descendants of both. */
+  static List<ProcessHandle> membersWithoutProc(Process program) {
+    return Stream.concat(Stream.of(program.toHandle()), group(program.pid()).stream())
+        .filter(ProcessHandle::isAlive)
+        .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the running processes of a process group; none if {@code ps} is not installed. */
+  private static List<ProcessHandle> group(long id) {
+    ProcessBuilder ps =
+        new ProcessBuilder("ps", "-A", "-o", "pid=", "-o", "pgid=", "-o", "stat=")
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try (InputStream table = ps.start().getInputStream()) {
+      return Pattern.compile("(?m)^ *(\\d+) +" + id + " +[^Z ]")
+          .matcher(new String(table.readAllBytes(), StandardCharsets.ISO_8859_1))
+          .results()
+          .flatMap(row -> ProcessHandle.of(Long.parseLong(row.group(1))).stream())
+          .toList();
+    } catch (IOException e) {
+      return List.of();
+    }
   }
 
   private static boolean runs(ProcessHandle process) {
