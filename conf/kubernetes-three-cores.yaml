@@ -104,6 +104,10 @@ spec:
   replicas: 3
   # start all pods at the same time, because none is ready before all exist
   podManagementPolicy: Parallel
+  # A rolling update would never end, because the old pods reject a pod of another version. After a change:
+  #   kubectl -n YOUR-NAMESPACE delete pod -l app=actor-nas-core
+  # null removes the default from a stateful set that already exists.
+  updateStrategy: { type: OnDelete, rollingUpdate: null }
   selector:
     matchLabels: { app: actor-nas-core }
   template:
@@ -138,6 +142,8 @@ spec:
           env:
             - name: NAS_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            # the heap is half of the limit, because TensorFlow uses memory outside it
+            - { name: NAS_JAVA_OPTS, value: "-XX:MaxRAMPercentage=50" }
             # the nodes use no TLS: admit only your own pods by a NetworkPolicy
             - { name: NAS_TRUSTED_NETWORK, value: "true" }
             - { name: NAS_CLUSTER_DIRECTORY, value: /data/cluster }
@@ -163,11 +169,10 @@ spec:
           readinessProbe:
             httpGet: { path: /ready, port: http }
             timeoutSeconds: 5
-          # more than the preset demo needs; nas doctor estimates the memory of other searches. Java's
-          # heap is a quarter of the limit, and TensorFlow uses memory outside the heap
+          # the requested memory is for the preset demo, and the limit for paper: see docs/install.md
           resources:
-            requests: { cpu: "1", memory: 2Gi }
-            limits: { memory: 4Gi }
+            requests: { cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi }
+            limits: { memory: 12Gi }
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }
@@ -189,6 +194,8 @@ metadata:
   name: actor-nas-worker
 spec:
   replicas: 2
+  # replace all pods at once, because a cluster rejects nodes of another version
+  strategy: { type: Recreate }
   selector:
     matchLabels: { app: actor-nas-worker }
   template:
@@ -214,6 +221,8 @@ spec:
           env:
             - name: NAS_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            # the heap is half of the limit, because TensorFlow uses memory outside it
+            - { name: NAS_JAVA_OPTS, value: "-XX:MaxRAMPercentage=50" }
             # the nodes use no TLS: admit only your own pods by a NetworkPolicy
             - { name: NAS_TRUSTED_NETWORK, value: "true" }
             - { name: NAS_PORT, value: "25520" }
@@ -238,11 +247,10 @@ spec:
           readinessProbe:
             httpGet: { path: /ready, port: http }
             timeoutSeconds: 5
-          # more than the preset demo needs; nas doctor estimates the memory of other searches. Java's
-          # heap is a quarter of the limit, and TensorFlow uses memory outside the heap
+          # the requested memory is for the preset demo, and the limit for paper: see docs/install.md
           resources:
-            requests: { cpu: "1", memory: 2Gi }
-            limits: { memory: 4Gi }
+            requests: { cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi }
+            limits: { memory: 8Gi }
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }

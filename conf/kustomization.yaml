@@ -5,6 +5,8 @@
 resources:
   # or kubernetes-three-cores.yaml, which also needs a token
   - kubernetes.yaml
+# for workers with GPUs:
+# patches: [{ path: kubernetes-gpu.yaml }]
 namespace: YOUR-NAMESPACE
 images:
   - name: actor-nas

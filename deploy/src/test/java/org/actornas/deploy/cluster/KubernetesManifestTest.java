@@ -20,8 +20,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.protocol.weights.BlockSize;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.SearchConfig;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,8 +151,41 @@ class KubernetesManifestTest {
 
     for (JsonNode workload : manifest.workloads()) {
       KubernetesManifest.Template pods = new KubernetesManifest.Template(workload);
-      assertThat(variables(file(pods))).containsAll(pods.variables());
+      assertThat(pods.variables())
+          .filteredOn(name -> !name.equals("NAS_JAVA_OPTS"))
+          .isSubsetOf(variables(file(pods)));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
+  void no_update_waits_for_a_new_pod_to_join_old_ones(String example) throws IOException {
+    KubernetesManifest manifest = KubernetesManifest.read(example);
+
+    assertThat(manifest.worker().workload().at("/spec/strategy/type").asText())
+        .isEqualTo("Recreate");
+    assertThat(manifest.core().workload().at("/spec/updateStrategy/type").asText())
+        .isEqualTo(manifest.core().replicas() > 1 ? "OnDelete" : "");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
+  void the_heaps_hold_the_preset_paper(String example) throws Exception {
+    KubernetesManifest manifest = KubernetesManifest.read(example);
+    SearchConfig paper = new ConfigSources().preset("paper").resolve().settings();
+    long weights =
+        paper.model().shape(10_000).blocks().values().stream().mapToLong(BlockSize::size).sum();
+
+    // six copies for rounds, and two pushes
+    assertThat(heapBytes(manifest.core())).isGreaterThan(8 * weights * Float.BYTES);
+    assertThat(heapBytes(manifest.worker())).isGreaterThan(3 * weights * Float.BYTES);
+  }
+
+  private static long heapBytes(KubernetesManifest.Template pods) {
+    String limit = pods.container().at("/resources/limits/memory").asText();
+    String option = pods.variable("NAS_JAVA_OPTS").orElseThrow().path("value").asText();
+    long percent = Long.parseLong(option.replace("-XX:MaxRAMPercentage=", ""));
+    return (Long.parseLong(limit.replace("Gi", "")) << 30) * percent / 100;
   }
 
   /** The configuration file in the arguments of a pod. */
