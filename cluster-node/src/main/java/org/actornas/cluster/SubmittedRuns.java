@@ -205,23 +205,15 @@ final class SubmittedRuns {
     }
   }
 
-  /**
-   * Checks that a training lease, which carries the hidden state and the cells, fits in one
-   * message.
-   */
+  /** Checks that the cells of a training lease fit in one message. */
   private static void requireLeaseSize(SearchParts parts) throws SearchFailedException {
-    SearchConfig config = parts.config();
-    long cells = (long) config.search().shared().minibatchesPerLease() * BYTES_OF_A_CELL;
-    if (parts.cursorBytes() + cells > Lease.MAX_BYTES) {
+    int cells = parts.config().search().shared().minibatchesPerLease();
+    long most = Lease.MAX_BYTES / BYTES_OF_A_CELL;
+    if (cells > most) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
-          "model.batch-size %s and model.hidden-size %s make a hidden state of %,d bytes. With search.minibatches-per-lease %d, a cluster can send at most %,d bytes. Lower one of these settings"
-              .formatted(
-                  config.values().get("nas.model.batch-size"),
-                  config.values().get("nas.model.hidden-size"),
-                  parts.cursorBytes(),
-                  config.search().shared().minibatchesPerLease(),
-                  Lease.MAX_BYTES - cells));
+          "search.minibatches-per-lease is %d. On a cluster, it must be at most %d"
+              .formatted(cells, most));
     }
   }
 

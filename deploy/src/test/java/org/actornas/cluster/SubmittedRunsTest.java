@@ -131,13 +131,18 @@ class SubmittedRunsTest {
   }
 
   @Test
-  void a_hidden_state_that_does_not_fit_into_a_message_is_rejected() throws IOException {
-    String config = config(1024);
+  void a_hidden_state_may_be_larger_than_a_message() throws Exception {
+    assertThat(searches.begin("run", config(2048))).isEqualTo("run");
+  }
+
+  @Test
+  void a_lease_whose_cells_do_not_fit_into_a_message_is_rejected() throws IOException {
+    String config =
+        config(8) + ", nas.search { shared-minibatches = 5000, minibatches-per-lease = 5000 }";
 
     assertThatThrownBy(() -> searches.begin("run", config))
         .isInstanceOf(SearchFailedException.class)
-        .hasMessageContaining("model.hidden-size 1024")
-        .hasMessageContaining("262,144 bytes");
+        .hasMessageContainingAll("search.minibatches-per-lease is 5000", "at most 4032");
 
     assertThat(Files.exists(searches.directory("run"))).isFalse();
   }

@@ -3,11 +3,14 @@ package org.actornas.protocol;
 import akka.actor.typed.ActorRef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StreamCursor;
 
 /** Requests to the store of the shared weights. */
 public sealed interface WeightsProtocol {
@@ -19,11 +22,17 @@ public sealed interface WeightsProtocol {
    * @param request a number echoed in the answer, so that the worker recognizes late answers
    * @param known the needed blocks, each with the version that the worker has. The version is -1 if
    *     the worker does not have the block
+   * @param cursor the id of the cursor whose carry the worker needs; empty unless it trains
    */
-  record Pull(long request, Map<BlockName, Long> known, ActorRef<Answer> replyTo)
+  record Pull(long request, Map<BlockName, Long> known, OptionalInt cursor, ActorRef<Answer> replyTo)
       implements WeightsProtocol {
     public Pull {
       known = Map.copyOf(known);
+    }
+
+    /** A request for blocks only. */
+    public Pull(long request, Map<BlockName, Long> known, ActorRef<Answer> replyTo) {
+      this(request, known, OptionalInt.empty(), replyTo);
     }
   }
 
@@ -94,10 +103,18 @@ public sealed interface WeightsProtocol {
    *
    * @param changed the blocks whose version differs from the worker's
    * @param storeVersion the number of pushes that the store has applied
+   * @param cursor the requested cursor after its latest push; empty if it has had none
    */
-  record Pulled(long request, List<BlockValue> changed, long storeVersion) implements Answer {
+  record Pulled(
+      long request, List<BlockValue> changed, long storeVersion, Optional<StreamCursor> cursor)
+      implements Answer {
     public Pulled {
       changed = List.copyOf(changed);
+    }
+
+    /** An answer with blocks only. */
+    public Pulled(long request, List<BlockValue> changed, long storeVersion) {
+      this(request, changed, storeVersion, Optional.empty());
     }
   }
 

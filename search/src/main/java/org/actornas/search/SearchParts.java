@@ -224,7 +224,7 @@ public final class SearchParts {
         (int)
             Math.min(
                 (long) workers.maxLeaseGrowth() * problem.schedule().shared().minibatchesPerLease(),
-                (Lease.MAX_BYTES - cursorBytes()) / architectureBytes));
+                Lease.MAX_BYTES / architectureBytes));
   }
 
   /**

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Pull;
-import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
@@ -57,8 +56,7 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
       LogEvent.WEIGHTS_PULL_REFUSED.log(getContext().getLog(), pull.replyTo().path(), fault.get());
       pull.replyTo().tell(new Rejected(pull.request(), fault.get()));
     } else {
-      pull.replyTo()
-          .tell(new Pulled(pull.request(), weights.changedSince(pull.known()), weights.version()));
+      pull.replyTo().tell(weights.pull(pull));
     }
     return this;
   }

@@ -253,7 +253,11 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         compute(compute);
       } else if (action instanceof WorkerAction.Pull pull) {
         transfer.asked(pull.request(), partners.nanoTime().getAsLong());
-        partners.store().tell(new WeightsProtocol.Pull(pull.request(), pull.known(), storeReplies));
+        partners
+            .store()
+            .tell(
+                new WeightsProtocol.Pull(
+                    pull.request(), pull.known(), pull.cursor(), storeReplies));
       } else if (action instanceof WorkerAction.Push push) {
         push(push);
       } else {
@@ -301,7 +305,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private void compute(WorkerAction.Compute compute) {
     ActorRef<Command> worker = getContext().getSelf();
-    Work work = compute.task().lease().work(); // read here, because tasks are not thread-safe
+    Work work = compute.work(); // read here, because tasks are not thread-safe
     Engine.Listener listener =
         new Engine.Listener() {
           @Override

@@ -121,7 +121,17 @@ class WorkerTest {
     assertThat(push.deltas()).extracting(BlockDelta::name).containsExactly(pulled.get(0).name());
     push.replyTo().tell(new Pushed(push.request(), true, Map.of(), push.outcome(), 10));
     controller.expectMessage(
-        new WorkDone(TRAINING.id(), "worker-1", push.outcome(), Duration.ZERO));
+        new WorkDone(TRAINING.id(), "worker-1", push.outcome().withoutCarry(), Duration.ZERO));
+  }
+
+  @Test
+  void training_continues_with_the_carry_that_the_store_sends() {
+    worker.tell(new LeaseGranted(TRAINING));
+    answerPull();
+
+    nextCall().run();
+
+    assertThat(engine.carry).containsExactly(7f);
   }
 
   @Test
@@ -279,7 +289,9 @@ class WorkerTest {
             .filter(block -> pull.known().getOrDefault(block.getKey(), 0L) < 0)
             .map(block -> new BlockValue(block.getKey(), 5, new float[block.getValue().size()]))
             .toList();
-    pull.replyTo().tell(new Pulled(pull.request(), blocks, 9));
+    Optional<StreamCursor> cursor =
+        pull.cursor().stream().mapToObj(id -> new StreamCursor(id, 0, new float[] {7})).findAny();
+    pull.replyTo().tell(new Pulled(pull.request(), blocks, 9, cursor));
     return blocks;
   }
 
@@ -300,6 +312,7 @@ class WorkerTest {
   /** Trains the first block only. */
   private static final class FakeEngine implements Engine {
     private List<BlockValue> installed = List.of();
+    private float[] carry = {};
     private boolean fails;
     private Runnable during = () -> {};
     private boolean isClosed;
@@ -311,6 +324,7 @@ class WorkerTest {
 
     @Override
     public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
+      carry = work.cursor().carry();
       during.run();
       if (fails) {
         throw new IllegalStateException("device lost");

@@ -89,7 +89,8 @@ final class SharedTraining {
     if (cursors.of(task.id()).isEmpty()) {
       cursors.assign(task.id());
     }
-    return cursors.of(task.id()).orElseThrow();
+    // a cursor from the checkpoint of an earlier release has a carry, which the store has too
+    return cursors.of(task.id()).orElseThrow().withoutCarry();
   }
 
   void finish(SearchEvent.TrainingDone event) {

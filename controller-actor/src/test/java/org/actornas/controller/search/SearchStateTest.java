@@ -266,7 +266,7 @@ class SearchStateTest {
     Work next = search.state.workFor(open.get(1), false);
 
     assertThat(((Work.TrainShared) next).cursor())
-        .isEqualTo(((SearchEvent.TrainingDone) done).outcome().next());
+        .isEqualTo(((SearchEvent.TrainingDone) done).outcome().next().withoutCarry());
   }
 
   @ParameterizedTest

@@ -22,7 +22,6 @@ import org.actornas.controller.search.Task;
 import org.actornas.controller.strategy.Learned;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
-import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
@@ -289,7 +288,8 @@ final class SimulatedCore {
   void onPull(WorkerAction.Pull pull, SimulatedWorker worker) {
     if (isAlive) {
       worker.receive(
-          new Pulled(pull.request(), weights.changedSince(pull.known()), weights.version()));
+          weights.pull(
+              new WeightsProtocol.Pull(pull.request(), pull.known(), pull.cursor(), NOBODY)));
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.controller.search.ControllerCore;
@@ -45,6 +46,7 @@ final class SimulatedWorker {
   private final WorkerCore worker;
   private final Map<String, WorkerAction.Remind> reminders = new HashMap<>();
   private final Map<Long, Work> works = new HashMap<>();
+  private final Map<Outcome.Trained, Work.TrainShared> computed = new HashMap<>();
   private boolean isAlive = true;
   private long stoppedUntil;
   private long cutOffUntil;
@@ -186,7 +188,7 @@ final class SimulatedWorker {
     } else if (action instanceof WorkerAction.Pull pull) {
       send((Object) pull, () -> leader.onPull(pull, this));
     } else if (action instanceof WorkerAction.Push push) {
-      Work.TrainShared work = (Work.TrainShared) works.get(push.taskId());
+      Work.TrainShared work = Objects.requireNonNull(computed.get(push.training().outcome()));
       send((Object) push, () -> leader.onPush(push, work, this));
     } else if (action instanceof WorkerAction.Compute compute) {
       compute(compute);
@@ -241,11 +243,15 @@ final class SimulatedWorker {
   }
 
   private Runnable result(WorkerAction.Compute compute, boolean fails) {
-    Work work = compute.task().lease().work();
+    Work work = compute.work();
     if (fails) {
       return () -> worker.onEngineFailed(compute.task(), new IllegalStateException("it broke"));
     } else if (work instanceof Work.TrainShared train) {
-      return () -> worker.onTrained(compute.task(), trained(train, compute.base()));
+      return () -> {
+        Engine.Training training = trained(train, compute.base());
+        computed.put(training.outcome(), train);
+        worker.onTrained(compute.task(), training);
+      };
     }
     long version = compute.pulled().storeVersion();
     List<Double> perplexities =

@@ -13,6 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
@@ -33,18 +35,19 @@ import org.actornas.protocol.work.StreamCursor;
  *
  * <pre>
  * kind        fields
- * 1 Pull      blocks
+ * 1 Pull      hasCursor:bool [id:int32] blocks
  * 2 Push      taskId:int64 workerId:UTF inRound:bool outcome blocks
- * 3 Pulled    storeVersion:int64 blocks
+ * 3 Pulled    storeVersion:int64 hasCursor:bool [cursor] blocks
  * 4 Pushed    storeVersion:int64 duplicate:bool outcome blocks
  * 5 Rejected  reason:UTF
  *
  * blocks  := count:int32 { name:UTF version:int64 }*
- * outcome := loss:float64 minibatches:int32 dropped:int32 cursor:int32 position:int32
+ * outcome := loss:float64 minibatches:int32 dropped:int32 cursor
+ * cursor  := id:int32 position:int32
  * </pre>
  *
- * Float arrays follow the fields. If the message has an outcome, the first array is the {@code
- * carry} of its cursor. Push and Pulled messages also contain one array per block.
+ * Float arrays follow the fields. If the message has a cursor, the first array is its {@code
+ * carry}. Push and Pulled messages also contain one array per block.
  */
 final class MessageFormat {
   private static final byte PULL = 1;
@@ -57,6 +60,10 @@ final class MessageFormat {
 
   static Frame write(Pull pull) throws IOException {
     Output out = new Output();
+    out.writeBoolean(pull.cursor().isPresent());
+    if (pull.cursor().isPresent()) {
+      out.writeInt(pull.cursor().getAsInt());
+    }
     out.writeVersions(pull.known());
     return out.frame(PULL, pull.request());
   }
@@ -79,6 +86,10 @@ final class MessageFormat {
     Output out = new Output();
     if (answer instanceof Pulled pulled) {
       out.writeLong(pulled.storeVersion());
+      out.writeBoolean(pulled.cursor().isPresent());
+      if (pulled.cursor().isPresent()) {
+        out.writeCursor(pulled.cursor().get());
+      }
       out.writeInt(pulled.changed().size());
       for (BlockValue block : pulled.changed()) {
         out.writeVersion(block.name(), block.version());
@@ -111,8 +122,10 @@ final class MessageFormat {
         frame,
         in -> {
           if (frame.head().kind() == PULL) {
+            OptionalInt cursor =
+                in.readBoolean() ? OptionalInt.of(in.readInt()) : OptionalInt.empty();
             Map<BlockName, Long> known = in.readVersions();
-            return replyTo -> new Pull(request, known, replyTo);
+            return replyTo -> new Pull(request, known, cursor, replyTo);
           }
           requireKind(frame, PUSH);
           WeightsProtocol.Source source =
@@ -141,11 +154,13 @@ final class MessageFormat {
           }
           long storeVersion = in.readLong();
           if (frame.head().kind() == PULLED) {
+            Optional<StreamCursor> cursor =
+                in.readBoolean() ? Optional.of(in.readCursor()) : Optional.empty();
             List<BlockValue> changed = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
               changed.add(new BlockValue(in.readName(), in.readLong(), in.arrays.next()));
             }
-            return new Pulled(request, changed, storeVersion);
+            return new Pulled(request, changed, storeVersion, cursor);
           }
           requireKind(frame, PUSHED);
           boolean duplicate = in.readBoolean();
@@ -212,9 +227,13 @@ final class MessageFormat {
       writeDouble(outcome.loss());
       writeInt(outcome.minibatches());
       writeInt(outcome.dropped());
-      writeInt(outcome.next().id());
-      writeInt(outcome.next().position());
-      arrays.add(outcome.next().carry());
+      writeCursor(outcome.next());
+    }
+
+    void writeCursor(StreamCursor cursor) throws IOException {
+      writeInt(cursor.id());
+      writeInt(cursor.position());
+      arrays.add(cursor.carry());
     }
 
     Frame frame(byte kind, long request) {
@@ -247,8 +266,11 @@ final class MessageFormat {
       double loss = readDouble();
       int minibatches = readInt();
       int dropped = readInt();
-      return new Outcome.Trained(
-          loss, minibatches, dropped, new StreamCursor(readInt(), readInt(), arrays.next()));
+      return new Outcome.Trained(loss, minibatches, dropped, readCursor());
+    }
+
+    StreamCursor readCursor() throws IOException {
+      return new StreamCursor(readInt(), readInt(), arrays.next());
     }
   }
 }

@@ -19,7 +19,10 @@ public interface Supernet {
   /** The blocks that these architectures read, each once. */
   List<BlockName> touchedBy(List<Architecture> architectures);
 
-  /** Returns a new cursor with this id. Cursors should start far apart in the training data. */
+  /**
+   * Returns a new cursor with this id. Cursors should start far apart in the training data. The
+   * first task of a cursor receives an empty carry.
+   */
   StreamCursor start(int id);
 
   /** The largest size of a cursor's {@code carry}, in bytes. */

@@ -15,7 +15,12 @@ public sealed interface Outcome {
    *     gradient was not finite
    * @param next the cursor after the last minibatch
    */
-  record Trained(double loss, int minibatches, int dropped, StreamCursor next) implements Outcome {}
+  record Trained(double loss, int minibatches, int dropped, StreamCursor next) implements Outcome {
+    /** Returns the outcome as the controller receives it. */
+    public Trained withoutCarry() {
+      return new Trained(loss, minibatches, dropped, next.withoutCarry());
+    }
+  }
 
   /**
    * Result of all other work.

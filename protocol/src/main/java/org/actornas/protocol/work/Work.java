@@ -42,6 +42,12 @@ public sealed interface Work {
       this(architectures, cursor, learningRate, firstStep, false);
     }
 
+    /** Returns this work with the carry that the store has for its cursor. */
+    public TrainShared withCarry(float[] carry) {
+      StreamCursor whole = new StreamCursor(cursor.id(), cursor.position(), carry);
+      return new TrainShared(architectures, whole, learningRate, firstStep, inRound);
+    }
+
     @Override
     public String kind() {
       return KIND;

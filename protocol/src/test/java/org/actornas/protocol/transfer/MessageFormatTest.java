@@ -11,6 +11,7 @@ import java.net.ProtocolException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.actornas.protocol.WeightsProtocol;
@@ -65,6 +66,11 @@ class MessageFormatTest {
         List.of(
             SampleWeights.pulled(1, 100),
             new Pulled(2, List.of(), 0),
+            new Pulled(
+                2,
+                SampleWeights.pulled(1, 100).changed(),
+                0,
+                Optional.of(SampleWeights.OUTCOME.next())),
             SampleWeights.pushed(3),
             new Pushed(4, true, Map.of(), SampleWeights.OUTCOME, 9),
             new Rejected(5, "kein Block \u00fc"));

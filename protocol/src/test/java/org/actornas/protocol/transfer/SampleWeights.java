@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
@@ -33,7 +34,8 @@ final class SampleWeights {
   }
 
   static Pull pull(long request, ActorRef<Answer> replyTo) {
-    return new Pull(request, Map.of(EDGE, -1L, new BlockName("input"), 7L), replyTo);
+    return new Pull(
+        request, Map.of(EDGE, -1L, new BlockName("input"), 7L), OptionalInt.of(2), replyTo);
   }
 
   static Pulled pulled(long request, int floats) {

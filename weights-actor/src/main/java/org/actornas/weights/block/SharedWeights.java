@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.protocol.WeightsProtocol.Pull;
+import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.weights.BlockDelta;
@@ -17,6 +19,7 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StreamCursor;
 
 /**
  * The shared weights: the values of every block, the round that is under way, and the last pushes.
@@ -99,6 +102,24 @@ public final class SharedWeights {
     return blocks.values().stream()
         .filter(block -> known.getOrDefault(block.name(), block.version()) != block.version())
         .toList();
+  }
+
+  /** Answers a pull that has passed {@linkplain #faultOf(Pull) validation}. */
+  public Pulled pull(Pull pull) {
+    return new Pulled(
+        pull.request(),
+        changedSince(pull.known()),
+        version(),
+        pull.cursor().isPresent() ? cursor(pull.cursor().getAsInt()) : Optional.empty());
+  }
+
+  /** Returns a cursor after its latest push, which may still wait for the end of its round. */
+  private Optional<StreamCursor> cursor(int id) {
+    return Stream.concat(
+            ledger.lastPushes().values().stream(), optimizer.pushes().values().stream())
+        .map(Outcome.Trained::next)
+        .filter(cursor -> cursor.id() == id)
+        .reduce((earlier, later) -> later);
   }
 
   /** Why a push must be rejected; empty if it can be applied or is a duplicate. */

@@ -2,6 +2,7 @@ package org.actornas.worker.lease;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Report;
@@ -66,5 +67,12 @@ public final class LeasedTask {
    */
   boolean letsNextPull() {
     return stage == Stage.COMPUTING && !(lease.work() instanceof Work.TrainShared);
+  }
+
+  /** The id of the task's cursor; empty unless the task trains shared weights. */
+  OptionalInt cursor() {
+    return lease.work() instanceof Work.TrainShared train
+        ? OptionalInt.of(train.cursor().id())
+        : OptionalInt.empty();
   }
 }

@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 
 /** An instruction from {@link WorkerCore} to its actor. */
@@ -46,7 +48,8 @@ public sealed interface WorkerAction {
   record GiveBack(LeaseId lease, String reason, boolean lost) implements WorkerAction {}
 
   /** Pull blocks from the store. {@link WorkerCore#onAnswer} receives the answer. */
-  record Pull(long request, Map<BlockName, Long> known) implements WorkerAction {}
+  record Pull(long request, Map<BlockName, Long> known, OptionalInt cursor)
+      implements WorkerAction {}
 
   /** Push the result of training to the store. {@link WorkerCore#onAnswer} receives the answer. */
   record Push(long request, long taskId, Engine.Training training) implements WorkerAction {}
@@ -59,7 +62,15 @@ public sealed interface WorkerAction {
    *     task
    * @param base all blocks that the task uses, including those in {@code pulled}
    */
-  record Compute(LeasedTask task, Pulled pulled, List<BlockValue> base) implements WorkerAction {}
+  record Compute(LeasedTask task, Pulled pulled, List<BlockValue> base) implements WorkerAction {
+    /** Returns the work of the lease, with the carry that the store has sent. */
+    public Work work() {
+      Work leased = task.lease().work();
+      return leased instanceof Work.TrainShared train && pulled.cursor().isPresent()
+          ? train.withCarry(pulled.cursor().get().carry())
+          : leased;
+    }
+  }
 
   /**
    * Interrupt the engine, because its result is not needed any more. The engine can be interrupted

@@ -315,7 +315,7 @@ public final class WorkerCore {
   private void pull(LeasedTask task) {
     task.stage = Stage.PULLING;
     task.minStoreVersion = task.lease.weightsVersion();
-    actions.add(new WorkerAction.Pull(store.open(task), replica.known(task.blocks)));
+    actions.add(new WorkerAction.Pull(store.open(task), replica.known(task.blocks), task.cursor()));
   }
 
   private void onNoAnswer(LeasedTask task) {
@@ -333,7 +333,7 @@ public final class WorkerCore {
       compute(task, pulled);
     } else if (answer instanceof Pushed pushed) {
       replica.advance(task.training.orElseThrow(), pushed.versions());
-      done(task, pushed.outcome());
+      done(task, pushed.outcome().withoutCarry());
     } else if (answer instanceof Rejected rejected) {
       fail(task, "the store of weights rejects the request: " + rejected.reason(), null, false);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -60,6 +61,8 @@ class WorkerCoreTest {
       org.actornas.protocol.work.Report.of(0.5, List.of());
   private static final Outcome.Trained TRAINED =
       new Outcome.Trained(4, 1, 0, new StreamCursor(0, 30, new float[] {1}));
+  private static final Outcome.Trained REPORTED =
+      new Outcome.Trained(4, 1, 0, new StreamCursor(0, 30, new float[0]));
 
   private final AtomicLong progress = new AtomicLong();
   private final Map<String, Remind> reminders = new HashMap<>();
@@ -111,14 +114,14 @@ class WorkerCoreTest {
     // the repeated lease uses up the worker's request for its next task, so the worker sends a new
     // request
     assertThat(grant(again)).containsExactly(new Request(Optional.of(again.id())));
-    assertThat(finish(computing, 6, 1f)).contains(new Report(again.id(), TRAINED));
+    assertThat(finish(computing, 6, 1f)).contains(new Report(again.id(), REPORTED));
   }
 
   // ---- weights
 
   @Test
   void a_worker_pulls_the_blocks_that_its_cells_read() {
-    assertThat(grant(training(1, CHAIN))).containsExactly(new Pull(1, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(1, CHAIN))).containsExactly(trainingPull(1, versions(CHAIN_BLOCKS, -1)));
     assertThat(CHAIN_BLOCKS).doesNotContain(EdgeBlocks.edge(0, 2));
   }
 
@@ -136,7 +139,7 @@ class WorkerCoreTest {
 
     Map<BlockName, Long> known = versions(EdgeBlocks.touchedBy(List.of(STAR)), 6);
     known.put(EdgeBlocks.edge(0, 2), -1L);
-    assertThat(grant(training(2, STAR))).containsExactly(new Pull(3, known));
+    assertThat(grant(training(2, STAR))).containsExactly(trainingPull(3, known));
   }
 
   @Test
@@ -152,7 +155,7 @@ class WorkerCoreTest {
   void a_worker_pulls_again_what_the_store_applied_in_part() {
     finish(begin(training(1, CHAIN)), 6, 0.5f);
 
-    assertThat(grant(training(2, CHAIN))).containsExactly(new Pull(3, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(2, CHAIN))).containsExactly(trainingPull(3, versions(CHAIN_BLOCKS, -1)));
   }
 
   @Test
@@ -165,7 +168,7 @@ class WorkerCoreTest {
     core.onAnswer(new Pushed(2, true, Map.of(), first, 10));
 
     assertThat(actions()).contains(new Report(training(1, CHAIN).id(), first));
-    assertThat(grant(training(2, CHAIN))).containsExactly(new Pull(3, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(2, CHAIN))).containsExactly(trainingPull(3, versions(CHAIN_BLOCKS, -1)));
   }
 
   @Test
@@ -191,14 +194,14 @@ class WorkerCoreTest {
     assertThat(grant(training(2, CHAIN))).isEmpty();
     assertThat(finish(computing, 6, 1f))
         .containsExactly(
-            new Report(training(1, CHAIN).id(), TRAINED), new Pull(3, versions(CHAIN_BLOCKS, 6)));
+            new Report(training(1, CHAIN).id(), REPORTED), trainingPull(3, versions(CHAIN_BLOCKS, 6)));
   }
 
   @Test
   void the_next_task_is_prepared_during_an_evaluation() {
     Compute first = begin(evaluation(1));
 
-    assertThat(grant(evaluation(2))).containsExactly(new Pull(2, versions(CHAIN_BLOCKS, 5)));
+    assertThat(grant(evaluation(2))).containsExactly(new Pull(2, versions(CHAIN_BLOCKS, 5), OptionalInt.empty()));
     core.onAnswer(new Pulled(2, List.of(), 9));
     Compute second = only(Compute.class);
     core.onEvaluated(first.task(), EVALUATED);
@@ -285,7 +288,7 @@ class WorkerCoreTest {
     assertThat(actions()).containsExactly(new WorkerAction.Interrupt());
     assertThat(finish(computing, 6, 1f))
         .containsExactly(
-            new Report(training(1, CHAIN).id(), TRAINED), new Request(Optional.empty()));
+            new Report(training(1, CHAIN).id(), REPORTED), new Request(Optional.empty()));
   }
 
   // ---- renewal
@@ -320,7 +323,7 @@ class WorkerCoreTest {
             new GiveBack(
                 training(2, CHAIN).id(), "java.lang.IllegalStateException: device lost", false));
     assertThat(due("request")).containsExactly(new Request(Optional.empty()));
-    assertThat(grant(training(3, CHAIN))).containsExactly(new Pull(4, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(3, CHAIN))).containsExactly(trainingPull(4, versions(CHAIN_BLOCKS, -1)));
   }
 
   @Test
@@ -450,7 +453,7 @@ class WorkerCoreTest {
     grant(training(1, CHAIN));
 
     assertThat(finish(answerPull(1), 6, 1f))
-        .containsExactly(new Report(training(1, CHAIN).id(), TRAINED), new End(Optional.empty()));
+        .containsExactly(new Report(training(1, CHAIN).id(), REPORTED), new End(Optional.empty()));
   }
 
   @Test
@@ -572,5 +575,9 @@ class WorkerCoreTest {
     float[] values = new float[Objects.requireNonNull(EdgeBlocks.blocks().get(name)).size()];
     Arrays.fill(values, (float) value);
     return values;
+  }
+
+  private static Pull trainingPull(long request, Map<BlockName, Long> known) {
+    return new Pull(request, known, OptionalInt.of(0));
   }
 }
