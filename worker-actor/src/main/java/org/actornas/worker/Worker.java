@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -93,10 +94,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
    */
   private record Effort(long began, long ended, long tokens) {}
 
-  /**
-   * The engine has failed or was interrupted. {@code ended} comes from {@link Partners#nanoTime}.
-   */
-  private record EngineFailed(LeasedTask task, Throwable failure, long ended) implements Command {}
+  /** The engine has failed or was interrupted. */
+  private record EngineFailed(LeasedTask task, Throwable failure, Effort effort)
+      implements Command {}
 
   private final TimerScheduler<Command> timers;
   private final WorkerDescription description;
@@ -207,7 +207,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void onEngineFailed(EngineFailed failed) {
-    idleSince = failed.ended();
+    if (failed.task().wasStoppedBy(failed.failure())) {
+      logDone(failed.task().lease(), failed.effort(), Double.NaN);
+    }
+    idleSince = failed.effort().ended();
     core.onEngineFailed(failed.task(), failed.failure());
   }
 
@@ -221,7 +224,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         seconds(effort.ended() - effort.began()),
         seconds(effort.began() - idleSince),
         effort.tokens(),
-        loss);
+        effort.tokens() == 0 && Double.isNaN(loss) ? Optional.empty() : Optional.of(loss));
     idleSince = effort.ended();
   }
 
@@ -318,18 +321,24 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
             worker.tell(new Reached(compute.task(), rung, report));
           }
         };
+    AtomicLong began = new AtomicLong(partners.nanoTime().getAsLong());
     getContext()
         .pipeToSelf(
-            partners.engine().call(engine -> measuredCall(engine, work, compute, listener)),
+            partners.engine().call(engine -> measuredCall(engine, work, compute, listener, began)),
             (result, failure) ->
                 failure == null
                     ? result
-                    : new EngineFailed(compute.task(), failure, partners.nanoTime().getAsLong()));
+                    : new EngineFailed(compute.task(), failure, effort(began.get(), 0)));
   }
 
   private Command measuredCall(
-      Engine engine, Work work, WorkerAction.Compute compute, Engine.Listener listener) {
-    partners.meters().busy().begin(partners.nanoTime().getAsLong());
+      Engine engine,
+      Work work,
+      WorkerAction.Compute compute,
+      Engine.Listener listener,
+      AtomicLong began) {
+    began.set(partners.nanoTime().getAsLong());
+    partners.meters().busy().begin(began.get());
     try {
       return call(engine, work, compute, listener);
     } finally {
@@ -340,14 +349,17 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private Command call(
       Engine engine, Work work, WorkerAction.Compute compute, Engine.Listener listener) {
     long began = partners.nanoTime().getAsLong();
-    long tokens = partners.meters().progress().get();
+    AtomicLong progress = partners.meters().progress();
+    long before = progress.get();
     engine.install(compute.pulled().changed());
     long version = compute.pulled().storeVersion();
     if (work instanceof Work.TrainShared train) {
       Engine.Training training = engine.train(train, compute.base(), listener);
-      return new Trained(compute.task(), training, effort(began, tokens));
+      return new Trained(compute.task(), training, effort(began, progress.get() - before));
     }
     Outcome.Evaluated outcome = evaluate(engine, work, version, listener);
+    // an engine that reads no tokens increases its progress only to keep its lease
+    long tokens = outcome.tokens() == 0 ? 0 : progress.get() - before;
     return new Evaluated(compute.task(), outcome, engine.loss(outcome), effort(began, tokens));
   }
 
@@ -363,8 +375,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         : engine.trainFromScratch((Work.TrainFromScratch) work, listener);
   }
 
-  private Effort effort(long began, long tokensBefore) {
-    return new Effort(
-        began, partners.nanoTime().getAsLong(), partners.meters().progress().get() - tokensBefore);
+  private Effort effort(long began, long tokens) {
+    return new Effort(began, partners.nanoTime().getAsLong(), tokens);
   }
 }

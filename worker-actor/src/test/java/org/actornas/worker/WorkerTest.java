@@ -17,9 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.ControllerProtocol.RenewLease;
 import org.actornas.protocol.ControllerProtocol.RequestWork;
@@ -42,6 +46,7 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
@@ -65,6 +70,7 @@ class WorkerTest {
 
   private final FakeEngine engine = new FakeEngine();
   private final AtomicLong clock = new AtomicLong();
+  private final AtomicLong progress = new AtomicLong();
   private final BusyTime busy = new BusyTime();
   private final BlockingQueue<Runnable> nativeThread = new LinkedBlockingQueue<>();
   private ActorTestKit kit;
@@ -93,7 +99,7 @@ class WorkerTest {
                     controller.ref(),
                     store.ref(),
                     new NativeCalls<>(() -> engine, nativeThread::add),
-                    new Worker.Meters(new AtomicLong(), busy),
+                    new Worker.Meters(progress, busy),
                     work -> EdgeBlocks.touchedBy(work.architectures()),
                     owner.ref(),
                     clock::get)));
@@ -164,6 +170,50 @@ class WorkerTest {
               nextCall().run();
               return controller.receiveMessage();
             });
+  }
+
+  @Test
+  void the_lease_of_a_program_is_logged_without_tokens_and_loss() {
+    assertThat(leaseDoneOf(listener -> progress.addAndGet(2)))
+        .containsEntry("tokens", 0L)
+        .doesNotContainKey("loss");
+  }
+
+  @Test
+  void a_stopped_trial_is_logged_with_its_time() {
+    Map<String, Object> done =
+        leaseDoneOf(
+            listener -> {
+              listener.reached(0, Report.of(1, List.of()));
+              listener.nearlyDone();
+              controller.expectMessageClass(RequestWork.class);
+              time.timePasses(Duration.ofMillis(100));
+              Lease.LeaseId lease =
+                  controller.expectMessageClass(ControllerProtocol.ReachedRung.class).lease();
+              clock.addAndGet(Duration.ofSeconds(3).toNanos());
+              worker.tell(new WorkerProtocol.StopEvaluation(lease));
+              throw new CancellationException();
+            });
+
+    assertThat(done).containsEntry("seconds", 3.0).doesNotContainKey("loss");
+  }
+
+  /** Runs a program as a trial, and returns the values of its event. */
+  private Map<String, Object> leaseDoneOf(Consumer<Engine.Listener> program) {
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    Logger logger = (Logger) LoggerFactory.getLogger(Worker.class);
+    logger.addAppender(logged);
+    engine.program = Optional.of(program);
+    worker.tell(new LeaseGranted(lease(new Work.Evaluate(List.of(CELL), 0))));
+    answerPull();
+    CompletableFuture.runAsync(nextCall()).join(); // the worker may interrupt this thread
+    controller.expectMessageClass(WorkDone.class);
+    logger.detachAppender(logged);
+    return logged.list.stream()
+        .filter(event -> event.getMessage().equals("lease-done"))
+        .flatMap(event -> event.getKeyValuePairs().stream())
+        .collect(Collectors.toMap(pair -> pair.key, pair -> pair.value));
   }
 
   @Test
@@ -313,6 +363,7 @@ class WorkerTest {
   private static final class FakeEngine implements Engine {
     private List<BlockValue> installed = List.of();
     private float[] carry = {};
+    private Optional<Consumer<Listener>> program = Optional.empty();
     private boolean fails;
     private Runnable during = () -> {};
     private boolean isClosed;
@@ -340,6 +391,10 @@ class WorkerTest {
 
     @Override
     public Outcome.Evaluated evaluate(Work.Evaluate work, long version, Listener listener) {
+      if (program.isPresent()) {
+        program.get().accept(listener);
+        return Outcome.Evaluated.of(List.of(Report.of(1, List.of())));
+      }
       listener.nearlyDone();
       return new Outcome.Evaluated(List.of(Objective.PERPLEXITY.report(50, 1)), 100, version);
     }

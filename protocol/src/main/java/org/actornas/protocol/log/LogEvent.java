@@ -176,7 +176,8 @@ public enum LogEvent implements Labelled {
       "A worker finished a leased task. `seconds` is the computation time. `wait_seconds`"
           + " is the time the device was idle beforehand, waiting for a task or for weights."
           + " `tokens` is the number of tokens processed, and `loss` is their mean loss in nats"
-          + " per token. The worker's node logs it."),
+          + " per token. A program has 0 `tokens` and no `loss`. A trial that is stopped early"
+          + " also ends with this event. The worker's node logs it."),
   EVALUATION_PROMOTED(
       Level.INFO,
       List.of("task", "worker", "rung", "reward"),

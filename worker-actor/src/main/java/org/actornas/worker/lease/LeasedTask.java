@@ -3,6 +3,7 @@ package org.actornas.worker.lease;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CancellationException;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Report;
@@ -74,5 +75,10 @@ public final class LeasedTask {
     return lease.work() instanceof Work.TrainShared train
         ? OptionalInt.of(train.cursor().id())
         : OptionalInt.empty();
+  }
+
+  /** Whether the engine's failure only means that the controller has stopped the trial early. */
+  public boolean wasStoppedBy(Throwable failure) {
+    return isStopped && WorkerCore.root(failure) instanceof CancellationException;
   }
 }

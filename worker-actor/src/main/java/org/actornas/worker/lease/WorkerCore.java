@@ -406,7 +406,7 @@ public final class WorkerCore {
     if (!tasks.contains(task)) {
       return;
     }
-    if (root(failure) instanceof CancellationException && task.isStopped) {
+    if (task.wasStoppedBy(failure)) {
       done(task, Outcome.Evaluated.of(List.of(task.atRung.orElseThrow().asLast())));
     } else if (root(failure) instanceof CancellationException) {
       giveBack(task.lease, "the computation was interrupted", true);
@@ -420,7 +420,7 @@ public final class WorkerCore {
    * Returns the root cause of a failure. Device memory errors and I/O errors are not unwrapped,
    * because their messages name the device or the file.
    */
-  private static Throwable root(Throwable failure) {
+  static Throwable root(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null
         && !(root instanceof DeviceMemoryException || root instanceof UncheckedIOException)) {
