@@ -108,7 +108,7 @@ public final class ClusterNode {
       NodeMetrics metrics,
       Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
-    Config config = NodeAkka.of(settings.cluster(), name, akka);
+    Config config = NodeAkka.of(settings.cluster(), name, code, akka);
     ActorSystem<SpawnProtocol.Command> system;
     try {
       system = ActorSystem.create(SpawnProtocol.create(), NodeAkka.SYSTEM, config);
@@ -177,7 +177,9 @@ public final class ClusterNode {
               ending.complete(Done.getInstance());
               return CompletableFuture.completedFuture(Done.getInstance());
             });
-    if (!cluster.isCore()) {
+    if (cluster.isCore()) {
+      system.systemActorOf(MemberWatch.create(), "member-watch", Props.empty());
+    } else {
       system.systemActorOf(CoreWatch.create(this::findAnotherCluster), "core-watch", Props.empty());
     }
     if (cluster.isWorker()) {
@@ -322,8 +324,10 @@ public final class ClusterNode {
   /**
    * Waits until the node has ended. Times out if actors hang, so that the process can exit and be
    * restarted by a supervisor.
+   *
+   * @throws SearchFailedException if the cluster has rejected the node
    */
-  public End await() throws InterruptedException {
+  public End await() throws SearchFailedException, InterruptedException {
     boolean whole = true;
     try {
       ending.get();
@@ -336,6 +340,13 @@ public final class ClusterNode {
     }
     if (left()) {
       return End.LEFT;
+    }
+    if (CoordinatedShutdown.get(system)
+        .getShutdownReason()
+        .equals(Optional.of(CoordinatedShutdown.incompatibleConfigurationDetectedReason()))) {
+      String reason = VersionCheck.rejection(system.settings().config());
+      LogEvent.NODE_ENDED.log(LOG, name, "the cluster rejected its version or its settings");
+      throw new SearchFailedException(Reason.CONFIGURATION, reason);
     }
     return whole && !settings.cluster().isCore() ? End.MAY_REJOIN : End.REMOVED;
   }

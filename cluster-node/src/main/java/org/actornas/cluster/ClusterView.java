@@ -68,7 +68,7 @@ record ClusterView(String self, List<Member> members) {
             .toList());
   }
 
-  private static String name(akka.cluster.Member member) {
+  static String name(akka.cluster.Member member) {
     return member.getRoles().stream()
         .filter(role -> role.startsWith(NAME))
         .map(role -> role.substring(NAME.length()))

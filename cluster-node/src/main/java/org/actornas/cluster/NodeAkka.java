@@ -35,10 +35,12 @@ final class NodeAkka {
    * Creates the Akka configuration from the configuration of the node.
    *
    * @param name the name of the node, which users see
+   * @param code the version and commit of the program
    * @param own the user's Akka configuration, which takes precedence
    * @throws SearchFailedException if a certificate cannot be used
    */
-  static Config of(ClusterConfig cluster, String name, Config own) throws SearchFailedException {
+  static Config of(ClusterConfig cluster, String name, String code, Config own)
+      throws SearchFailedException {
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put("akka.remote.artery.canonical.hostname", cluster.address().host());
     keys.put("akka.remote.artery.canonical.port", cluster.address().port());
@@ -52,6 +54,7 @@ final class NodeAkka {
         BOOTSTRAP + "contact-point-discovery.required-contact-point-nr",
         cluster.joining().coreNodes());
     return tls(cluster.access().tls())
+        .withFallback(VersionCheck.identity(name, code))
         .withFallback(own)
         .withFallback(ConfigFactory.parseMap(keys))
         .withFallback(ConfigFactory.parseResourcesAnySyntax("cluster-akka"))

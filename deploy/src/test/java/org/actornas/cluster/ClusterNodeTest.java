@@ -58,7 +58,7 @@ class ClusterNodeTest {
         ActorSystem.create(
             Behaviors.empty(),
             NodeAkka.SYSTEM,
-            NodeAkka.of(node().cluster(), "core-of-the-test", ConfigFactory.empty()));
+            NodeAkka.of(node().cluster(), "core-of-the-test", "code", ConfigFactory.empty()));
     Cluster cluster = Cluster.get(core);
     cluster.manager().tell(Join.create(cluster.selfMember().address()));
     Awaitility.await()
@@ -97,6 +97,27 @@ class ClusterNodeTest {
       assertThat(failure.reason()).isEqualTo(SearchFailedException.Reason.CONFIGURATION);
       assertThat(ClusterView.of(core).members()).hasSize(1);
     }
+  }
+
+  @Test
+  void a_node_of_another_version_is_rejected_and_does_not_try_again() throws Exception {
+    ClusterNode worker =
+        ClusterNode.start(
+            node(
+                "cluster.roles=[worker]",
+                "cluster.seeds=[\"%s\"]".formatted(ClusterView.of(core).self())),
+            "newer",
+            ConfigFactory.empty(),
+            "9.9.9",
+            new NodeMetrics(),
+            system -> Directives.reject());
+
+    SearchFailedException failure =
+        catchThrowableOfType(SearchFailedException.class, worker::await);
+
+    assertThat(failure).hasMessageContainingAll("version 9.9.9", "nas --version");
+    assertThat(failure.reason()).isEqualTo(SearchFailedException.Reason.CONFIGURATION);
+    assertThat(ClusterView.of(core).members()).hasSize(1);
   }
 
   @Test

@@ -457,6 +457,27 @@ public enum LogEvent implements Labelled {
       "The node has not found a cluster yet. `seconds` is how long it has been looking."
           + " `seeds` are the addresses where it looks (empty on Kubernetes), and `reason` says"
           + " what to check. The event appears after 10 seconds, then once a minute."),
+  NODE_UNREACHABLE(
+      Level.WARN,
+      List.of("name", "address"),
+      "The heartbeats of another node have stopped. Each core node logs it."),
+  NODE_REACHABLE(
+      Level.INFO,
+      List.of("name", "address"),
+      "An unreachable node answers again. Each core node logs it."),
+  NODE_LOST(
+      Level.WARN,
+      List.of("name", "address"),
+      "The cluster removed another node, which was killed or cut off. Each core node logs it."),
+  NODE_LEFT(
+      Level.INFO,
+      List.of("name", "address"),
+      "Another node left the cluster after `nas drain` or a signal. Each core node logs it."),
+  VERSION_REFUSED(
+      Level.WARN,
+      List.of("name", "version", "own_version"),
+      "The node `name` has another version than this node, so they cannot be in one cluster. The"
+          + " node that tried to join exits. A value is `unknown` if the other node does not send it."),
   CERTIFICATE_DOUBTFUL(
       Level.WARN,
       List.of("reason"),
