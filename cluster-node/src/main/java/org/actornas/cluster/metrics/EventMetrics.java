@@ -10,8 +10,11 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.PrometheusNaming;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.search.logging.RunLogging;
@@ -21,6 +24,9 @@ import org.actornas.search.logging.RunLogging;
  * log.
  */
 final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
+  /** How long a lost node is reported. Replaced pods get new names, so the list must shrink. */
+  private static final Duration LOST_FOR = Duration.ofHours(1);
+
   private final Counter events;
   private final Histogram leaseSeconds;
   private final Counter tokens;
@@ -35,6 +41,9 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
   /** The result of the last search, by the name of the objective. */
   private final Map<String, Gauge> results = new ConcurrentHashMap<>();
 
+  /** When each node was lost, by its name. */
+  private final Map<String, Instant> lost = new ConcurrentHashMap<>();
+
   EventMetrics(PrometheusRegistry registry) {
     events =
         Counter.builder()
@@ -42,6 +51,10 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
             .help("Logged events by name and level. docs/logs.md explains each.")
             .labelNames("event", "level")
             .register(registry);
+    // Prometheus sees no increase in a series that begins at 1
+    for (LogEvent event : LogEvent.values()) {
+      events.initLabelValues(event.label(), event.level().toString().toLowerCase(Locale.ROOT));
+    }
     leaseSeconds =
         Histogram.builder()
             .name("actornas_lease_seconds")
@@ -117,6 +130,12 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         .sum();
   }
 
+  /** Returns the names of the nodes that the cluster has lost recently. */
+  Set<String> lostNodes(Instant now) {
+    lost.values().removeIf(time -> time.plus(LOST_FOR).isBefore(now));
+    return Set.copyOf(lost.keySet());
+  }
+
   @Override
   protected void append(ILoggingEvent line) {
     // other log lines, such as those of libraries, are not counted
@@ -133,6 +152,8 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         checkpointSeconds.observe(number(values(line), "seconds"));
       }
       case SEARCH_FINISHED -> finished(values(line));
+      case NODE_LOST -> lost.put(String.valueOf(values(line).get("name")), line.getInstant());
+      case NODE_LEFT -> lost.remove(String.valueOf(values(line).get("name")));
       default -> {
         // other events are only counted
       }

@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import org.actornas.protocol.HostProtocol.Overview;
 
 /** The metrics of this process. */
@@ -59,8 +61,13 @@ public final class NodeMetrics {
   public Page page(Optional<Overview> overview, String accept) {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     registry.scrape().forEach(all::metricSnapshot);
-    overview.ifPresent(state -> SearchMetrics.of(state).forEach(all::metricSnapshot));
-    ExpositionFormatWriter format = FORMATS.findWriter(accept);
+    Set<String> lost = events.lostNodes(Instant.now());
+    overview.ifPresent(state -> SearchMetrics.of(state, lost).forEach(all::metricSnapshot));
+    // never protobuf, whose writer is not in the distribution
+    ExpositionFormatWriter format =
+        FORMATS.getOpenMetricsTextFormatWriter().accepts(accept)
+            ? FORMATS.getOpenMetricsTextFormatWriter()
+            : FORMATS.getPrometheusTextFormatWriter();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
       format.write(bytes, all.build());

@@ -7,13 +7,17 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
+import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
@@ -32,23 +36,37 @@ final class SearchMetrics {
     this.searches = open.isEmpty() ? all.stream().limit(1).toList() : open;
   }
 
-  static List<MetricSnapshot> of(Overview overview) {
+  /**
+   * @param lost the names of nodes that the cluster has lost. They may have joined again
+   */
+  static List<MetricSnapshot> of(Overview overview, Set<String> lost) {
+    Map<String, Double> reachable = new HashMap<>();
+    Map<String, Double> speed = new HashMap<>();
+    lost.forEach(name -> reachable.put(name, 0.0));
+    // a restarted node shares its name with its former self until the cluster removes that one
+    for (NodeStatus node : overview.nodes()) {
+      reachable.merge(node.name(), node.reachable() ? 1.0 : 0.0, Math::max);
+      if (!node.devices().isEmpty()) {
+        speed.merge(node.name(), node.tokensPerSecond(), Double::sum);
+      }
+    }
     List<MetricSnapshot> metrics = new ArrayList<>();
     metrics.add(
         gauge(
             "actornas_node_reachable",
             "1 if the cluster receives heartbeats of the node, otherwise 0.",
-            overview.nodes().stream()
-                .map(node -> point(node.reachable() ? 1 : 0, "node", node.name()))));
+            byNode(reachable)));
     metrics.add(
         gauge(
             "actornas_node_tokens_per_second",
             "Tokens that the workers of a node train and evaluate.",
-            overview.nodes().stream()
-                .filter(node -> !node.devices().isEmpty())
-                .map(node -> point(node.tokensPerSecond(), "node", node.name()))));
+            byNode(speed)));
     new SearchMetrics(overview.searches()).add(metrics);
     return metrics;
+  }
+
+  private static Stream<GaugeDataPointSnapshot> byNode(Map<String, Double> values) {
+    return values.entrySet().stream().map(node -> point(node.getValue(), "node", node.getKey()));
   }
 
   private void add(List<MetricSnapshot> metrics) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Overview;
@@ -49,7 +50,7 @@ public final class MetricCatalogue {
    */
   public static List<Entry> collect(Path folder) throws IOException {
     List<MetricSnapshot> all = new ArrayList<>(ofEvents());
-    all.addAll(SearchMetrics.of(overview()));
+    all.addAll(SearchMetrics.of(overview(), Set.of()));
     Path program = Files.writeString(folder.resolve("nvidia-smi"), "#!/bin/sh\necho '0, 1, 2'\n");
     assertThat(program.toFile().setExecutable(true)).isTrue();
     new GpuMemory(program.toString(), Duration.ofMinutes(1)).collect().forEach(all::add);

@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -201,6 +202,41 @@ class NodeMetricsTest {
   }
 
   @Test
+  void a_scraper_that_prefers_protobuf_gets_text() {
+    String protobuf =
+        "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited";
+
+    assertThat(metrics.page(Optional.empty(), protobuf).contentType()).startsWith("text/plain");
+    assertThat(text(Optional.empty(), protobuf + "," + OPEN_METRICS)).endsWith("# EOF\n");
+  }
+
+  @Test
+  void the_count_of_an_event_begins_at_zero() {
+    assertThat(text(Optional.empty(), ""))
+        .contains("actornas_events_total{event=\"training-unstable\",level=\"warn\"} 0.0");
+  }
+
+  @Test
+  void a_lost_node_is_unreachable_for_an_hour_or_until_it_is_back() {
+    List.of("gpu-1", "gpu-2", "gpu-3").forEach(name -> LogEvent.NODE_LOST.log(log, name, "h:1"));
+    LogEvent.NODE_LEFT.log(log, "gpu-3", "h:2");
+
+    assertThat(text(Optional.of(overview()), ""))
+        .contains("reachable{node=\"gpu-1\"} 1.0", "reachable{node=\"gpu-2\"} 0.0")
+        .doesNotContain("gpu-3");
+    Instant later = Instant.now().plus(Duration.ofMinutes(61));
+    assertThat(((EventMetrics) metrics.events()).lostNodes(later)).isEmpty();
+  }
+
+  @Test
+  void two_members_with_one_name_are_one_series() {
+    NodeStatus node = overview().nodes().get(0);
+
+    assertThat(text(Optional.of(new Overview(List.of(), List.of(node, node))), ""))
+        .containsOnlyOnce("actornas_node_reachable{node=\"gpu-1\"} 1.0");
+  }
+
+  @Test
   void names_and_units_follow_the_conventions_of_prometheus(@TempDir Path folder) throws Exception {
     logLease(1);
     File page =
@@ -252,6 +288,7 @@ class NodeMetricsTest {
     Process server =
         new ProcessBuilder(
                 prometheus,
+                "--enable-feature=native-histograms", // makes it ask for protobuf
                 "--config.file=" + config,
                 "--storage.tsdb.path=" + folder.resolve("data"),
                 "--web.listen-address=127.0.0.1:" + port)
