@@ -227,7 +227,8 @@ public final class ClusterNode {
         Behaviors.supervise(
                 WorkerHost.create(
                     new WorkerHost.Partners(
-                        new NodeDescription(name, self(), devices()),
+                        new NodeDescription(
+                            name, self(), devices(), settings.cluster().access().allowPrograms()),
                         search -> searches.crew(search, metrics::transferredBytes),
                         host,
                         this::leave)))

@@ -26,6 +26,9 @@ final class LedSearch {
   private static final String NO_WORKERS =
       "it waits for a worker node; nas node --config conf/worker.conf starts one";
 
+  private static final String NO_PROGRAMS =
+      "no worker node may run its program, so it waits; start one with nas.cluster.allow-programs = true";
+
   private sealed interface State {}
 
   private record Queued() implements State {}
@@ -47,6 +50,7 @@ final class LedSearch {
   private final Retries retries = new Retries();
   private HostedSearch saved;
   private State state = new Queued();
+  private boolean hasCommand;
 
   /**
    * The progress of the search when it was last paused. Users see it while the search has no
@@ -69,6 +73,11 @@ final class LedSearch {
   /** Stores the new state of the search after it has been saved to disk. */
   void onSaved(HostedSearch next) {
     saved = next;
+  }
+
+  /** Notes that the search runs a program, so that its status can warn before any node tries. */
+  void onCommandFound() {
+    hasCommand = true;
   }
 
   // ---- the leader
@@ -160,6 +169,9 @@ final class LedSearch {
       Optional<ControllerProtocol.Status> controller, WorkerNodes nodes, Instant now, long nanos) {
     SearchStage stage = saved.shown(hosting());
     String message = saved.statusText(hosting(), retries.trouble());
+    if (message.isEmpty() && hasCommand && !nodes.allowPrograms()) {
+      message = NO_PROGRAMS;
+    }
     boolean isLed = stage == SearchStage.STARTING || stage == SearchStage.RUNNING;
     return new SearchStatus(
         run(),

@@ -32,7 +32,6 @@ import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.HostedSearch;
-import org.actornas.runs.SearchBook;
 import org.actornas.search.text.FailureText;
 
 /**
@@ -40,7 +39,7 @@ import org.actornas.search.text.FailureText;
  * accepts searches, starts a {@link SearchLeader} for each search whose turn it is, and divides the
  * worker nodes among these searches. It saves the effect of a user's command to disk before it
  * answers, so the actor needs a dispatcher for blocking calls. After a failure the host restarts
- * from {@link SearchBook}. {@link SearchHostCore} decides when leaders start and stop.
+ * from {@link SavedQueue}. {@link SearchHostCore} decides when leaders start and stop.
  */
 final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   static final String NAME = "search-host";
@@ -85,7 +84,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private final Partners partners;
   private final Background<Command> background;
   private final WorkerNodes nodes;
-  private final SearchBook book;
+  private final SavedQueue book;
   private final SearchQueue searches;
   private final SearchHostCore core;
 
@@ -104,9 +103,8 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     this.background = new Background<>(context);
     this.nodes = new WorkerNodes(partners.cluster(), partners.nanoTime());
     try {
-      this.book = SearchBook.open(partners.searches().runs());
       this.searches = new SearchQueue(partners.atOnce());
-      book.searches().forEach(searches::add);
+      this.book = new SavedQueue(partners.searches().runs(), searches);
     } catch (IOException e) {
       LogEvent.RUNS_UNUSABLE.log(context.getLog(), partners.searches().runs(), FailureText.of(e));
       throw e;
@@ -189,6 +187,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
             .withWeight(submit.weight());
     if (saved(accepted, submit.replyTo())) {
       core.onAccepted(accepted);
+      if (partners.searches().hasCommand(accepted)) {
+        searches.search(begun.run()).ifPresent(LedSearch::onCommandFound);
+      }
       submit.replyTo().tell(new Answered(true, begun.run()));
       act();
     } else {
@@ -359,6 +360,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         timers.cancel(new Retry(cancel.run()));
       }
     }
+    book.saveTurns();
     return this;
   }
 

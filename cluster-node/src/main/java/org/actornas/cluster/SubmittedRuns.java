@@ -123,6 +123,15 @@ final class SubmittedRuns {
     return resolved(accepted(config)).settings().onNode(node, run, cores);
   }
 
+  /** Whether a search runs a user's program, which a worker node must allow. */
+  boolean hasCommand(HostedSearch search) {
+    try {
+      return settings(search.run(), search.config()).hasCommand();
+    } catch (SearchFailedException e) {
+      return false; // the search's leader reports the invalid configuration
+    }
+  }
+
   private static ResolvedConfig resolved(ConfigSources sources) throws SearchFailedException {
     try {
       return sources.resolve();

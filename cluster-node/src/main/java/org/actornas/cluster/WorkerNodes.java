@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Enlist;
 import org.actornas.protocol.NodeProtocol;
@@ -172,13 +173,20 @@ final class WorkerNodes {
 
   /** Why no node is working on a search; empty if a node is working on it. */
   Optional<String> trouble(String session) {
-    return devices(session).isEmpty()
-        ? byAddress.values().stream()
-            .filter(entry -> entry.failures.containsKey(session))
-            .map(entry -> entry.name() + ": " + entry.failures.get(session))
-            .findFirst()
-            .or(() -> Optional.of("it waits, because all worker nodes work on other searches"))
-        : Optional.empty();
+    if (assignedTo(session).anyMatch(entry -> !entry.failures.containsKey(session))) {
+      return Optional.empty();
+    }
+    return byAddress.values().stream()
+        .filter(entry -> entry.failures.containsKey(session))
+        .map(entry -> "it waits, because no worker node can run it now. " + entry.name() + ": " + entry.failures.get(session))
+        .findFirst()
+        .or(() -> Optional.of("it waits, because all worker nodes work on other searches"));
+  }
+
+  /** Whether any node runs users' programs. */
+  boolean allowPrograms() {
+    removeThoseThatLeft();
+    return byAddress.values().stream().anyMatch(entry -> entry.last.node().allowsPrograms());
   }
 
   /**
@@ -223,11 +231,13 @@ final class WorkerNodes {
 
   /** The devices that work on a search, one for each worker. */
   List<String> devices(String session) {
+    return assignedTo(session).flatMap(entry -> entry.last.node().devices().stream()).toList();
+  }
+
+  private Stream<Entry> assignedTo(String session) {
     removeThoseThatLeft();
     return byAddress.values().stream()
-        .filter(entry -> entry.search.filter(of -> of.session().equals(session)).isPresent())
-        .flatMap(entry -> entry.last.node().devices().stream())
-        .toList();
+        .filter(entry -> entry.search.filter(of -> of.session().equals(session)).isPresent());
   }
 
   /** The number of training and evaluation tokens processed for a search. */

@@ -124,6 +124,35 @@ class SearchHostTest {
   }
 
   @Test
+  void a_preempted_search_is_saved_as_queued_until_a_later_host_leads_it() throws Exception {
+    ActorRef<HostProtocol> host = host();
+    host.tell(new HostProtocol.Submit("first", SMALL, 1, 1, answers.ref()));
+    answers.receiveMessage(PATIENCE);
+    awaitStage(host, SearchStage.RUNNING);
+
+    host.tell(new HostProtocol.Prioritize("run", 2, answers.ref()));
+    Awaitility.await().atMost(PATIENCE).until(() -> stages(host).contains("first queued"));
+    assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.QUEUED);
+
+    kit.stop(host, PATIENCE);
+    ActorRef<HostProtocol> next = host();
+    next.tell(new HostProtocol.Pause("run", answers.ref()));
+    Awaitility.await().atMost(PATIENCE).until(() -> stages(next).contains("first running"));
+    assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.RUNNING);
+  }
+
+  @Test
+  void a_queued_search_warns_at_once_if_no_node_may_run_its_program() {
+    ActorRef<HostProtocol> host = host();
+    String program = "nas.evaluation { kind = command, command = [echo] }";
+
+    host.tell(new HostProtocol.Submit("program", program, -1, 1, answers.ref()));
+    answers.receiveMessage(PATIENCE);
+
+    assertThat(overview(host).searches().get(1).message()).contains("cluster.allow-programs");
+  }
+
+  @Test
   void a_stopped_search_is_resumed_even_if_the_status_no_longer_lists_it() throws Exception {
     for (int number = 10; number < 35; number++) {
       saveEnded("s" + number, "2025-01-01T00:00:%dZ".formatted(number), SearchStage.STOPPED);
@@ -136,7 +165,8 @@ class SearchHostTest {
 
     assertThat(stages(host)).contains("s10 queued", "s34 queued").doesNotContain("s34 stopped");
     assertThat(SearchBook.search(runs.resolve("s10")))
-        .contains(HostedSearch.accepted("s10", -1, "2025-01-01T00:00:10Z", SMALL));
+        .contains(
+            HostedSearch.accepted("s10", -1, "2025-01-01T00:00:10Z", SMALL).at(SearchStage.QUEUED));
   }
 
   @Test

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class WorkerHostTest {
   private static final NodeDescription NODE =
-      new NodeDescription("node", "127.0.0.1:1", List.of("cpu"));
+      new NodeDescription("node", "127.0.0.1:1", List.of("cpu"), false);
 
   private static final NodeLoad LOAD = new NodeLoad(List.of(0.5), 1e6);
 

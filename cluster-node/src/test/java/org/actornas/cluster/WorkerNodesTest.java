@@ -47,7 +47,7 @@ class WorkerNodesTest {
   private void enlist(String name, TestInbox<NodeProtocol> node, String session, long tokens) {
     nodes.enlist(
         new Enlist(
-            new NodeDescription(name, name + ":1", List.of("cpu", "gpu:0")),
+            new NodeDescription(name, name + ":1", List.of("cpu", "gpu:0"), false),
             session,
             tokens,
             "",
@@ -77,7 +77,7 @@ class WorkerNodesTest {
   void the_second_of_two_nodes_with_one_name_works_only_when_the_first_is_silent() {
     nodes.assign(List.of(SEARCH), Map.of(), 1);
     enlist("a", a, "", 0);
-    NodeDescription namesake = new NodeDescription("a", "b:1", List.of("cpu"));
+    NodeDescription namesake = new NodeDescription("a", "b:1", List.of("cpu"), false);
     Enlist second = new Enlist(namesake, "", 0, "", Optional.empty(), b.getRef());
     nodes.enlist(second);
 
@@ -96,7 +96,7 @@ class WorkerNodesTest {
   @Test
   void the_failure_of_a_node_is_forgotten_when_its_session_ends() {
     nodes.assign(List.of(SEARCH), Map.of(), 1);
-    NodeDescription node = new NodeDescription("a", "a:1", List.of("cpu"));
+    NodeDescription node = new NodeDescription("a", "a:1", List.of("cpu"), false);
     enlist("a", a, "session-1", 0);
     Enlist failing = new Enlist(node, "session-1", 0, "no text", Optional.empty(), a.getRef());
     nodes.enlist(failing);
@@ -191,5 +191,28 @@ class WorkerNodesTest {
 
     assertThat(nodes.devices("session-1")).containsExactly("cpu", "gpu:0");
     assertThat(nodes.drain("a").done()).isFalse();
+  }
+
+  @Test
+  void a_search_whose_only_node_fails_has_its_reason_until_another_node_joins() {
+    nodes.assign(List.of(SEARCH), Map.of(), 1);
+    enlist("a", a, "session-1", 0);
+    NodeDescription node = new NodeDescription("a", "a:1", List.of("cpu"), false);
+    nodes.enlist(new Enlist(node, "session-1", 0, "no text", Optional.empty(), a.getRef()));
+
+    assertThat(nodes.trouble("session-1").orElseThrow()).endsWith("a: no text");
+    enlist("b", b, "", 0);
+    assertThat(nodes.trouble("session-1")).isEmpty();
+  }
+
+  @Test
+  void programs_are_allowed_while_one_node_allows_them() {
+    enlist("a", a, "", 0);
+    NodeDescription node = new NodeDescription("b", "b:1", List.of("cpu"), true);
+    nodes.enlist(new Enlist(node, "", 0, "", Optional.empty(), b.getRef()));
+
+    assertThat(nodes.allowPrograms()).isTrue();
+    members.remove(2);
+    assertThat(nodes.allowPrograms()).isFalse();
   }
 }

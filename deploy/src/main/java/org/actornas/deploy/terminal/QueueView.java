@@ -24,8 +24,18 @@ public final class QueueView {
     return ENDED.contains(stage);
   }
 
-  /** Returns the lines of the table; empty if no search is open. */
+  /** Returns the table, and below it what holds up each search; empty if no search is open. */
   public static List<String> lines(ClusterStatus status) {
+    List<String> lines = new ArrayList<>(table(status));
+    for (SearchRow search : status.searches()) {
+      if (!isOver(search.stage()) && !search.message().isEmpty()) {
+        lines.add(search.run() + ": " + search.message());
+      }
+    }
+    return lines;
+  }
+
+  static List<String> table(ClusterStatus status) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("SEARCH", "STAGE", "PRIORITY", "WEIGHT", "EPOCH", "NODES"));
     for (SearchRow search : status.searches()) {
@@ -38,7 +48,8 @@ public final class QueueView {
                 String.valueOf(search.priority()),
                 String.valueOf(search.weight()),
                 search.epoch() != null ? search.epoch() + "/" + search.epochs() : "",
-                String.valueOf(status.nodesOf(run).count())));
+                String.valueOf(
+                    status.nodesOf(run).filter(node -> node.failure().isEmpty()).count())));
       }
     }
     return rows.size() == 1 ? List.of() : TextTable.lines(rows);

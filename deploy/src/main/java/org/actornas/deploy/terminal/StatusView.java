@@ -39,7 +39,7 @@ public final class StatusView {
     int width = style.width();
     List<String> lines = new ArrayList<>(ofSearch(status, style));
     lines.add("");
-    List<String> queue = QueueView.lines(status);
+    List<String> queue = QueueView.table(status);
     if (queue.size() > 2) { // a heading and at least two searches
       queue.forEach(line -> lines.add(cut(line, width)));
       lines.add("");
@@ -84,7 +84,8 @@ public final class StatusView {
     List<String> lines = new ArrayList<>();
     boolean isWaiting =
         List.of("starting", "running").contains(stage)
-            && status.nodes().stream().allMatch(node -> node.devices().isEmpty());
+            && status.nodes().stream()
+                .allMatch(node -> node.devices().isEmpty() || !node.failure().isEmpty());
     lines.addAll(
         wrapped(
             "search %s: %s"

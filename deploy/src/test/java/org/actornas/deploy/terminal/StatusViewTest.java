@@ -126,4 +126,19 @@ class StatusViewTest {
     assertThat(StatusView.wrapped("a abcdefgh b", 4)).containsExactly("a", "abcd", "efgh", "b");
     assertThat(StatusView.wrapped("", 4)).containsExactly("");
   }
+
+  @Test
+  void a_search_that_no_node_can_run_waits_and_the_queue_says_why() throws Exception {
+    ClusterStatus status =
+        json(
+            """
+            {'stage':'running','run':'r1',
+             'searches':[{'stage':'running','run':'r1','weight':1,'message':'it waits'}],
+             'nodes':[{'devices':['cpu'],'run':'r1','failure':'no text'}]}
+            """);
+
+    assertThat(StatusView.lines(status)).first().isEqualTo("search r1: waiting for a worker node");
+    assertThat(QueueView.lines(status).stream().map(line -> line.replaceAll(" +", " ")))
+        .endsWith("r1 running 0 1 0", "r1: it waits");
+  }
 }

@@ -57,7 +57,7 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("K4", WorkerProtocol.SearchEnded.class),
           entry("K5", WorkerProtocol.Dismissed.class),
           entry("K6", WorkerProtocol.StopEvaluation.class),
-          entry("H1", HostProtocol.Enlist.class),
+          entry("H13", HostProtocol.Enlist.class),
           entry("H2", HostProtocol.Submit.class),
           entry("H3", HostProtocol.Pause.class),
           entry("H4", HostProtocol.Continue.class),

@@ -44,7 +44,7 @@ final class SampleMessages {
   private static final Outcome.Trained TRAINED = new Outcome.Trained(4.25, 10, 1, CURSOR);
 
   private static final NodeDescription NODE =
-      new NodeDescription("gpu-box", "10.0.0.7:25520", List.of("gpu:0", "gpu:1"));
+      new NodeDescription("gpu-box", "10.0.0.7:25520", List.of("gpu:0", "gpu:1"), true);
 
   private static final NodeLoad LOAD = new NodeLoad(List.of(0.75, 1.0), 4e6);
 

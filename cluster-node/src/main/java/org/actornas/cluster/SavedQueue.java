@@ -1,0 +1,65 @@
+package org.actornas.cluster;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import org.actornas.checkpoint.FencedOffException;
+import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.runs.HostedSearch;
+import org.actornas.runs.SearchBook;
+
+/**
+ * Persists the searches of a queue. The file of a search that waits for its turn has the stage
+ * {@code queued}, so that readers of the run's folder agree with the status. A new host ignores this
+ * stage, and decides again whose turn it is.
+ */
+final class SavedQueue {
+  private final SearchBook book;
+  private final SearchQueue queue;
+
+  /** The searches whose file has the stage {@code queued}. */
+  private final Set<String> marked = new HashSet<>();
+
+  /** Takes over a folder of runs from any other host, and adds its searches to the queue. */
+  SavedQueue(Path runs, SearchQueue queue) throws IOException {
+    this.book = SearchBook.open(runs);
+    this.queue = queue;
+    for (HostedSearch search : book.searches()) {
+      remember(search);
+      queue.add(search.stage() == SearchStage.QUEUED ? search.at(SearchStage.RUNNING) : search);
+    }
+  }
+
+  /** Checks that no other host has taken over. */
+  void require() throws FencedOffException {
+    book.require();
+  }
+
+  void save(HostedSearch search) throws IOException {
+    book.save(search);
+    remember(search);
+  }
+
+  /** Saves the searches that have got or lost their turn. */
+  void saveTurns() {
+    for (LedSearch search : queue.open()) {
+      boolean isQueued = search.saved().shown(search.hosting()) == SearchStage.QUEUED;
+      if (isQueued != marked.contains(search.run())) {
+        try {
+          save(isQueued ? search.saved().at(SearchStage.QUEUED) : search.saved());
+        } catch (IOException e) {
+          // the cluster does not depend on this stage, and the next call tries again
+        }
+      }
+    }
+  }
+
+  private void remember(HostedSearch saved) {
+    if (saved.stage() == SearchStage.QUEUED) {
+      marked.add(saved.run());
+    } else {
+      marked.remove(saved.run());
+    }
+  }
+}
