@@ -94,6 +94,7 @@ public final class RunLogging implements AutoCloseable {
     background.setDiscardingThreshold(0);
     background.setMaxFlushTime(0);
     background.addFilter(new OwnLevel(fileLevel));
+    background.addFilter(new ClosedConnections());
     background.addAppender(file(context, settings, file, origin));
     background.start();
 
