@@ -351,6 +351,7 @@ paths:
         - {name: event, in: query, schema: {type: string}}
         - {name: worker, in: query, schema: {type: string}}
         - {name: text, in: query, schema: {type: string}}
+        - {name: after, in: query, schema: {type: string, format: date-time}, description: only later lines}
       responses:
         "200":
           description: OK

@@ -204,6 +204,8 @@ class RunPagesTest {
     JsonNode lines = json("/api/log?run=run-enas&event=epoch-finished").path("lines");
 
     assertThat(numbers(lines, "epoch")).containsExactly(1.0, 2.0);
+    String after = "&after=" + lines.get(0).path("time").asText();
+    assertThat(json("/api/log?run=run-enas&event=epoch-finished" + after).path("lines")).hasSize(1);
     assertThat(json("/api/log?run=run-enas&limit=1").path("lines")).hasSize(1);
   }
 

@@ -20,7 +20,8 @@ record LogView(List<String> files, List<String> events, List<JsonNode> lines) {
    * Reads the log files of a folder.
    *
    * @param run the search whose lines are wanted; empty for all
-   * @param parameters {@code limit}, {@code level}, {@code event}, {@code worker} and {@code text}
+   * @param parameters {@code limit}, {@code level}, {@code event}, {@code worker}, {@code text} and
+   *     {@code after}
    */
   static LogView read(Path folder, String run, Parameters parameters) throws IOException {
     RecordedLog log = RecordedLog.in(folder);
@@ -38,9 +39,10 @@ record LogView(List<String> files, List<String> events, List<JsonNode> lines) {
             run,
             parameters.text("text").orElse(""));
     int limit = Math.min(MOST_LINES, parameters.integer("limit").orElse(USUAL_LINES));
+    Instant after = parameters.time("after").orElse(Instant.MIN);
     return new LogView(
         log.files().stream().map(file -> String.valueOf(file.getFileName())).toList(),
         Stream.of(LogEvent.values()).map(LogEvent::label).sorted().toList(),
-        log.newest(filter, limit, Instant.MIN).stream().map(RecordedLog.Line::event).toList());
+        log.newest(filter, limit, after).stream().map(RecordedLog.Line::event).toList());
   }
 }

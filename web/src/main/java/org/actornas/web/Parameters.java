@@ -1,5 +1,7 @@
 package org.actornas.web;
 
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,13 +33,18 @@ record Parameters(Map<String, List<String>> values) {
     return text(name).map(text -> parsed(name, text, Double::valueOf, "a number"));
   }
 
+  Optional<Instant> time(String name) {
+    return text(name)
+        .map(text -> parsed(name, text, Instant::parse, "a time such as 2026-01-02T03:04:05Z"));
+  }
+
   /**
    * Parses a value. The parser throws an {@link IllegalArgumentException} if the value is wrong.
    */
   static <T> T parsed(String name, String text, Function<String, T> parser, String expected) {
     try {
       return parser.apply(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | DateTimeException e) {
       throw new IllegalArgumentException(
           "%s is '%s'; expected %s".formatted(name, text, expected), e);
     }

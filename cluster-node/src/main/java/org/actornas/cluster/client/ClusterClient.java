@@ -1,6 +1,7 @@
 package org.actornas.cluster.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,9 +23,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.cluster.client.CommandBody.Answer;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.json.ObjectiveRow;
+import org.actornas.search.logging.RecordedLog;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the web server of a node. */
@@ -90,6 +95,30 @@ public final class ClusterClient {
   public Means means(String run) throws ClusterException, InterruptedException {
     String name = URLEncoder.encode(run, StandardCharsets.UTF_8);
     return read(send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name))), Means.class);
+  }
+
+  /** The answer to {@code GET /api/log}. */
+  record Log(List<JsonNode> lines) {}
+
+  /** Returns {@link RecordedLog#newest} of a core node, which limits the number of lines. */
+  public List<RecordedLog.Line> log(RecordedLog.Filter filter, int limit, Instant after)
+      throws ClusterException, InterruptedException {
+    String query =
+        Stream.of(
+                Map.entry("run", filter.run()),
+                Map.entry("level", filter.least().name()),
+                Map.entry("event", filter.event()),
+                Map.entry("worker", filter.worker()),
+                Map.entry("text", filter.text()),
+                Map.entry("limit", Integer.toString(limit)),
+                Map.entry("after", after.equals(Instant.MIN) ? "" : after.toString()))
+            .map(pair -> pair.getKey() + "=" + URLEncoder.encode(pair.getValue(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&"));
+    Log log = read(send(HttpRequest.newBuilder(node.resolve("/api/log?" + query))), Log.class);
+    return log.lines().stream()
+        .map(line -> new RecordedLog.Line(Instant.parse(line.path("time").asText()), line))
+        .filter(line -> line.time().isAfter(after)) // earlier releases ignore the parameter
+        .toList();
   }
 
   /** Downloads the folder best/ of a run as a ZIP file. After a failure, the file is useless. */

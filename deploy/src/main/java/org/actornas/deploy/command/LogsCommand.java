@@ -6,18 +6,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.cluster.client.ClusterClient;
+import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.Run;
 import org.actornas.search.config.Runs;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.ConsoleLine;
 import org.actornas.search.logging.RecordedLog;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,6 +31,9 @@ import picocli.CommandLine.Spec;
 @Command(description = "Show the newest lines of a log.")
 final class LogsCommand implements Callable<Integer> {
   private static final int INTERVAL_MS = 500;
+
+  /** The logs of the nodes that have the default {@code cluster.directory}. */
+  private static final Path NODE_LOGS = RunFile.LOGS.in(Path.of("cluster"));
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -61,19 +69,34 @@ final class LogsCommand implements Callable<Integer> {
       description = "Lowest level: error, warn, info (the default), debug or trace.")
   private Level level = Level.INFO;
 
+  @Mixin private ClusterOptions cluster = new ClusterOptions();
+
+  /** Reads the newest matching lines, the oldest of them first. */
+  @FunctionalInterface
+  private interface Source {
+    List<RecordedLog.Line> newest(int limit, Instant after)
+        throws CommandException, IOException, InterruptedException;
+  }
+
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
-    Path logs = logs();
+    if (lines < 0) {
+      throw new CommandException(
+          ExitCode.USAGE, "--lines %d: expected at least 0".formatted(lines));
+    }
+    Source source =
+        cluster.isOnCommandLine()
+            ? ofCore(run.search(), true)
+            : find(run.equals(GivenRun.NONE) ? new GivenRun(latest().toString()) : run);
     Instant start = Instant.now();
-    RecordedLog.Filter filter = new RecordedLog.Filter(level, event, worker, "", "");
     ConsoleLine form =
         new ConsoleLine(TerminalProbe.ofThisProcess().style(), ZoneId.systemDefault());
     CountDownLatch end = new CountDownLatch(1);
     try (Interruption interruption = Interruption.listen(() -> {})) {
       interruption.onInterrupt(cause -> end.countDown());
-      Instant last = print(RecordedLog.in(logs).newest(filter, lines, Instant.MIN), form, start);
+      Instant last = print(source.newest(lines, Instant.MIN), form, start);
       while (follow && !end.await(INTERVAL_MS, TimeUnit.MILLISECONDS)) {
-        last = print(RecordedLog.in(logs).newest(filter, Integer.MAX_VALUE, last), form, last);
+        last = print(source.newest(Integer.MAX_VALUE, last), form, last);
       }
     }
     return ExitCode.OK.code();
@@ -87,16 +110,61 @@ final class LogsCommand implements Callable<Integer> {
     return found.isEmpty() ? before : found.get(found.size() - 1).time();
   }
 
-  private Path logs() throws CommandException, IOException {
-    Path given = run.equals(GivenRun.NONE) ? latest() : run.folder(LogsCommand::hasLogs);
-    Path logs = RunFile.LOGS.in(given);
-    if (!Files.isDirectory(logs)) {
-      throw new CommandException(
-          ExitCode.UNREADABLE_RUN,
-          "%s has no folder logs. Expected the folder of a run, or cluster.directory of a node"
-              .formatted(given));
+  /** Prefers files to a core node, because they can be read while the cluster is down. */
+  private Source find(GivenRun given) throws CommandException, IOException {
+    Path folder = given.folder(path -> hasLogs(path) || GivenRun.isRun(path));
+    boolean isSubmitted = Run.isSubmitted(folder);
+    if (isSubmitted && !cluster.isNamed() && isInNodeLogs(given.search())) {
+      // nas train logs to the run's own folder
+      return ofFiles(given.search(), List.of(NODE_LOGS, RunFile.LOGS.in(folder)));
     }
-    return logs;
+    if (hasLogs(folder)) {
+      return ofFiles("", List.of(RunFile.LOGS.in(folder)));
+    }
+    if (!GivenRun.isLocal(folder) && SearchConfig.Run.isId(given.search())) {
+      return ofCore(given.search(), isSubmitted || cluster.isNamed());
+    }
+    throw new CommandException(
+        ExitCode.UNREADABLE_RUN,
+        "%s has no folder logs. Expected a run, or cluster.directory of a node".formatted(folder));
+  }
+
+  private static boolean isInNodeLogs(String search) throws IOException {
+    RecordedLog.Filter any = new RecordedLog.Filter(Level.TRACE, "", "", search, "");
+    return !RecordedLog.in(NODE_LOGS).newest(any, 1, Instant.MIN).isEmpty();
+  }
+
+  private Source ofFiles(String search, List<Path> folders) {
+    return (limit, after) -> {
+      List<Path> files = new ArrayList<>();
+      for (Path folder : folders) {
+        files.addAll(RecordedLog.in(folder).files());
+      }
+      return new RecordedLog(files).newest(filter(search), limit, after);
+    };
+  }
+
+  /**
+   * @param isOnCluster false if the user may just have misspelt the name of a local run
+   */
+  private Source ofCore(String search, boolean isOnCluster) throws CommandException {
+    ClusterClient client = cluster.client();
+    return (limit, after) -> {
+      try {
+        return client.log(filter(search), limit, after);
+      } catch (ClusterException e) {
+        throw isOnCluster
+            ? new CommandException(ExitCode.of(e), e)
+            : new CommandException(
+                ExitCode.UNREADABLE_RUN,
+                "this machine has no log of %s, and %s".formatted(search, e.getMessage()),
+                e);
+      }
+    };
+  }
+
+  private RecordedLog.Filter filter(String search) {
+    return new RecordedLog.Filter(level, event, worker, search, "");
   }
 
   private static boolean hasLogs(Path folder) {

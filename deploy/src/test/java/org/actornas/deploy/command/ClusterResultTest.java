@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -67,6 +68,33 @@ class ClusterResultTest {
 
     awaitMoreLines(epochs, before.size());
     assertThat(Files.readAllLines(epochs).subList(0, before.size())).isEqualTo(before);
+  }
+
+  @Test
+  void the_log_of_a_search_comes_from_the_core_node_or_from_its_files() throws Exception {
+    submit("first", 0);
+    String line = "{\"time\":\"2026-01-02T03:04:0%dZ\",\"level\":\"info\",\"event\":\"%s\",\"run\":\"%s\"}";
+    Files.write(
+        Files.createDirectories(folder.resolve("cluster/logs")).resolve("core.jsonl"),
+        List.of(
+            line.formatted(1, "search-accepted", "first"),
+            line.formatted(2, "search-led", "first"),
+            line.formatted(3, "search-over", "other")));
+
+    assertThat(nas("logs", "first").out()).containsSubsequence("accepted", "led").hasLineCount(2);
+    assertThat(nas("logs", "runs/first", "--event=search-led").out()).hasLineCount(1);
+    assertThat(nas("logs", "-n1").out()).contains("search-over").hasLineCount(1);
+    assertThat(nas("logs", "unknown").code()).isEqualTo(ExitCode.CLUSTER_REJECTED.code());
+
+    Path output = folder.resolve("output.txt");
+    Process logs = SmallSearch.process(output, List.of(), List.of("logs", "first"), folder, Map.of());
+    assertThat(logs.waitFor()).isZero();
+    assertThat(Files.readString(output)).contains("search-led").doesNotContain("search-over");
+  }
+
+  private void submit(String run, int priority) {
+    String config = "--config=" + folder.resolve("search.conf");
+    assertThat(nas("submit", config, "--run-id=" + run, "--priority=" + priority).code()).isZero();
   }
 
   private static void awaitMoreLines(Path file, int lines) {
@@ -142,6 +170,7 @@ class ClusterResultTest {
             "cluster.weights-port=0",
             "cluster.http.port=" + http)
         .forEach(sources::assignment);
+    Path logs = folder.resolve("cluster/logs");
     RunPages.Place place = new RunPages.Place(runs.toString(), "code", true);
     ClusterNode started =
         ClusterNode.start(
@@ -150,7 +179,7 @@ class ClusterResultTest {
             ConfigFactory.empty(),
             "code",
             new NodeMetrics(),
-            system -> new RunPages(system, runs, runs, place, InstantSource.system()).route());
+            system -> new RunPages(system, runs, logs, place, InstantSource.system()).route());
     await().atMost(1, TimeUnit.MINUTES).until(() -> nas("status").code() == 0);
     return started;
   }

@@ -126,6 +126,7 @@ class RunFoldersTest {
         .hasSize(2)
         .allMatch(line -> line.matches("\\d\\d:\\d\\d:\\d\\d epoch-finished epoch=\\d .*"));
     assertThat(lines("logs", run.toString(), "-n", "1", "--level", "debug")).hasSize(1);
+    assertThat(error(2, "logs", run.toString(), "--lines=-1")).contains("at least 0");
     assertThat(error(7, "logs", folder.toString())).contains("has no folder logs");
     assertThat(error(2, "logs", run.toString(), "--level", "loud"))
         .contains("expected error, warn, info, debug, trace, but found 'loud'");
