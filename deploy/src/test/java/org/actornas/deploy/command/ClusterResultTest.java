@@ -92,6 +92,31 @@ class ClusterResultTest {
     assertThat(Files.readString(output)).contains("search-led").doesNotContain("search-over");
   }
 
+  @Test
+  void the_list_of_runs_agrees_with_the_queue() {
+    submit("first", 0);
+    awaitStates("first +running");
+    submit("urgent", 1);
+    submit("last", 0);
+    awaitStates("urgent +running", "first +queued", "last +queued");
+
+    assertThat(nas("stop", "urgent").code()).isZero();
+    awaitStates("first +running", "last +queued");
+  }
+
+  private void awaitStates(String... rows) {
+    String runs = folder.resolve("runs").toString();
+    for (String row : rows) {
+      await()
+          .atMost(1, TimeUnit.MINUTES)
+          .untilAsserted(
+              () -> {
+                assertThat(nas("queue").out()).containsPattern(row);
+                assertThat(SmallSearch.plain("ls", runs).out()).containsPattern(row);
+              });
+    }
+  }
+
   private void submit(String run, int priority) {
     String config = "--config=" + folder.resolve("search.conf");
     assertThat(nas("submit", config, "--run-id=" + run, "--priority=" + priority).code()).isZero();
