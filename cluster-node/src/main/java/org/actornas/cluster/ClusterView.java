@@ -76,6 +76,17 @@ record ClusterView(String self, List<Member> members) {
         .orElse(text(member.address()));
   }
 
+  /** Whether this node reaches more than half of the core nodes, including itself. */
+  boolean reachesMostCores() {
+    List<Member> cores =
+        members.stream()
+            .filter(member -> member.roles().contains(ClusterConfig.Role.CORE.label()))
+            .toList();
+    return 2
+            * cores.stream().filter(core -> core.reachable() || core.address().equals(self)).count()
+        > cores.size();
+  }
+
   Set<String> addresses() {
     return members.stream().map(Member::address).collect(Collectors.toSet());
   }

@@ -169,7 +169,7 @@ final class LedSearch {
       Optional<ControllerProtocol.Status> controller, WorkerNodes nodes, Instant now, long nanos) {
     SearchStage stage = saved.shown(hosting());
     String message = saved.statusText(hosting(), retries.trouble());
-    if (message.isEmpty() && hasCommand && !nodes.allowPrograms()) {
+    if (message.isEmpty() && stage != SearchStage.PAUSED && hasCommand && !nodes.allowPrograms()) {
       message = NO_PROGRAMS;
     }
     boolean isLed = stage == SearchStage.STARTING || stage == SearchStage.RUNNING;

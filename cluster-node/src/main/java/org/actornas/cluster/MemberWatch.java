@@ -98,7 +98,12 @@ final class MemberWatch {
   }
 
   private Behavior<Command> onOverdue(Overdue overdue) {
-    cluster.manager().tell(new Down(overdue.worker().address()));
+    // A core node that is cut off finds all workers unreachable. Its verdict would spread later.
+    if (ClusterView.of(context.getSystem()).reachesMostCores()) {
+      cluster.manager().tell(new Down(overdue.worker().address()));
+    } else {
+      timers.startSingleTimer(overdue.worker().uniqueAddress(), overdue, patience);
+    }
     return Behaviors.same();
   }
 

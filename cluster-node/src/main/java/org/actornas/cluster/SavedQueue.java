@@ -11,8 +11,8 @@ import org.actornas.runs.SearchBook;
 
 /**
  * Persists the searches of a queue. The file of a search that waits for its turn has the stage
- * {@code queued}, so that readers of the run's folder agree with the status. A new host ignores this
- * stage, and decides again whose turn it is.
+ * {@code queued}, so that readers of the run's folder agree with the status. A new host ignores
+ * this stage, and decides again whose turn it is.
  */
 final class SavedQueue {
   private final SearchBook book;

@@ -178,7 +178,12 @@ final class WorkerNodes {
     }
     return byAddress.values().stream()
         .filter(entry -> entry.failures.containsKey(session))
-        .map(entry -> "it waits, because no worker node can run it now. " + entry.name() + ": " + entry.failures.get(session))
+        .map(
+            entry ->
+                "it waits, because no worker node can run it now. "
+                    + entry.name()
+                    + ": "
+                    + entry.failures.get(session))
         .findFirst()
         .or(() -> Optional.of("it waits, because all worker nodes work on other searches"));
   }

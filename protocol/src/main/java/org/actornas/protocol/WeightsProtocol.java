@@ -24,7 +24,8 @@ public sealed interface WeightsProtocol {
    *     the worker does not have the block
    * @param cursor the id of the cursor whose carry the worker needs; empty unless it trains
    */
-  record Pull(long request, Map<BlockName, Long> known, OptionalInt cursor, ActorRef<Answer> replyTo)
+  record Pull(
+      long request, Map<BlockName, Long> known, OptionalInt cursor, ActorRef<Answer> replyTo)
       implements WeightsProtocol {
     public Pull {
       known = Map.copyOf(known);

@@ -2,7 +2,6 @@ package org.actornas.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -17,14 +16,14 @@ record LogView(List<String> files, List<String> events, List<JsonNode> lines) {
   private static final int USUAL_LINES = 500;
 
   /**
-   * Reads the log files of a folder.
+   * Reads log files.
    *
    * @param run the search whose lines are wanted; empty for all
    * @param parameters {@code limit}, {@code level}, {@code event}, {@code worker}, {@code text} and
    *     {@code after}
    */
-  static LogView read(Path folder, String run, Parameters parameters) throws IOException {
-    RecordedLog log = RecordedLog.in(folder);
+  static LogView read(RecordedLog log, String run, Parameters parameters) throws IOException {
+
     Level least =
         Parameters.parsed(
             "level",

@@ -33,6 +33,7 @@ import org.actornas.runs.RunsFolder;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.logging.RecordedLog;
 import org.actornas.web.Requests.MissingException;
 
 /**
@@ -181,13 +182,19 @@ public final class RunPages extends AllDirectives {
   private LogView log(Parameters parameters) throws IOException, MissingException {
     String name = parameters.text("run").orElse("");
     if (name.isEmpty()) {
-      return LogView.read(nodeLogs, "", parameters);
+      return LogView.read(RecordedLog.in(nodeLogs), "", parameters);
     }
     Path run = run(name).folder();
     Path own = RunFile.LOGS.in(run);
-    return Files.isDirectory(own, NOFOLLOW_LINKS)
-        ? LogView.read(own, "", parameters)
-        : LogView.read(nodeLogs, String.valueOf(run.getFileName()), parameters);
+    boolean hasOwn = Files.isDirectory(own, NOFOLLOW_LINKS);
+    if (hasOwn && !Run.isSubmitted(run)) {
+      return LogView.read(RecordedLog.in(own), "", parameters);
+    }
+    List<Path> files = new ArrayList<>(RecordedLog.in(nodeLogs).files());
+    if (hasOwn) { // nas train has logged there
+      files.addAll(RecordedLog.in(own).files());
+    }
+    return LogView.read(new RecordedLog(files), String.valueOf(run.getFileName()), parameters);
   }
 
   private static Architecture architecture(Parameters parameters, RunSnapshot record) {

@@ -11,7 +11,6 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -224,7 +223,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         seconds(effort.ended() - effort.began()),
         seconds(effort.began() - idleSince),
         effort.tokens(),
-        effort.tokens() == 0 && Double.isNaN(loss) ? Optional.empty() : Optional.of(loss));
+        effort.tokens() == 0 && Double.isNaN(loss) ? "none" : loss);
     idleSince = effort.ended();
   }
 

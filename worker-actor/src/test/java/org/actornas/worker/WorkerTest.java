@@ -176,7 +176,7 @@ class WorkerTest {
   void the_lease_of_a_program_is_logged_without_tokens_and_loss() {
     assertThat(leaseDoneOf(listener -> progress.addAndGet(2)))
         .containsEntry("tokens", 0L)
-        .doesNotContainKey("loss");
+        .containsEntry("loss", "none");
   }
 
   @Test
@@ -195,7 +195,7 @@ class WorkerTest {
               throw new CancellationException();
             });
 
-    assertThat(done).containsEntry("seconds", 3.0).doesNotContainKey("loss");
+    assertThat(done).containsEntry("seconds", 3.0).containsEntry("loss", "none");
   }
 
   /** Runs a program as a trial, and returns the values of its event. */

@@ -112,7 +112,11 @@ public final class ClusterClient {
                 Map.entry("text", filter.text()),
                 Map.entry("limit", Integer.toString(limit)),
                 Map.entry("after", after.equals(Instant.MIN) ? "" : after.toString()))
-            .map(pair -> pair.getKey() + "=" + URLEncoder.encode(pair.getValue(), StandardCharsets.UTF_8))
+            .map(
+                pair ->
+                    pair.getKey()
+                        + "="
+                        + URLEncoder.encode(pair.getValue(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&"));
     Log log = read(send(HttpRequest.newBuilder(node.resolve("/api/log?" + query))), Log.class);
     return log.lines().stream()

@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
 /** The options of commands that send requests to a cluster. */
 final class ClusterOptions {
   private static final String TOKEN = "NAS_TOKEN";
+  private static final Path DEFAULT_TOKEN = Path.of("cluster", HttpToken.FILE);
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec = CommandSpec.create();
@@ -67,6 +68,11 @@ final class ClusterOptions {
             .anyMatch(value -> value != null && !value.isBlank());
   }
 
+  /** Whether the default file has a token, with which a script may command a cluster. */
+  static boolean hasDefaultToken() {
+    return Files.exists(DEFAULT_TOKEN);
+  }
+
   /** Formats a command about a search, with the options by which the user named this cluster. */
   String suggest(String command, String run) {
     List<String> words = new ArrayList<>(List.of(command, run));
@@ -84,7 +90,7 @@ final class ClusterOptions {
     if (tokenFile == null && given != null && !given.isBlank()) {
       return new Token(Optional.of(given), TOKEN);
     }
-    Path file = tokenFile == null ? Path.of("cluster").resolve(HttpToken.FILE) : tokenFile;
+    Path file = tokenFile == null ? DEFAULT_TOKEN : tokenFile;
     try {
       return new Token(Optional.of(Files.readString(file).strip()), file.toString());
     } catch (NoSuchFileException missing) {

@@ -118,7 +118,7 @@ final class LogsCommand implements Callable<Integer> {
       // nas train logs to the run's own folder
       return ofFiles(given.search(), List.of(NODE_LOGS, RunFile.LOGS.in(folder)));
     }
-    if (hasLogs(folder)) {
+    if (hasLogs(folder) && !(isSubmitted && cluster.isNamed())) {
       return ofFiles("", List.of(RunFile.LOGS.in(folder)));
     }
     if (!GivenRun.isLocal(folder) && SearchConfig.Run.isId(given.search())) {

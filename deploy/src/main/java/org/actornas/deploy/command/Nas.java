@@ -27,7 +27,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
     mixinStandardHelpOptions = true,
     versionProvider = Nas.VersionLine.class,
     synopsisSubcommandLabel = "COMMAND",
-    commandListHeading = "%nA command takes a run by its name or by its folder: first or runs/first.%n",
+    commandListHeading =
+        "%nA command takes a run by its name or by its folder: first or runs/first.%n",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:success",

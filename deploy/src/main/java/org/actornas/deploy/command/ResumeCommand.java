@@ -1,5 +1,6 @@
 package org.actornas.deploy.command;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,10 +89,22 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   /** A script that resumes a cluster's search must not start a local run of the same name. */
-  private boolean meansCluster(Path folder) {
+  private boolean meansCluster(Path folder) throws CommandException, InterruptedException {
     return GivenRun.isLocal(folder)
-        ? run.isSearchName() && cluster.isNamed()
-        : run.isSearchName() || cluster.isNamed();
+        ? run.isSearchName() && (cluster.isNamed() || isOnDefaultCluster())
+        : run.isSearchName()
+            || cluster.isNamed()
+            || (ClusterOptions.hasDefaultToken() && !Files.exists(folder));
+  }
+
+  private boolean isOnDefaultCluster() throws CommandException, InterruptedException {
+    try {
+      return ClusterOptions.hasDefaultToken()
+          && cluster.client().status("").searches().stream()
+              .anyMatch(search -> search.run().equals(run.text()));
+    } catch (ClusterException e) {
+      return false; // the token is that of a cluster that has ended
+    }
   }
 
   private int onCluster(Path folder)

@@ -73,7 +73,8 @@ class ClusterResultTest {
   @Test
   void the_log_of_a_search_comes_from_the_core_node_or_from_its_files() throws Exception {
     submit("first", 0);
-    String line = "{\"time\":\"2026-01-02T03:04:0%dZ\",\"level\":\"info\",\"event\":\"%s\",\"run\":\"%s\"}";
+    String line =
+        "{\"time\":\"2026-01-02T03:04:0%dZ\",\"level\":\"info\",\"event\":\"%s\",\"run\":\"%s\"}";
     Files.write(
         Files.createDirectories(folder.resolve("cluster/logs")).resolve("core.jsonl"),
         List.of(
@@ -81,13 +82,15 @@ class ClusterResultTest {
             line.formatted(2, "search-led", "first"),
             line.formatted(3, "search-over", "other")));
 
+    Files.createDirectories(folder.resolve("runs/first/logs")); // as nas train does
     assertThat(nas("logs", "first").out()).containsSubsequence("accepted", "led").hasLineCount(2);
     assertThat(nas("logs", "runs/first", "--event=search-led").out()).hasLineCount(1);
     assertThat(nas("logs", "-n1").out()).contains("search-over").hasLineCount(1);
     assertThat(nas("logs", "unknown").code()).isEqualTo(ExitCode.CLUSTER_REJECTED.code());
 
     Path output = folder.resolve("output.txt");
-    Process logs = SmallSearch.process(output, List.of(), List.of("logs", "first"), folder, Map.of());
+    Process logs =
+        SmallSearch.process(output, List.of(), List.of("logs", "first"), folder, Map.of());
     assertThat(logs.waitFor()).isZero();
     assertThat(Files.readString(output)).contains("search-led").doesNotContain("search-over");
   }

@@ -176,7 +176,7 @@ public enum LogEvent implements Labelled {
       "A worker finished a leased task. `seconds` is the computation time. `wait_seconds`"
           + " is the time the device was idle beforehand, waiting for a task or for weights."
           + " `tokens` is the number of tokens processed, and `loss` is their mean loss in nats"
-          + " per token. A program has 0 `tokens` and no `loss`. A trial that is stopped early"
+          + " per token. A program has 0 `tokens` and the `loss` `none`. A trial that is stopped early"
           + " also ends with this event. The worker's node logs it."),
   EVALUATION_PROMOTED(
       Level.INFO,
@@ -401,7 +401,7 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("folder", "reason"),
       "The model of the finals has moved to `folder`, because the search gets more epochs, or because"
-          + " `nas train --run` cannot continue it and begins with new weights."),
+          + " `nas train` cannot continue it and begins with new weights."),
   TRAINING_DIVERGED(
       Level.WARN,
       List.of("epoch", "perplexity", "vocabulary", "remedy"),

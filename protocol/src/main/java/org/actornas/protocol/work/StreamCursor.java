@@ -19,7 +19,6 @@ public record StreamCursor(int id, int position, float[] carry) {
     return new StreamCursor(id, position, new float[0]);
   }
 
-
   @Override
   public boolean equals(Object other) {
     return other instanceof StreamCursor that

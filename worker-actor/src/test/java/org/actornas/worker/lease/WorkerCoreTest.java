@@ -121,7 +121,8 @@ class WorkerCoreTest {
 
   @Test
   void a_worker_pulls_the_blocks_that_its_cells_read() {
-    assertThat(grant(training(1, CHAIN))).containsExactly(trainingPull(1, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(1, CHAIN)))
+        .containsExactly(trainingPull(1, versions(CHAIN_BLOCKS, -1)));
     assertThat(CHAIN_BLOCKS).doesNotContain(EdgeBlocks.edge(0, 2));
   }
 
@@ -155,7 +156,8 @@ class WorkerCoreTest {
   void a_worker_pulls_again_what_the_store_applied_in_part() {
     finish(begin(training(1, CHAIN)), 6, 0.5f);
 
-    assertThat(grant(training(2, CHAIN))).containsExactly(trainingPull(3, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(2, CHAIN)))
+        .containsExactly(trainingPull(3, versions(CHAIN_BLOCKS, -1)));
   }
 
   @Test
@@ -168,7 +170,8 @@ class WorkerCoreTest {
     core.onAnswer(new Pushed(2, true, Map.of(), first, 10));
 
     assertThat(actions()).contains(new Report(training(1, CHAIN).id(), first));
-    assertThat(grant(training(2, CHAIN))).containsExactly(trainingPull(3, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(2, CHAIN)))
+        .containsExactly(trainingPull(3, versions(CHAIN_BLOCKS, -1)));
   }
 
   @Test
@@ -194,14 +197,16 @@ class WorkerCoreTest {
     assertThat(grant(training(2, CHAIN))).isEmpty();
     assertThat(finish(computing, 6, 1f))
         .containsExactly(
-            new Report(training(1, CHAIN).id(), REPORTED), trainingPull(3, versions(CHAIN_BLOCKS, 6)));
+            new Report(training(1, CHAIN).id(), REPORTED),
+            trainingPull(3, versions(CHAIN_BLOCKS, 6)));
   }
 
   @Test
   void the_next_task_is_prepared_during_an_evaluation() {
     Compute first = begin(evaluation(1));
 
-    assertThat(grant(evaluation(2))).containsExactly(new Pull(2, versions(CHAIN_BLOCKS, 5), OptionalInt.empty()));
+    assertThat(grant(evaluation(2)))
+        .containsExactly(new Pull(2, versions(CHAIN_BLOCKS, 5), OptionalInt.empty()));
     core.onAnswer(new Pulled(2, List.of(), 9));
     Compute second = only(Compute.class);
     core.onEvaluated(first.task(), EVALUATED);
@@ -323,7 +328,8 @@ class WorkerCoreTest {
             new GiveBack(
                 training(2, CHAIN).id(), "java.lang.IllegalStateException: device lost", false));
     assertThat(due("request")).containsExactly(new Request(Optional.empty()));
-    assertThat(grant(training(3, CHAIN))).containsExactly(trainingPull(4, versions(CHAIN_BLOCKS, -1)));
+    assertThat(grant(training(3, CHAIN)))
+        .containsExactly(trainingPull(4, versions(CHAIN_BLOCKS, -1)));
   }
 
   @Test
