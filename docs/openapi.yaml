@@ -520,7 +520,7 @@ components:
         run: {type: string}
         state:
           enum: [queued, running, paused, finished, unfinished, stopped, failed, unreadable]
-          description: nas run --resume continues an unfinished run
+          description: nas resume continues an unfinished run
         problem: {type: string, description: why the run can't be read; empty if it can}
         strategy: {type: string}
         seed: {type: integer}

@@ -55,7 +55,7 @@ public class CellPresentation implements Presentation {
   @Override
   public Map<String, List<String>> nextCommands(Path run) {
     Map<String, List<String>> commands = new LinkedHashMap<>(Presentation.super.nextCommands(run));
-    commands.put("train the best cell", List.of("train", "--run", run.toString()));
+    commands.put("train the best cell", List.of("train", run.toString()));
     return commands;
   }
 

@@ -237,7 +237,7 @@ final class LanguageModelPresentation extends CellPresentation {
     if (isTrained) {
       commands.put("let the model write", List.of("generate", run.toString()));
     }
-    List<String> train = new ArrayList<>(List.of("train", "--run", run.toString()));
+    List<String> train = new ArrayList<>(List.of("train", run.toString()));
     int epochs = trainedEpochs(run);
     if (epochs >= recipe.settings().limits().maxEpochs()) {
       train.addAll(List.of("--epochs", Integer.toString(2 * epochs)));

@@ -142,7 +142,7 @@ public final class FinishedRun {
     try {
       if (!new WinnerFiles(fence).install(completed.finals().get())) {
         doubts.add(
-            "The winner's weights in %s are lost. nas train --run trains it again."
+            "The winner's weights in %s are lost. nas train trains it again."
                 .formatted(RunStorage.copies(fence.run())));
       }
       return completed.finals().map(FinalsResult::of);

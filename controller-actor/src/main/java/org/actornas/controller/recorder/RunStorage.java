@@ -146,7 +146,7 @@ public final class RunStorage implements AutoCloseable {
   private static void requireFormat(Path run, Disk disk) throws IOException {
     if (new JournalRun(run, disk).awaitsImport()) {
       throw new UnfitFilesException(
-          "it has a journal and no checkpoint. nas run --resume imports such a search");
+          "it has a journal and no checkpoint. nas resume imports such a search");
     }
     if (Files.exists(RunFile.HISTORY.in(run)) && !Files.exists(RunFile.CHECKPOINTS.in(run))) {
       throw new UnfitFilesException(

@@ -175,7 +175,7 @@ class RunStorageTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(UnfitFilesException.class)
-        .hasMessageContaining("nas run --resume imports");
+        .hasMessageContaining("nas resume imports");
   }
 
   @Test

@@ -103,7 +103,7 @@ class SummaryViewTest {
         .containsExactly(
             "",
             "  Next",
-            "  train the best cell   nas train --run runs/a",
+            "  train the best cell   nas train runs/a",
             "  see what it learned   nas report runs/a");
   }
 

@@ -61,7 +61,7 @@ public final class LanguageModelReport extends CellReport {
         () ->
             texts.put(
                 Passage.NOT_TRAINED,
-                "This cell was not fully trained from scratch, so its test perplexity is not known. Run `nas train --run FOLDER` with the folder of run `%s`."));
+                "This cell was not fully trained from scratch, so its test perplexity is not known. Run `nas train FOLDER` with the folder of run `%s`."));
     if (Double.isFinite(corpus.unigramPerplexity())) {
       texts.put(
           Passage.REFERENCES,
