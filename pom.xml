@@ -245,6 +245,11 @@
         <version>2.13.18</version>
       </dependency>
       <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>5.19.1</version>
+      </dependency>
+      <dependency>
         <groupId>org.tensorflow</groupId>
         <artifactId>tensorflow-core-api</artifactId>
         <version>${tensorflow.version}</version>

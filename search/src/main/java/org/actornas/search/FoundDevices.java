@@ -1,5 +1,7 @@
 package org.actornas.search;
 
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.SearchFailedException;
@@ -7,9 +9,10 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Devices;
+import org.actornas.tensorflow.GpuException;
+import org.actornas.tensorflow.Gpus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tensorflow.TensorFlow;
 
 /** Checks which devices TensorFlow finds on this machine. */
 public final class FoundDevices {
@@ -24,25 +27,61 @@ public final class FoundDevices {
    * @throws SearchFailedException if this machine lacks one of the devices
    */
   public static void require(SearchConfig config) throws SearchFailedException {
-    List<Device> found = Devices.find(config.session(Device.CPU));
+    requireAllotted(config);
+    String version = Gpus.loadTensorFlow();
+    for (Device device : new LinkedHashSet<>(config.tensorFlowDevices())) {
+      if (device.isGpu()) {
+        requireGpu(config, device);
+      }
+    }
     Devices.firstRun(config.session(Device.CPU));
-    List<Device> used = config.workers().devices();
     LogEvent.DEVICES_FOUND.log(
         LOG,
-        found,
-        used,
+        Gpus.andCpu(),
+        config.workers().devices(),
         config.threads().intraOp(),
         config.threads().interOp(),
-        TensorFlow.version());
-    for (Device device : config.tensorFlowDevices()) {
-      if (!found.contains(device)) {
+        version);
+  }
+
+  private static void requireGpu(SearchConfig config, Device gpu) throws SearchFailedException {
+    try {
+      // a program opens its GPU itself, and may need it exclusively
+      var unused =
+          SearchProgram.settings(config, gpu).command().isEmpty()
+                  && !config.cluster().access().allowPrograms()
+              ? Gpus.open(config.session(gpu), config.gpuMath())
+              : Gpus.prepare(gpu, config.gpuMath());
+    } catch (GpuException e) {
+      throw new SearchFailedException(
+          e.isTemporary() ? Reason.SEARCH : Reason.CONFIGURATION,
+          "nas.workers.devices names %s, but %s".formatted(gpu, e.getMessage()),
+          e);
+    }
+  }
+
+  /** Checks that CUDA_VISIBLE_DEVICES, if it is set, has an entry for each configured GPU. */
+  static void requireAllotted(SearchConfig config) throws SearchFailedException {
+    String visible = System.getenv("CUDA_VISIBLE_DEVICES");
+    if (visible != null) {
+      requireAllotted(config.workers().devices(), visible);
+    }
+  }
+
+  static void requireAllotted(List<Device> devices, String visible) throws SearchFailedException {
+    // CUDA ignores everything from the first invalid entry on
+    long count =
+        Arrays.stream(visible.split(","))
+            .takeWhile(id -> id.strip().matches("\\d+|(GPU|MIG)-.+"))
+            .count();
+    for (Device device : devices) {
+      if (device.isGpu() && device.index() >= count) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,
-            "nas.workers.devices names %s, but TensorFlow finds only %s on this machine%s"
-                .formatted(
-                    device,
-                    found,
-                    device.isGpu() ? " (a GPU needs the build with -Pgpu and its driver)" : ""));
+            ("nas.workers.devices names %s, but CUDA_VISIBLE_DEVICES is '%s', which gives this"
+                    + " process %d %s. Its first entry is gpu:0. Set workers.devices = auto to use"
+                    + " all of its entries")
+                .formatted(device, visible, count, count == 1 ? "GPU" : "GPUs"));
       }
     }
   }

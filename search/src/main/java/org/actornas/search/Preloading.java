@@ -3,7 +3,7 @@ package org.actornas.search;
 import com.typesafe.config.ConfigFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.tensorflow.TensorFlow;
+import org.actornas.tensorflow.Gpus;
 
 /**
  * Loads TensorFlow and the defaults of Akka on another thread, while a command reads its
@@ -11,7 +11,7 @@ import org.tensorflow.TensorFlow;
  */
 public final class Preloading implements AutoCloseable {
   private final CompletableFuture<?> tensorFlow =
-      CompletableFuture.runAsync(() -> TensorFlow.version());
+      CompletableFuture.supplyAsync(Gpus::loadTensorFlow);
 
   public Preloading() {
     // load with the caller's class loader, because Typesafe Config caches the defaults per loader

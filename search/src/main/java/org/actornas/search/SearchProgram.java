@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.actornas.protocol.log.Labelled;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.SearchConfig;
@@ -43,6 +44,7 @@ public final class SearchProgram {
     keys.put("nas.workers.devices", device.isGpu() ? "gpu:0" : device.text());
     keys.put("nas.tensorflow.intra-op-threads", Integer.toString(config.threads().intraOp()));
     keys.put("nas.tensorflow.inter-op-threads", Integer.toString(config.threads().interOp()));
+    keys.put("nas.tensorflow.gpu-math", Labelled.labelOf(config.gpuMath()));
     keys.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
     return command;
   }
@@ -65,9 +67,7 @@ public final class SearchProgram {
         "NAS_DEVICE",
         device.text(),
         "CUDA_VISIBLE_DEVICES",
-        gpu.isEmpty() || visible.isEmpty() || Integer.parseInt(gpu) >= ids.length
-            ? gpu
-            : ids[Integer.parseInt(gpu)].strip());
+        gpu.isEmpty() || visible.isEmpty() ? gpu : ids[Integer.parseInt(gpu)].strip());
   }
 
   /**
@@ -92,6 +92,7 @@ public final class SearchProgram {
     if (program.command().isEmpty()) {
       return;
     }
+    FoundDevices.requireAllotted(config);
     try {
       ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
       new Program(there, Path.of(""), environment(Device.CPU, ""), () -> {}).close();

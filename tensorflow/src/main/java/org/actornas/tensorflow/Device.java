@@ -20,6 +20,10 @@ public record Device(String text) {
     }
   }
 
+  public static Device gpu(int index) {
+    return new Device("gpu:" + index);
+  }
+
   public boolean isGpu() {
     return !text.equals("cpu");
   }
@@ -33,11 +37,16 @@ public record Device(String text) {
     return Integer.parseInt(matcher.group(1));
   }
 
+  /** TensorFlow's number for this device. It counts only the GPUs that this process uses. */
+  public int tensorFlowIndex() {
+    return isGpu() ? OpenGpus.OF_PROCESS.number(this) : 0;
+  }
+
   /**
    * TensorFlow's name for this device in graphs: {@code /device:CPU:0} or {@code /device:GPU:N}.
    */
   public String tensorFlowName() {
-    return isGpu() ? "/device:GPU:" + index() : "/device:CPU:0";
+    return isGpu() ? "/device:GPU:" + tensorFlowIndex() : "/device:CPU:0";
   }
 
   @Override

@@ -8,7 +8,6 @@ import static org.tensorflow.internal.c_api.global.tensorflow.TF_DeleteSessionOp
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_DeleteStatus;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_DeviceListCount;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_DeviceListName;
-import static org.tensorflow.internal.c_api.global.tensorflow.TF_DeviceListType;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_NewGraph;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_NewSession;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_NewSessionOptions;
@@ -16,41 +15,29 @@ import static org.tensorflow.internal.c_api.global.tensorflow.TF_NewStatus;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SessionListDevices;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SetConfig;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.IntStream;
 import org.bytedeco.javacpp.BytePointer;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
-import org.tensorflow.TensorFlow;
 import org.tensorflow.internal.c_api.TF_DeviceList;
 import org.tensorflow.internal.c_api.TF_Graph;
 import org.tensorflow.internal.c_api.TF_Session;
 import org.tensorflow.internal.c_api.TF_SessionOptions;
 import org.tensorflow.internal.c_api.TF_Status;
 import org.tensorflow.op.Ops;
-import org.tensorflow.proto.ConfigProto;
-import org.tensorflow.proto.GPUOptions;
 
 /** The devices that TensorFlow finds on this machine. */
 public final class Devices {
   private Devices() {}
 
   /**
-   * Finds the devices with TensorFlow's C API, because the Java API has no function for this.
-   *
-   * @param settings the thread settings of the process
-   * @return {@code cpu} and a {@code gpu:N} for each GPU that this build of TensorFlow can use
+   * Whether TensorFlow has the device of a session. Otherwise it would silently use the CPU. Only
+   * the C API lists devices.
    */
-  public static List<Device> find(SessionSettings settings) {
-    TensorFlow.version(); // loads the native library
-    byte[] config =
-        ConfigProto.newBuilder()
-            .setIntraOpParallelismThreads(settings.intraOpThreads())
-            .setInterOpParallelismThreads(settings.interOpThreads())
-            .setGpuOptions(GPUOptions.newBuilder().setAllowGrowth(true))
-            .build()
-            .toByteArray();
+  static boolean finds(SessionSettings settings) {
+    var unused = Gpus.loadTensorFlow();
+    byte[] config = settings.config().toByteArray();
     TF_Status status = TF_NewStatus();
     TF_Graph graph = TF_NewGraph();
     TF_SessionOptions options = TF_NewSessionOptions();
@@ -63,7 +50,9 @@ public final class Devices {
         TF_DeviceList devices = TF_SessionListDevices(session, status);
         status.throwExceptionIfNotOK();
         try {
-          return read(devices, status);
+          return IntStream.range(0, TF_DeviceListCount(devices))
+              .mapToObj(i -> TF_DeviceListName(devices, i, status).getString())
+              .anyMatch(name -> name.endsWith(settings.device().tensorFlowName()));
         } finally {
           TF_DeleteDeviceList(devices);
         }
@@ -91,19 +80,5 @@ public final class Devices {
         throw new IllegalStateException("TensorFlow does not run a graph of one constant");
       }
     }
-  }
-
-  private static List<Device> read(TF_DeviceList devices, TF_Status status) {
-    List<Device> found = new ArrayList<>();
-    for (int i = 0; i < TF_DeviceListCount(devices); i++) {
-      String type = TF_DeviceListType(devices, i, status).getString();
-      String name = TF_DeviceListName(devices, i, status).getString();
-      if (type.equals("CPU")) {
-        found.add(Device.CPU);
-      } else if (type.equals("GPU")) {
-        found.add(new Device("gpu:" + name.substring(name.lastIndexOf(':') + 1)));
-      }
-    }
-    return List.copyOf(found);
   }
 }

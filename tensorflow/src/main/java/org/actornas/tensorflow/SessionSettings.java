@@ -64,6 +64,10 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
    * seconds and does not speed up these graphs.
    */
   public Session open(Graph graph) {
+    return new Session(graph, config());
+  }
+
+  ConfigProto config() {
     ConfigProto.Builder config =
         ConfigProto.newBuilder()
             .setIntraOpParallelismThreads(intraOpThreads)
@@ -74,10 +78,12 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
             .setGraphOptions(
                 GraphOptions.newBuilder()
                     .setRewriteOptions(RewriterConfig.newBuilder().setDisableMetaOptimizer(true)));
-    if (!device.isGpu()) {
+    if (device.isGpu()) {
+      config.getGpuOptionsBuilder().setVisibleDeviceList(OpenGpus.OF_PROCESS.listWith(device));
+    } else {
       // Hide the GPUs, or TensorFlow would use them for operations that specify no device.
       config.putDeviceCount("GPU", 0);
     }
-    return new Session(graph, config.build());
+    return config.build();
   }
 }

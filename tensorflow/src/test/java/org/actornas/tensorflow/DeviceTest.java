@@ -18,12 +18,27 @@ class DeviceTest {
 
   @Test
   void tensorflow_always_finds_the_cpu() {
-    assertThat(Devices.find(SessionSettings.singleThreaded())).contains(Device.CPU);
+    assertThat(Devices.finds(SessionSettings.singleThreaded())).isTrue();
+  }
+
+  @Test
+  void the_build_for_cpus_finds_no_gpu() {
+    assertThat(Devices.finds(new SessionSettings(Device.gpu(0), 1, 1))).isFalse();
+  }
+
+  @Test
+  void tensorflow_sees_only_the_gpus_in_use_and_their_numbers_stay() {
+    OpenGpus open = new OpenGpus();
+
+    assertThat(open.listWith(Device.gpu(3))).isEqualTo("3");
+    assertThat(open.listWith(Device.gpu(1))).isEqualTo("3,1");
+    assertThat(open.number(Device.gpu(3))).isZero();
   }
 
   @Test
   void a_device_has_a_name_in_graphs() {
-    assertThat(new Device("gpu:1").tensorFlowName()).isEqualTo("/device:GPU:1");
+    assertThat(new Device("gpu:1").tensorFlowName())
+        .isEqualTo("/device:GPU:" + OpenGpus.OF_PROCESS.number(Device.gpu(1)));
     assertThat(Device.CPU.tensorFlowName()).isEqualTo("/device:CPU:0");
   }
 

@@ -31,7 +31,8 @@ final class DoctorCommand implements Callable<Integer> {
     List<Check> checks = new ArrayList<>(Machine.checks(resolved));
     show(checks);
     // checked last, because TensorFlow takes seconds to load (a minute on first use)
-    List<Check> tensorFlow = Machine.tensorFlow(resolved.settings().tensorFlowDevices());
+    List<Check> tensorFlow =
+        Machine.tensorFlow(resolved.settings().tensorFlowDevices(), resolved.settings().gpuMath());
     show(tensorFlow);
     checks.addAll(tensorFlow);
     if (json) {

@@ -18,10 +18,9 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 import org.actornas.tensorflow.Device;
-import org.actornas.tensorflow.Devices;
-import org.actornas.tensorflow.SessionSettings;
+import org.actornas.tensorflow.GpuMath;
+import org.actornas.tensorflow.Gpus;
 import org.bytedeco.javacpp.Loader;
-import org.tensorflow.TensorFlow;
 
 /** The checks of {@code nas doctor}. */
 final class Machine {
@@ -41,7 +40,8 @@ final class Machine {
     Runtime runtime = Runtime.getRuntime();
     List<Check> checks = new ArrayList<>();
     checks.add(Check.ok("java", Runtime.version() + ", " + System.getProperty("java.vm.name")));
-    checks.add(heap(runtime.maxMemory()));
+    int heap = checks.size();
+    checks.add(heap(runtime.maxMemory(), GIB / 2));
     checks.add(cores(runtime.availableProcessors(), settings.workers().count()));
     Optional<String> program = settings.problem().presentation().program();
     program.ifPresent(name -> checks.add(program(settings, name)));
@@ -71,6 +71,9 @@ final class Machine {
       checks.add(Check.bad("corpus", String.valueOf(e.getMessage())));
     }
     if (program.isEmpty()) {
+      checks.set(
+          heap,
+          heap(runtime.maxMemory(), Math.max(GIB / 2, MemoryEstimate.heapBytes(settings, words))));
       checks.add(
           memory(
               system.getTotalMemorySize(),
@@ -94,13 +97,18 @@ final class Machine {
    * Checks that TensorFlow loads and that the requested devices exist. On first use, TensorFlow
    * unpacks its native library.
    */
-  static List<Check> tensorFlow(List<Device> wanted) {
+  static List<Check> tensorFlow(List<Device> wanted, GpuMath math) {
     try {
       Path cache = Loader.getCacheDir().toPath();
-      Check unpacked = disk("native cache", cache, GIB);
-      String version = TensorFlow.version();
-      List<Device> found = Devices.find(SessionSettings.singleThreaded());
-      return List.of(unpacked, Check.ok("tensorflow", version), devices(found, wanted));
+      List<Check> checks = new ArrayList<>();
+      checks.add(disk("native cache", cache, Gpus.isCudaBuild() ? 2 * GIB : GIB));
+      checks.add(Check.ok("tensorflow", Gpus.loadTensorFlow()));
+      checks.add(devices(Gpus.andCpu(), wanted));
+      wanted.stream()
+          .filter(Device::isGpu)
+          .distinct()
+          .forEach(gpu -> checks.addAll(GpuChecks.of(gpu, math)));
+      return checks;
     } catch (IOException | LinkageError | RuntimeException e) {
       return List.of(Check.bad("tensorflow", "cannot be loaded: " + FailureText.of(e)));
     }
@@ -113,10 +121,13 @@ final class Machine {
         .orElse(Check.ok("unknown words", words.text() + " of train / valid / test"));
   }
 
-  static Check heap(long max) {
+  static Check heap(long max, long wanted) {
     String detail = size(max) + " at most";
-    return max < GIB / 2
-        ? Check.warning("heap", detail + "; set NAS_JAVA_OPTS=-Xmx2g to raise it")
+    return max < wanted
+        ? Check.warning(
+            "heap",
+            "%s, but this search needs about %s; set NAS_JAVA_OPTS=-Xmx%dg to raise it"
+                .formatted(detail, size(wanted), wanted / GIB + 2))
         : Check.ok("heap", detail);
   }
 

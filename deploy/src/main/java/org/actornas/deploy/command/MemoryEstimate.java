@@ -37,21 +37,37 @@ final class MemoryEstimate {
    */
   static long bytes(SearchConfig settings, int words, long tokens) {
     LanguageModelSettings model = settings.model();
-    long weights =
-        settings.model().shape(words).blocks().values().stream().mapToLong(BlockSize::size).sum();
+
     double positions = (double) model.batch() * model.bpttSteps();
     double step =
         positions
             * (VALUES_A_WORD * words
                 + VALUES_A_UNIT * model.cells().nodes() * (double) model.hidden());
     int workers = settings.workers().count();
+    // Besides the copies in the heap, each worker has the model's variables.
+    double floats =
+        weights(settings, words) * (double) (copiesInHeap(settings) + workers) + step * workers;
+    return (long) (FIXED + Float.BYTES * floats) + Corpus.BYTES_TO_READ_A_TOKEN * tokens;
+  }
+
+  /** Estimates the part of the memory that must fit into Java's heap, in bytes. */
+  static long heapBytes(SearchConfig settings, int words) {
+    return 256 * MIB + Float.BYTES * weights(settings, words) * copiesInHeap(settings);
+  }
+
+  private static long weights(SearchConfig settings, int words) {
+    return settings.model().shape(words).blocks().values().stream()
+        .mapToLong(BlockSize::size)
+        .sum();
+  }
+
+  private static int copiesInHeap(SearchConfig settings) {
     // The store needs room for two copies of the weights, because replaced blocks stay in the
-    // heap for a while. Each worker holds two: the pulled blocks and the model's variables.
+    // heap for a while. Each worker holds the pulled blocks.
     // Rounds add two copies of the momentum, and sums of twice the size.
     boolean usesRounds =
         settings.weights().momentum() == SearchConfig.Momentum.ALWAYS
             || settings.workers().roundSize() > 1;
-    double floats = weights * ((usesRounds ? 6 : 2) + 2.0 * workers) + step * workers;
-    return (long) (FIXED + Float.BYTES * floats) + Corpus.BYTES_TO_READ_A_TOKEN * tokens;
+    return (usesRounds ? 6 : 2) + settings.workers().count();
   }
 }

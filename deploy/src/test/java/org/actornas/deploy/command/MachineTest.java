@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.GpuMath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,7 +22,7 @@ class MachineTest {
   void enough_of_everything_is_ok() {
     assertThat(
             List.of(
-                Machine.heap(4 * GIB),
+                Machine.heap(4 * GIB, GIB),
                 Machine.cores(2, 2),
                 Machine.memory(8 * GIB, GIB, GIB),
                 Machine.devices(List.of(Device.CPU), List.of(Device.CPU)),
@@ -31,7 +32,7 @@ class MachineTest {
 
   @Test
   void a_shortage_is_a_warning() {
-    assertThat(Machine.heap(GIB / 4).text()).startsWith("warn").contains("NAS_JAVA_OPTS");
+    assertThat(Machine.heap(GIB / 4, GIB).text()).startsWith("warn").contains("NAS_JAVA_OPTS");
     assertThat(Machine.cores(2, 3).text()).startsWith("warn").contains("2 cores for 3 workers");
     assertThat(Machine.memory(GIB, GIB, 3 * GIB).text())
         .startsWith("warn")
@@ -74,9 +75,17 @@ class MachineTest {
         .extracting(Check::name)
         .containsExactly(
             "java", "heap", "cores", "corpus", "unknown words", "memory", "run folder");
-    assertThat(Machine.tensorFlow(List.of(Device.CPU)))
+    assertThat(Machine.tensorFlow(List.of(Device.CPU), GpuMath.FAST))
         .filteredOn(check -> check.name().equals("devices"))
         .extracting(Check::state)
         .containsExactly(Check.State.OK);
+  }
+
+  @Test
+  void the_papers_sizes_need_more_than_the_default_heap_of_a_small_container() throws Exception {
+    long wanted =
+        MemoryEstimate.heapBytes(new ConfigSources().preset("paper").resolve().settings(), 10_000);
+
+    assertThat(Machine.heap(GIB, wanted).text()).startsWith("warn").contains("1.9 GiB", "-Xmx3g");
   }
 }

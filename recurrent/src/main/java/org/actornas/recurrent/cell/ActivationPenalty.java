@@ -41,12 +41,13 @@ record ActivationPenalty(Ops tf, Penalties penalties) {
       return dStates;
     }
     Operand<TInt32> first = tf.constant(new int[] {0});
-    Operand<TInt32> steps = tf.gather(tf.shape(states), tf.constant(0), tf.constant(0));
+    // Unstack runs on the host. With Gather, the step would wait for a GPU to return the number.
+    Operand<TInt32> steps = tf.unstack(tf.shape(states), 3L).output().get(0);
     Operand<TInt32> later = tf.range(tf.constant(1), steps, tf.constant(1)); // none if T = 1
+    Operand<TInt32> earlier = tf.range(tf.constant(0), tf.size(later), tf.constant(1));
     Operand<TFloat32> changes =
         tf.math.sub(
-            tf.gather(states, later, tf.constant(0)),
-            tf.gather(states, tf.math.sub(later, tf.constant(1)), tf.constant(0)));
+            tf.gather(states, later, tf.constant(0)), tf.gather(states, earlier, tf.constant(0)));
     Operand<TFloat32> factor =
         tf.math.div(
             tf.constant(2 * penalties.temporalActivation()),

@@ -23,7 +23,7 @@ public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards) {
     DeviceSpec spec =
         DeviceSpec.newBuilder()
             .deviceType(device.isGpu() ? DeviceSpec.DeviceType.GPU : DeviceSpec.DeviceType.CPU)
-            .deviceIndex(device.isGpu() ? device.index() : 0)
+            .deviceIndex(device.tensorFlowIndex())
             .build();
     int shards = device.isGpu() ? 1 : Math.min(session.interOpThreads(), MAX_SHARDS);
     return new GraphScope(graph, Ops.create(graph).withDevice(spec), !device.isGpu(), shards);

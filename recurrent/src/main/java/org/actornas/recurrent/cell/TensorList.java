@@ -28,6 +28,12 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
     return new TensorList(tf.emptyTensorList(anyShape, unlimited, TFloat32.class), anyShape);
   }
 
+  /** Splits a tensor along its first axis. */
+  static TensorList of(Ops tf, Operand<TFloat32> tensor) {
+    Operand<TInt32> anyShape = tf.constant(-1);
+    return new TensorList(tf.tensorListFromTensor(tensor, anyShape), anyShape);
+  }
+
   /** Returns a copy of this list with {@code element} at {@code index}. */
   TensorList with(Ops tf, Operand<TInt32> index, Operand<TFloat32> element) {
     return new TensorList(tf.tensorListSetItem(handle, index, element), elementShape);

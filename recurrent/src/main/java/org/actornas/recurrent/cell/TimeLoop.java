@@ -84,7 +84,10 @@ final class TimeLoop {
 
   /** Returns the current time step's slice of a tensor from outside the loop, [T, ...]. */
   Operand<TFloat32> current(Operand<TFloat32> sequence) {
-    return body.gather(invariant(sequence), time, body.constant(0));
+    // A list reads its index on the host. Gather would upload it to a GPU in each iteration.
+    TensorList slices = TensorList.of(scope.tf(), sequence);
+    return new TensorList(invariant(slices.handle()), invariant(slices.elementShape()))
+        .get(body, time);
   }
 
   /** Multiplies a tensor of the body by a mask from outside the loop, if there is one. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.ndarray.Shape;
@@ -19,6 +20,7 @@ public final class TrainingGraph {
   private final CounterRandom random;
   private final int batch;
   private final List<Replica> replicas = new ArrayList<>();
+  private final @Nullable GraphMasks graphMasks; // null on a CPU, where Java draws the masks
   private final WeightDropout weightDropout;
   private final Operand<TFloat32> learningRate;
   private final Operand<TFloat32> loss;
@@ -51,7 +53,11 @@ public final class TrainingGraph {
     Ops tf = scope.tf();
     this.batch = batch;
     this.learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-    this.weightDropout = WeightDropout.create(tf, regularization.dropouts(), shape);
+    this.graphMasks = scope.isCpu() ? null : new GraphMasks(tf, regularization.dropouts(), shape);
+    this.weightDropout =
+        graphMasks == null
+            ? WeightDropout.create(tf, regularization.dropouts(), shape)
+            : graphMasks.ofWeights();
     CellWeights weights = weightDropout.apply(tf, variables.weights());
     LanguageModel model =
         new LanguageModel(scope, shape, regularization.maxHiddenNorm(), weights, wiring);
@@ -74,7 +80,10 @@ public final class TrainingGraph {
 
   private Replica replica(Ops tf, LanguageModel model, Shard shard) {
     TextInput text = TextInput.create(tf, shape.state());
-    DropoutInput dropout = DropoutInput.create(tf, regularization.dropouts(), shape);
+    DropoutInput dropout =
+        graphMasks == null
+            ? DropoutInput.create(tf, regularization.dropouts(), shape)
+            : graphMasks.ofText(text.tokens(), batch);
     Prediction prediction = model.predict(text, dropout);
     return new Replica(
         shard,
@@ -100,13 +109,8 @@ public final class TrainingGraph {
       throw new IllegalArgumentException(
           "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));
     }
-    DropoutMasks masks =
-        DropoutMasks.draw(random, counter, regularization.dropouts(), shape, batch);
-    weightDropout.feed(run, masks);
-    for (Replica replica : replicas) {
-      replica.text().feed(run, replica.shard(), minibatch, state);
-      replica.dropout().feed(run, replica.shard(), minibatch, masks);
-    }
+    replicas.forEach(replica -> replica.text().feed(run, replica.shard(), minibatch, state));
+    feedMasks(run, minibatch, counter);
     run.scalar(learningRate, rate)
         .fetch(loss)
         .fetch(descent.norm())
@@ -121,5 +125,16 @@ public final class TrainingGraph {
           applied,
           applied ? Feeds.array(result, 3) : new float[state.length]);
     }
+  }
+
+  private void feedMasks(Feeds run, Minibatch minibatch, long counter) {
+    if (graphMasks != null) {
+      graphMasks.feed(run, random, counter);
+      return;
+    }
+    DropoutMasks masks =
+        DropoutMasks.draw(random, counter, regularization.dropouts(), shape, batch);
+    weightDropout.feed(run, masks);
+    replicas.forEach(replica -> replica.dropout().feed(run, replica.shard(), minibatch, masks));
   }
 }

@@ -23,6 +23,7 @@ import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.model.DeviceDeltas;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -90,6 +91,19 @@ public final class WorkerEngine implements Engine {
 
   @Override
   public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
+    if (!session.device().isGpu()) {
+      return advance(work, trainMinibatches(work, listener), base, model::read);
+    }
+    DeviceDeltas deltas = model.deltas();
+    base.forEach(block -> deltas.mark(block.name()));
+    return Training.of(
+        work,
+        trainMinibatches(work, listener),
+        base,
+        block -> deltas.take(block.name(), work.inRound()));
+  }
+
+  private Outcome.Trained trainMinibatches(Work.TrainShared work, Listener listener) {
     StreamCursor cursor = work.cursor();
     int position = cursor.position();
     float[] carry = cursor.carry().length == 0 ? zeroState(training) : cursor.carry();
@@ -123,11 +137,7 @@ public final class WorkerEngine implements Engine {
       progress.addAndGet((long) training.batch() * steps);
     }
     StreamCursor next = new StreamCursor(cursor.id(), position, carry);
-    return advance(
-        work,
-        new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next),
-        base,
-        model::read);
+    return new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next);
   }
 
   @Override

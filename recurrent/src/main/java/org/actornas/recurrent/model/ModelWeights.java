@@ -39,7 +39,10 @@ final class ModelWeights {
   private final Operand<TInt32> edgeId;
   private final Variable edge; // reads and writes the edge matrix that edgeId selects
 
-  ModelWeights(Ops tf, WeightsShape shape) {
+  /**
+   * @param prefix sets the variables' names apart from those of other weights in the graph
+   */
+  ModelWeights(Ops tf, WeightsShape shape, String prefix) {
     this.shape = shape;
     this.edgeNames = shape.edges();
     shape
@@ -51,13 +54,13 @@ final class ModelWeights {
                     CellBlocks.isBias(block)
                         ? Shape.of(size.columns())
                         : Shape.of(size.rows(), size.columns());
-                blocks.put(block, Variable.create(tf, block.text(), dimensions));
+                blocks.put(block, Variable.create(tf, prefix + block.text(), dimensions));
               }
             });
     // Allocate one matrix even if the cell has no edges, because a variable cannot be empty.
     int edgeCount = Math.max(1, edgeNames.size());
     Shape size = Shape.of(edgeCount, shape.hidden(), shape.cellColumns());
-    edges = tf.varHandleOp(TFloat32.class, size, VarHandleOp.sharedName("edges"));
+    edges = tf.varHandleOp(TFloat32.class, size, VarHandleOp.sharedName(prefix + "edges"));
     edgesAsZeros = tf.assignVariableOp(edges, tf.fill(tf.constant(size), tf.constant(0f)));
     edgeId = tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(1)));
     Placeholder<TFloat32> input = tf.placeholder(TFloat32.class);
@@ -123,7 +126,14 @@ final class ModelWeights {
     }
   }
 
-  private Variable variable(BlockName block) {
+  /** Stores a tensor in a block. A run must {@link #select} the block. */
+  Op assign(Ops tf, BlockName block, Operand<TFloat32> value) {
+    return edgeNames.contains(block)
+        ? tf.resourceScatterUpdate(edges, edgeId, value)
+        : tf.assignVariableOp(variable(block).handle(), value);
+  }
+
+  Variable variable(BlockName block) {
     Variable variable = edgeNames.contains(block) ? edge : blocks.get(block);
     if (variable == null) {
       throw new IllegalArgumentException("these weights have no block " + block);
@@ -135,8 +145,7 @@ final class ModelWeights {
    * Prepares a session run that reads or writes a block. If the block is an edge matrix, the run
    * gets the edge's id as an input, because all edges share one variable.
    */
-  private Feeds run(Session session, BlockName block) {
-    Feeds run = new Feeds(session);
+  Feeds select(Feeds run, BlockName block) {
     int id = edgeNames.indexOf(block);
     return id < 0 ? run : run.vector(edgeId, new int[] {id});
   }
@@ -153,7 +162,7 @@ final class ModelWeights {
   /** The values of a block, row-major. */
   float[] read(Session session, BlockName block) {
     Variable variable = variable(block);
-    try (Feeds run = run(session, block)) {
+    try (Feeds run = select(new Feeds(session), block)) {
       return variable.read(run);
     }
   }
@@ -166,7 +175,7 @@ final class ModelWeights {
           "%d values were given for block %s. It has %d."
               .formatted(values.length, block, variable.shape().size()));
     }
-    try (Feeds run = run(session, block)) {
+    try (Feeds run = select(new Feeds(session), block)) {
       variable.write(run, values);
     }
   }

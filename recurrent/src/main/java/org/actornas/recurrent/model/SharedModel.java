@@ -40,6 +40,8 @@ public final class SharedModel implements AutoCloseable {
   /** Built when it is first used, because most strategies do not need it. */
   private @Nullable ChoiceGraph choices;
 
+  private @Nullable DeviceDeltas deltas;
+
   /**
    * Builds the graph and opens a session on it.
    *
@@ -51,7 +53,7 @@ public final class SharedModel implements AutoCloseable {
     WeightsShape shape = settings.shape();
     try {
       scope = GraphScope.of(graph, sessionSettings);
-      weights = new ModelWeights(scope.named("weights").tf(), shape);
+      weights = new ModelWeights(scope.named("weights").tf(), shape, "");
       architecture = new ArchitectureInput(scope.named("architecture").tf(), shape.nodes());
       GraphScope trainingScope = scope.named("training");
       training =
@@ -180,6 +182,14 @@ public final class SharedModel implements AutoCloseable {
    */
   public void write(BlockName block, float[] values) {
     weights.write(session, block, values);
+  }
+
+  /** Returns the deltas of the weights. The first call doubles the memory that weights take. */
+  public DeviceDeltas deltas() {
+    if (deltas == null) {
+      deltas = new DeviceDeltas(scope.named("deltas").tf(), settings.shape(), weights, session);
+    }
+    return deltas;
   }
 
   @Override

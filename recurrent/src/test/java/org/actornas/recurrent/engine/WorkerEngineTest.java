@@ -44,11 +44,13 @@ import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkerEngineTest {
   private static final int VOCABULARY = 20;
@@ -77,11 +79,12 @@ class WorkerEngineTest {
 
   private final AtomicLong progress = new AtomicLong();
 
-  @Test
-  void after_training_the_model_holds_base_plus_delta_to_the_bit() {
+  @ParameterizedTest
+  @ValueSource(strings = {"cpu", "gpu:0"}) // the graph for a GPU also runs on a CPU
+  void after_training_the_model_holds_base_plus_delta_to_the_bit(Device device) {
     List<BlockValue> base = initial(CHAIN, STAR);
-    try (WorkerEngine trained = engine();
-        WorkerEngine other = engine()) {
+    try (WorkerEngine trained = engine(SETTINGS, device);
+        WorkerEngine other = engine(SETTINGS, device)) {
       trained.install(base);
       // the high learning rate makes the rounding of base + delta visible
       Engine.Training training =
@@ -420,10 +423,14 @@ class WorkerEngineTest {
   }
 
   private WorkerEngine engine(EngineSettings settings) {
+    return engine(settings, Device.CPU);
+  }
+
+  private WorkerEngine engine(EngineSettings settings, Device device) {
     return new WorkerEngine(
         settings,
         CORPUS,
-        SessionSettings.singleThreaded(),
+        new SessionSettings(device, 1, 1),
         RANDOM,
         progress,
         any -> fail("no finals"));

@@ -15,6 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.log.Labelled;
+import org.actornas.tensorflow.CudaDriver;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Gpus;
 
 /**
  * One key of the configuration and the values that it allows.
@@ -154,6 +157,18 @@ record Key<T>(
         expected,
         (config, key) -> items(config, key).map(parse).toList(),
         values -> !values.isEmpty());
+  }
+
+  /** A key whose value is a list of devices, or {@value #AUTO} for those of this machine. */
+  static Key<List<Device>> devices(String path) {
+    return new Key<>(
+        path,
+        "cpu or gpu:N, or a list of them such as [cpu, \"gpu:0\"], or " + AUTO,
+        (config, key) ->
+            items(config, key).toList().equals(List.of(AUTO))
+                ? Gpus.orCpu(CudaDriver.find())
+                : items(config, key).map(Device::new).toList(),
+        devices -> !devices.isEmpty());
   }
 
   /** A key whose value is a list or comma-separated string; may be empty. */

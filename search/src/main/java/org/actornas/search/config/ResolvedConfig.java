@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.actornas.tensorflow.Device;
 
 /**
  * A valid configuration.
@@ -36,12 +37,16 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
         .absolute();
   }
 
-  /** Chooses the number of workers if it is auto. */
+  /** Chooses the number of workers and their devices if they are auto. */
   public ResolvedConfig withWorkers(int cores) {
     SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
     SearchConfig.Workers workers = settings.workers();
     boolean sharesWeights = settings.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS);
-    return with(
+    ResolvedConfig next =
+        merged.getAnyRef("nas.workers.devices").toString().contains(Key.AUTO)
+            ? with("nas.workers.devices", workers.devices().stream().map(Device::text).toList())
+            : this;
+    return next.with(
         "nas.workers.count", sharesWeights ? workers.countToFill(threads, cores) : workers.count());
   }
 

@@ -24,6 +24,7 @@ import org.actornas.runs.Plan;
 import org.actornas.runs.Problem;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.program.ProgramSettings;
 import org.slf4j.event.Level;
@@ -50,6 +51,7 @@ public record SearchConfig(
     Checkpoints checkpoints,
     Weights weights,
     Threads threads,
+    GpuMath gpuMath,
     Log log,
     ClusterConfig cluster,
     Map<String, String> values) {
@@ -291,6 +293,7 @@ public record SearchConfig(
         checkpoints,
         weights,
         node.threads().chosen(trainedHidden(), cores),
+        node.gpuMath(),
         node.log(),
         node.cluster(),
         values);

@@ -8,7 +8,6 @@ import static org.actornas.search.config.Key.duration;
 import static org.actornas.search.config.Key.file;
 import static org.actornas.search.config.Key.flag;
 import static org.actornas.search.config.Key.folder;
-import static org.actornas.search.config.Key.list;
 import static org.actornas.search.config.Key.real;
 import static org.actornas.search.config.Key.size;
 import static org.actornas.search.config.Key.text;
@@ -50,7 +49,7 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.search.config.Key.Range;
-import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.GpuMath;
 import org.actornas.worker.program.ProgramSettings;
 import org.slf4j.event.Level;
 
@@ -237,10 +236,7 @@ final class SearchKeys {
       record(
           SearchConfig.Workers.class,
           Key.wholeOrAuto("workers.count", 1, 1024),
-          list(
-              "workers.devices",
-              "cpu or gpu:N, or a list of them such as [cpu, \"gpu:0\"]",
-              Device::new),
+          Key.devices("workers.devices"),
           whole("workers.train-at-once", 0),
           whole("workers.max-lease-growth", 1, 1000),
           duration("workers.lease-timeout", Duration.ofSeconds(1)),
@@ -319,6 +315,7 @@ final class SearchKeys {
               SearchConfig.Threads.class,
               whole("tensorflow.intra-op-threads", 0, 1024),
               whole("tensorflow.inter-op-threads", 0, 1024)),
+          choice("tensorflow.gpu-math", GpuMath.class),
           record(
               SearchConfig.Log.class,
               choice("log.console-level", Level.class),

@@ -170,8 +170,8 @@ class ConfigSourcesTest {
           run.seed=one                              | expected a whole number
           run.id=../elsewhere                       | expected at most 100 letters, digits, dots, hyphens and underscores, beginning with a letter or digit
           corpus.vocabulary.max-size=2              | expected 0 for all words, or at least 3: <eos>, <unk> and a word
-          workers.devices=tpu                       | expected cpu or gpu:N, or a list of them such as [cpu, "gpu:0"]
-          workers.devices=[]                        | expected cpu or gpu:N, or a list of them such as [cpu, "gpu:0"]
+          workers.devices=tpu                       | expected cpu or gpu:N, or a list of them such as [cpu, "gpu:0"], or auto
+          workers.devices=[]                        | expected cpu or gpu:N, or a list of them such as [cpu, "gpu:0"], or auto
           workers.lease-timeout=soon                | expected a duration of at least 1000 ms, such as 30 s
           log.max-file-size=1 KiB                   | expected a size of at least 64 KiB, such as 64 MiB
           log.max-files=21                          | expected a whole number from 1 to 20

@@ -95,4 +95,11 @@ class WorkerCountTest {
     Stream.of(settings.split(" ")).forEach(sources::assignment);
     return sources.resolve();
   }
+
+  @Test
+  void a_run_stores_the_devices_that_auto_has_chosen() throws Exception {
+    ResolvedConfig config = new ConfigSources().assignment("workers.devices=auto").resolve().on(2);
+
+    assertThat(config.merged().getStringList("nas.workers.devices")).first().isIn("cpu", "gpu:0");
+  }
 }

@@ -33,7 +33,34 @@ public interface Engine extends AutoCloseable {
       Outcome.Trained outcome,
       List<BlockDelta> deltas,
       List<BlockValue> advanced,
-      boolean inRound) {}
+      boolean inRound) {
+
+    /**
+     * Builds the result of an engine that computes its deltas itself.
+     *
+     * @param delta returns the change of a block, which is packed in a round
+     */
+    public static Training of(
+        Work.TrainShared work,
+        Outcome.Trained outcome,
+        List<BlockValue> base,
+        Function<BlockValue, float[]> delta) {
+      if (outcome.dropped() == outcome.minibatches()) {
+        return new Training(outcome, List.of(), List.of(), work.inRound());
+      }
+      List<BlockDelta> deltas = new ArrayList<>();
+      List<BlockValue> advanced = new ArrayList<>();
+      for (BlockValue block : base) {
+        BlockDelta made = new BlockDelta(block.name(), block.version(), delta.apply(block));
+        deltas.add(made);
+        if (!work.inRound()) {
+          advanced.add(
+              new BlockValue(block.name(), block.version(), made.addedTo(block.values(), 1f)));
+        }
+      }
+      return new Training(outcome, deltas, advanced, work.inRound());
+    }
+  }
 
   /** Receives the progress of an engine, on the engine's thread. */
   @FunctionalInterface
@@ -71,27 +98,20 @@ public interface Engine extends AutoCloseable {
       Outcome.Trained outcome,
       List<BlockValue> base,
       Function<BlockName, float[]> trained) {
-    if (outcome.dropped() == outcome.minibatches()) {
-      return new Training(outcome, List.of(), List.of(), work.inRound());
-    }
-    List<BlockDelta> deltas = new ArrayList<>();
-    List<BlockValue> advanced = new ArrayList<>();
-    for (BlockValue block : base) {
-      float[] delta = trained.apply(block.name());
-      for (int i = 0; i < delta.length; i++) {
-        delta[i] -= block.values()[i];
-      }
-      BlockDelta made =
-          new BlockDelta(
-              block.name(), block.version(), work.inRound() ? HalfFloats.pack(delta) : delta);
-      deltas.add(made);
-      if (!work.inRound()) {
-        advanced.add(
-            new BlockValue(block.name(), block.version(), made.addedTo(block.values(), 1f)));
-      }
-    }
-    install(advanced);
-    return new Training(outcome, deltas, advanced, work.inRound());
+    Training training =
+        Training.of(
+            work,
+            outcome,
+            base,
+            block -> {
+              float[] delta = trained.apply(block.name());
+              for (int i = 0; i < delta.length; i++) {
+                delta[i] -= block.values()[i];
+              }
+              return work.inRound() ? HalfFloats.pack(delta) : delta;
+            });
+    install(training.advanced());
+    return training;
   }
 
   /**

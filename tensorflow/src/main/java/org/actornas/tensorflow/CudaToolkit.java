@@ -1,0 +1,95 @@
+package org.actornas.tensorflow;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The parts of CUDA that TensorFlow 2.18 needs besides the driver.
+ *
+ * @param missing a description of each part that this machine lacks
+ * @param folder the folder with libdevice, from which TensorFlow compiles kernels at run time
+ */
+record CudaToolkit(List<String> missing, Optional<Path> folder) {
+  private static final String LIBDEVICE = "nvvm/libdevice/libdevice.10.bc";
+
+  /** Each library comes after those that it links to. */
+  static final List<String> LIBRARIES =
+      List.of(
+          "libcudart.so.12",
+          "libcublasLt.so.12",
+          "libcublas.so.12",
+          "libcufft.so.11",
+          "libcusparse.so.12",
+          "libcusolver.so.11",
+          "libcudnn.so.9");
+
+  /**
+   * Finds and loads the libraries.
+   *
+   * @param loader loads a library by its path or its name, and says whether that has worked
+   */
+  static CudaToolkit load(CudaFolders folders, Predicate<String> loader) {
+    Predicate<String> loads =
+        name -> Stream.concat(files(folders, name), Stream.of(name)).anyMatch(loader);
+    var unused = loads.test("libnvJitLink.so.12"); // cuSPARSE links to it
+    List<String> missing = new ArrayList<>();
+    for (String library : LIBRARIES) {
+      if (!loads.test(library)) {
+        missing.add(library + foundInstead(folders, library, loads));
+      }
+    }
+    Optional<Path> folder =
+        folders.toolkits().stream()
+            .filter(toolkit -> Files.isRegularFile(toolkit.resolve(LIBDEVICE)))
+            .findFirst();
+    if (folder.isEmpty()) {
+      missing.add(LIBDEVICE);
+    }
+    return new CudaToolkit(missing, folder);
+  }
+
+  private static Stream<String> files(CudaFolders folders, String name) {
+    return folders.libraries().stream()
+        .map(folder -> folder.resolve(name))
+        .filter(Files::isRegularFile)
+        .map(Path::toString);
+  }
+
+  /** Names a copy of a library that does not load, or else a neighbouring version. */
+  private static String foundInstead(CudaFolders folders, String library, Predicate<String> loads) {
+    String stem = library.substring(0, library.lastIndexOf('.') + 1);
+    int version = Integer.parseInt(library.substring(stem.length()));
+    return files(folders, library)
+        .findFirst()
+        .map(file -> " (%s does not load; ldd shows why)".formatted(file))
+        .or(
+            () ->
+                Stream.of(stem + (version - 1), stem + (version + 1))
+                    .filter(loads)
+                    .findFirst()
+                    .map(other -> " (found only %s)".formatted(other)))
+        .orElse("");
+  }
+
+  /** Adds the folder of libdevice to a value of XLA_FLAGS, in which the last option wins. */
+  String flags(String given) {
+    return folder
+        .map(path -> "%s %s'%s'".formatted(given, CudaFolders.TOOLKIT_FLAG, path).strip())
+        .orElse(given);
+  }
+
+  void require() throws GpuException {
+    if (!missing.isEmpty()) {
+      throw new GpuException(
+          ("this machine lacks %s. Install CUDA 12 and cuDNN 9, or activate the environment of pip"
+                  + " or conda that has them; see docs/gpu.md")
+              .formatted(String.join(", ", missing)),
+          false);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package org.actornas.tensorflow;
+
+import com.sun.jna.NativeLibrary;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tensorflow.TensorFlow;
+
+/** Prepares this process for TensorFlow's CUDA build, and checks its GPUs. */
+public final class Gpus {
+  private static final String CUDA_BUILD =
+      "/org/tensorflow/internal/c_api/linux-x86_64-gpu/libjnitensorflow.so";
+
+  private static @Nullable CudaToolkit toolkit;
+
+  private Gpus() {}
+
+  public static boolean isCudaBuild() {
+    return TensorFlow.class.getResource(CUDA_BUILD) != null;
+  }
+
+  /**
+   * Loads TensorFlow, and returns its version. CUDA's libraries come first, because TensorFlow
+   * registers its kernels with them while it loads.
+   */
+  public static String loadTensorFlow() {
+    if (isCudaBuild() && CudaDriver.find().isPresent()) {
+      var unused = toolkit();
+    }
+    return TensorFlow.version();
+  }
+
+  private static synchronized CudaToolkit toolkit() {
+    if (toolkit == null) {
+      Map<String, String> environment = System.getenv();
+      toolkit =
+          CudaToolkit.load(
+              CudaFolders.of(environment, CudaFolders.pythonPath("python3"), Path.of("/")),
+              CLibrary::load);
+      CLibrary.setVariable("XLA_FLAGS", toolkit.flags(environment.getOrDefault("XLA_FLAGS", "")));
+    }
+    return toolkit;
+  }
+
+  /** Returns the devices for {@code auto}: all visible GPUs, or else the CPU. */
+  public static List<Device> orCpu(Optional<CudaDriver> driver) {
+    try {
+      List<Device> visible = driver.isEmpty() ? List.of() : driver.get().visible();
+      return visible.isEmpty() ? List.of(Device.CPU) : visible;
+    } catch (GpuException e) {
+      return List.of(Device.gpu(0)); // its check reports the error, which the CPU would hide
+    }
+  }
+
+  /** Lists the CPU, and in the CUDA build the visible GPUs. It opens none of them. */
+  public static List<Device> andCpu() {
+    return Stream.concat(
+            Stream.of(Device.CPU),
+            orCpu(isCudaBuild() ? CudaDriver.find() : Optional.empty()).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Checks and sets all that TensorFlow needs for a GPU, but leaves the GPU closed. */
+  public static CudaDriver.Model prepare(Device gpu, GpuMath math) throws GpuException {
+    if (!isCudaBuild()) {
+      throw new GpuException(
+          "TensorFlow finds only the CPU, because this is its build for CPUs. Use NAS_GPU=1 ./nas,"
+              + " or the release for GPUs; see docs/gpu.md",
+          false);
+    }
+    String noDriver = "this machine lacks NVIDIA's driver, libcuda.so.1; see docs/gpu.md";
+    CudaDriver driver = CudaDriver.find().orElseThrow(() -> new GpuException(noDriver, false));
+    toolkit().require();
+    math.variables().forEach(CLibrary::setVariable);
+    applyLogLevel();
+    return driver.require(gpu);
+  }
+
+  /** Checks the GPU of a session, and lets TensorFlow open it until the process ends. */
+  public static CudaDriver.Model open(SessionSettings session, GpuMath math) throws GpuException {
+    CudaDriver.Model model = prepare(session.device(), math);
+    if (!Devices.finds(session)) {
+      throw new GpuException("TensorFlow ignores it. TF_CPP_MIN_LOG_LEVEL=0 shows why", false);
+    }
+    return model;
+  }
+
+  /**
+   * Passes TF_CPP_MIN_LOG_LEVEL on to Abseil, which ignores it. Each new session would otherwise
+   * print a line for each GPU into the progress display.
+   */
+  private static void applyLogLevel() {
+    if (System.getenv().getOrDefault("TF_CPP_MIN_LOG_LEVEL", "0").matches("[123]")) {
+      var unused = loadTensorFlow();
+      NativeLibrary.getInstance("libtensorflow_framework.so.2")
+          .getFunction("_ZN4absl12lts_2023080214SetMinLogLevelENS0_18LogSeverityAtLeastE")
+          .invokeVoid(new Object[] {1}); // warnings and errors
+    }
+  }
+}
