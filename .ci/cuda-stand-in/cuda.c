@@ -1,0 +1,217 @@
+// Answers the calls that TensorFlow makes to CUDA, so that its CUDA build runs without a GPU. Memory is that of the
+// host, and copies to and from it are real. Kernels compute nothing, so no result means anything.
+//
+//   STAND_IN_GPUS  the number of GPUs (1)
+//   STAND_IN_FULL  the index of a GPU that has no memory left (none)
+//   STAND_IN_LOG   a file that gets the index of each GPU that is opened
+//
+// A function declares only the parameters up to the last one that it reads, which the calling convention allows.
+#include <stdatomic.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { OK = 0, OUT_OF_MEMORY = 2 };
+static const size_t MEMORY = (size_t)16 << 30;
+
+// The benchmark reads these.
+atomic_long uploads, uploaded_bytes, downloaded_bytes;
+
+static atomic_long last_handle;
+static _Thread_local long context; // the index of the current GPU plus 1; 0 for none
+
+static int setting(const char *name, int otherwise) {
+  const char *text = getenv(name);
+  return text ? atoi(text) : otherwise;
+}
+
+#define SUCCEEDS(name) int name(void) { return OK; }
+#define GIVES(name, type, value) int name(type *result) { *result = (value); return OK; }
+#define CREATES(name) GIVES(name, long, ++last_handle)
+
+// ---- devices
+
+GIVES(cuDriverGetVersion, int, 12050)
+GIVES(cudaRuntimeGetVersion, int, 12050)
+GIVES(cuDeviceGetCount, int, setting("STAND_IN_GPUS", 1))
+GIVES(cudaGetDeviceCount, int, setting("STAND_IN_GPUS", 1))
+GIVES(cuDeviceTotalMem_v2, size_t, MEMORY)
+GIVES(cuDeviceCanAccessPeer, int, 0)
+
+int cuDeviceGet(int *handle, int index) {
+  *handle = index;
+  return OK;
+}
+
+int cuDeviceGetName(char *text, int size) { return snprintf(text, size, "stand-in for a GPU") < 0; }
+int cuDeviceGetPCIBusId(char *text, int size, int gpu) { return snprintf(text, size, "0000:%02x:00.0", gpu) < 0; }
+
+// Each property has a number in CUdevice_attribute, and an offset in the cudaDeviceProp of CUDA 12.
+static const struct { int attribute, offset, value; } PROPERTIES[] = {
+    {1, 320, 1024},                                        // threads in a block
+    {2, 324, 1024}, {3, 328, 1024}, {4, 332, 64},          // dimensions of a block
+    {5, 336, INT32_MAX}, {6, 340, 65535}, {7, 344, 65535}, // dimensions of a grid
+    {8, 296, 48 << 10},                                    // shared memory of a block
+    {10, 308, 32},                                         // threads in a warp
+    {12, 304, 64 << 10},                                   // registers of a block
+    {16, 388, 64},                                         // multiprocessors
+    {39, 624, 2048},                                       // threads in a multiprocessor
+    {75, 360, 8},                                          // compute capability 8.0
+    {0, 0, 0}};
+
+int cuDeviceGetAttribute(int *value, int attribute) {
+  int i = 0;
+  while (PROPERTIES[i].attribute && PROPERTIES[i].attribute != attribute) i++;
+  *value = PROPERTIES[i].value;
+  return OK;
+}
+
+int cudaDeviceGetAttribute(int *value, int attribute) { return cuDeviceGetAttribute(value, attribute); }
+
+int cudaGetDeviceProperties_v2(int properties[258]) {
+  memset(properties, 0, 258 * sizeof(int));
+  for (int i = 0; PROPERTIES[i].attribute; i++) properties[PROPERTIES[i].offset / 4] = PROPERTIES[i].value;
+  return OK;
+}
+
+// ---- contexts
+
+int cuDevicePrimaryCtxRetain(long *opened, int gpu) {
+  if (gpu == setting("STAND_IN_FULL", -1)) return OUT_OF_MEMORY;
+  FILE *log = getenv("STAND_IN_LOG") ? fopen(getenv("STAND_IN_LOG"), "a") : NULL;
+  if (log) {
+    fprintf(log, "%d\n", gpu);
+    fclose(log);
+  }
+  *opened = gpu + 1;
+  return OK;
+}
+
+// Since CUDA 12, choosing a GPU opens it.
+int cudaSetDevice(int gpu) { return cuDevicePrimaryCtxRetain(&context, gpu); }
+
+int cuCtxSetCurrent(long chosen) {
+  context = chosen;
+  return OK;
+}
+
+int cuDevicePrimaryCtxGetState(int gpu, int *flags, int *active) { return *flags = *active = 0; }
+int cuCtxGetStreamPriorityRange(int *least, int *greatest) { return *least = *greatest = 0; }
+int cudaDeviceGetStreamPriorityRange(int *least, int *greatest) { return *least = *greatest = 0; }
+int cuStreamIsCapturing(void *stream, int *status) { return *status = 0; }
+
+GIVES(cuCtxGetCurrent, long, context)
+GIVES(cuCtxGetDevice, int, context ? context - 1 : 0)
+GIVES(cudaGetDevice, int, context ? context - 1 : 0)
+CREATES(cuStreamCreate)
+CREATES(cuStreamCreateWithPriority)
+CREATES(cuEventCreate)
+
+int cuStreamGetCtx(void *stream, long *result) { return cuCtxGetCurrent(result); }
+
+int cuLaunchHostFunc(void *stream, void (*function)(void *), void *argument) {
+  function(argument);
+  return OK;
+}
+
+// ---- memory
+
+int cuMemGetInfo_v2(size_t *available, size_t *all) {
+  *available = *all = MEMORY;
+  return OK;
+}
+
+// Zeros keep the results finite. The memory is never freed.
+int cuMemAlloc_v2(uintptr_t *memory, size_t size) {
+  *memory = ((uintptr_t)calloc(size + 255, 1) + 255) / 256 * 256;
+  return *memory ? OK : OUT_OF_MEMORY;
+}
+
+int cuMemHostAlloc(uintptr_t *memory, size_t size) { return cuMemAlloc_v2(memory, size); }
+int cudaMalloc(uintptr_t *memory, size_t size) { return cuMemAlloc_v2(memory, size); }
+
+int cuPointerGetAttribute(void *value, int attribute) {
+  enum { CONTEXT = 1, MEMORY_TYPE = 2, ON_DEVICE = 2 };
+  if (attribute == MEMORY_TYPE) *(int *)value = ON_DEVICE;
+  return attribute == CONTEXT ? cuCtxGetCurrent(value) : OK;
+}
+
+int cuMemcpyHtoDAsync_v2(void *device, const void *host, size_t size) {
+  uploads++;
+  uploaded_bytes += size;
+  memcpy(device, host, size);
+  return OK;
+}
+
+// A search goes on only if conditions hold, losses are finite and indices exist. So each scalar is true, or 0.
+int cuMemcpyDtoHAsync_v2(void *host, const void *device, size_t size) {
+  static const _Bool condition = 1;
+  static const float number = 0;
+  downloaded_bytes += size;
+  memcpy(host, size == sizeof condition ? &condition : size == sizeof number ? &number : device, size);
+  return OK;
+}
+
+// ---- kernels and libraries
+
+CREATES(cuModuleLoadData)
+CREATES(cuModuleLoadDataEx)
+CREATES(cuModuleLoadFatBinary)
+CREATES(cuModuleGetFunction)
+CREATES(cublasCreate_v2)
+CREATES(cublasLtCreate)
+CREATES(cudnnCreate)
+GIVES(cuOccupancyMaxActiveBlocksPerMultiprocessor, int, 1)
+GIVES(cudaOccupancyMaxActiveBlocksPerMultiprocessorWithFlags, int, 1)
+
+struct KernelAttributes {
+  size_t memory[3];
+  int threads, registers, ptx_version, binary_version, others[4];
+};
+
+GIVES(cudaFuncGetAttributes, struct KernelAttributes, ((struct KernelAttributes){.threads = 1024, .ptx_version = 80}))
+
+long __cudaRegisterFatBinary(void) { return ++last_handle; }
+int cublasGetPointerMode_v2(void *handle, int *mode) { return *mode = 0; }
+int cublasGetMathMode(void *handle, int *mode) { return *mode = 0; }
+const char *cudaGetErrorString(void) { return "error of the stand-in"; }
+
+int cudnnGetProperty(int part, int *value) {
+  *value = (int[]){9, 3, 0}[part];
+  return OK;
+}
+
+// The calls that have no result. TensorFlow reports a function that is missing here as not found.
+SUCCEEDS(__cudaPopCallConfiguration)
+SUCCEEDS(__cudaPushCallConfiguration)
+SUCCEEDS(__cudaRegisterFatBinaryEnd)
+SUCCEEDS(__cudaRegisterFunction)
+SUCCEEDS(__cudaRegisterVar)
+SUCCEEDS(__cudaUnregisterFatBinary)
+SUCCEEDS(cuDevicePrimaryCtxRelease_v2)
+SUCCEEDS(cuEventQuery)
+SUCCEEDS(cuEventRecord)
+SUCCEEDS(cuInit)
+SUCCEEDS(cuLaunchKernel)
+SUCCEEDS(cuMemsetD32_v2)
+SUCCEEDS(cuModuleUnload)
+SUCCEEDS(cuStreamSynchronize)
+SUCCEEDS(cuStreamWaitEvent)
+SUCCEEDS(cublasSetPointerMode_v2)
+SUCCEEDS(cublasSetStream_v2)
+SUCCEEDS(cublasSgemm_v2)
+SUCCEEDS(cudaGetLastError)
+SUCCEEDS(cudaLaunchKernel)
+SUCCEEDS(cudaMemcpyAsync)
+SUCCEEDS(cudaPeekAtLastError)
+SUCCEEDS(cublasSetMathMode)
+SUCCEEDS(cudaFree)
+SUCCEEDS(cuEventDestroy_v2)
+SUCCEEDS(cuCtxSynchronize)
+SUCCEEDS(cuMemcpyDtoDAsync_v2)
+SUCCEEDS(cuMemsetD8Async)
+SUCCEEDS(cuMemsetD32Async)
+SUCCEEDS(cudaMemsetAsync)
+SUCCEEDS(cublasSgemv_v2)
+SUCCEEDS(cublasSgemmStridedBatched)
