@@ -125,14 +125,14 @@ final class HttpApi extends AllDirectives {
             () ->
                 path(
                     akka.http.javadsl.server.PathMatchers.segment().slash("drain"),
-                    name ->
-                        post(
-                            () ->
-                                allowed(
-                                    () ->
-                                        command(
-                                            "drain " + name,
-                                            to -> new HostProtocol.DrainNode(name, to)))))));
+                    name -> post(() -> allowed(() -> drain(name))))));
+  }
+
+  private Route drain(String name) {
+    // Akka warns if the answer comes before the body has been read
+    return entity(
+        akka.http.javadsl.unmarshalling.Unmarshaller.entityToByteString(),
+        unused -> command("drain " + name, to -> new HostProtocol.DrainNode(name, to)));
   }
 
   /** Reads the request's body as a JSON object. A missing body counts as an empty object. */

@@ -36,6 +36,19 @@ final class GpuChecks {
     }
   }
 
+  /** Says why the CUDA build tests no GPU. */
+  static Check untested() {
+    String reason;
+    if (CudaDriver.find().isEmpty()) {
+      reason = "this machine lacks NVIDIA's driver, libcuda.so.1";
+    } else if (Gpus.andCpu().size() == 1) {
+      reason = "NVIDIA's driver shows none. Check nvidia-smi and CUDA_VISIBLE_DEVICES";
+    } else {
+      reason = "TensorFlow uses none in this configuration. Try --set workers.devices=auto";
+    }
+    return Check.warning("gpu", "no GPU was tested, because " + reason);
+  }
+
   static Check model(Device gpu, CudaDriver.Model model) {
     return model.isTooNew()
         ? Check.warning(gpu.text(), model + "; this TensorFlow supports 6.0 to 9.0")
@@ -48,7 +61,7 @@ final class GpuChecks {
     String results =
         String.format(
             Locale.ROOT,
-            "loss %.4f (CPU %.4f), gradients differ by %.2f %%",
+            "loss %.4f (CPU %.4f), gradients differ by %.3g %%",
             found.loss(),
             cpu.loss(),
             100 * error);

@@ -164,7 +164,9 @@ final class LogsCommand implements Callable<Integer> {
   }
 
   private RecordedLog.Filter filter(String search) {
-    return new RecordedLog.Filter(level, event, worker, search, "");
+    boolean isAnyLevel =
+        !event.isEmpty() && !spec.commandLine().getParseResult().hasMatchedOption("--level");
+    return new RecordedLog.Filter(isAnyLevel ? Level.TRACE : level, event, worker, search, "");
   }
 
   private static boolean hasLogs(Path folder) {

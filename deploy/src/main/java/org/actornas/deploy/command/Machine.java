@@ -104,6 +104,9 @@ final class Machine {
       checks.add(disk("native cache", cache, Gpus.isCudaBuild() ? 2 * GIB : GIB));
       checks.add(Check.ok("tensorflow", Gpus.loadTensorFlow()));
       checks.add(devices(Gpus.andCpu(), wanted));
+      if (Gpus.isCudaBuild() && wanted.stream().noneMatch(Device::isGpu)) {
+        checks.add(GpuChecks.untested());
+      }
       wanted.stream()
           .filter(Device::isGpu)
           .distinct()

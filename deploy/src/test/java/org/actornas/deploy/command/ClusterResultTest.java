@@ -80,11 +80,12 @@ class ClusterResultTest {
         List.of(
             line.formatted(1, "search-accepted", "first"),
             line.formatted(2, "search-led", "first"),
+            line.formatted(2, "lease-done", "first").replace("info", "debug"),
             line.formatted(3, "search-over", "other")));
 
     Files.createDirectories(folder.resolve("runs/first/logs")); // as nas train does
     assertThat(nas("logs", "first").out()).containsSubsequence("accepted", "led").hasLineCount(2);
-    assertThat(nas("logs", "runs/first", "--event=search-led").out()).hasLineCount(1);
+    assertThat(nas("logs", "runs/first", "--event=lease-done").out()).hasLineCount(1);
     assertThat(nas("logs", "-n1").out()).contains("search-over").hasLineCount(1);
     assertThat(nas("logs", "unknown").code()).isEqualTo(ExitCode.CLUSTER_REJECTED.code());
 

@@ -20,9 +20,8 @@ class GpuChecksTest {
     ProbeStep found = ProbeStep.on(new SessionSettings(GPU, 1, 2), System::nanoTime);
     ProbeStep cpu = ProbeStep.on(new SessionSettings(Device.CPU, 1, 2), System::nanoTime);
 
-    assertThat(GpuChecks.step(GPU, found, cpu).text())
-        .startsWith("ok")
-        .contains("differ by 0.0", "tokens/s");
+    assertThat(GpuChecks.step(GPU, found, cpu).text()).startsWith("ok").contains("tokens/s");
+    assertThat(found.gradientError(cpu)).isLessThan(0.001);
   }
 
   @ParameterizedTest
