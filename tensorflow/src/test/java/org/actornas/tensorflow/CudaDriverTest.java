@@ -3,8 +3,11 @@ package org.actornas.tensorflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -120,5 +123,20 @@ class CudaDriverTest {
     assertThat(Gpus.andCpu()).containsExactly(Device.CPU);
     assertThatThrownBy(() -> Gpus.open(new SessionSettings(Device.gpu(0), 1, 1), GpuMath.FAST))
         .hasMessageContaining("NAS_GPU=1");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void the_driver_is_found_exactly_if_the_system_has_its_library() {
+    assertThat(CudaDriver.find().isPresent()).isEqualTo(CLibrary.load("libcuda.so.1"));
+  }
+
+  @Test
+  void only_fast_math_leaves_tf32_on_and_only_repeatable_math_restricts_the_kernels() {
+    assertThat(GpuMath.FAST.variables()).isEmpty();
+    assertThat(GpuMath.FLOAT32.variables()).isEqualTo(Map.of("NVIDIA_TF32_OVERRIDE", "0"));
+    assertThat(GpuMath.REPEATABLE.variables())
+        .containsAllEntriesOf(GpuMath.FLOAT32.variables())
+        .containsEntry("TF_DETERMINISTIC_OPS", "1");
   }
 }
