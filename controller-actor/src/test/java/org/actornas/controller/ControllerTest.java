@@ -214,10 +214,13 @@ class ControllerTest {
         command -> {
           recorder.ref().tell(command);
           if (command instanceof RunRecorder.Save save) {
-            save.policy().toCompletableFuture().join();
-            save.buffer().toCompletableFuture().join();
-            save.weights().toCompletableFuture().join();
-            save.replyTo().tell(new RunRecorder.SaveEnded(Optional.empty()));
+            // does not block, because the partners may have stopped at the end of a test
+            var unused =
+                save.policy()
+                    .thenCompose(policy -> save.buffer())
+                    .thenCompose(buffer -> save.weights())
+                    .thenRun(
+                        () -> save.replyTo().tell(new RunRecorder.SaveEnded(Optional.empty())));
           }
           return Behaviors.same();
         });
