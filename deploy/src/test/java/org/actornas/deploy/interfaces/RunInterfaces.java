@@ -69,6 +69,7 @@ final class RunInterfaces {
             "--run-id",
             PROGRAM,
             "--workers=2"));
+    addResume(inventory, Files.createDirectories(folder.resolveSibling("resumed")));
     addLines(inventory, "json nas validate", SmallSearch.plain("validate", "--json"));
     // the exit code depends on the machine
     inventory.addKeys(
@@ -79,6 +80,13 @@ final class RunInterfaces {
     }
     addKeysOfEveryEvent(inventory, folder.resolve(PROGRAM).resolve("logs"));
     addVariables(inventory, folder.resolve("environment"));
+  }
+
+  private static void addResume(Inventory inventory, Path folder) throws IOException {
+    assertThat(SmallSearch.nas(folder, "run", "--epochs=1", "--run-id=short").code()).isZero();
+    String run = folder.resolve("short").toString();
+    addLines(
+        inventory, "json nas resume", SmallSearch.plain("resume", "--json", "--epochs=2", run));
   }
 
   /** Writes a program that saves its environment and fails once. Returns its configuration file. */
