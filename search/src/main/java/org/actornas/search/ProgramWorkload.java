@@ -1,7 +1,7 @@
 package org.actornas.search;
 
+import org.actornas.runs.Run;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,7 +73,7 @@ public final class ProgramWorkload implements Workload {
           progress,
           System::nanoTime);
     }
-    return Files.exists(RunFile.CLUSTER_SEARCH.in(seat.run()))
+    return Run.isSubmitted(seat.run())
         ? program
         : new CheckedProgram(
             program, () -> succeeded(config.problem(), seat.run()), works, System::nanoTime);

@@ -11,6 +11,8 @@ import org.tensorflow.TensorFlow;
 
 /** Prepares this process for TensorFlow's CUDA build, and checks its GPUs. */
 public final class Gpus {
+  static final String IGNORED = "TensorFlow ignores it. TF_CPP_MIN_LOG_LEVEL=0 shows why";
+
   private static final String CUDA_BUILD =
       "/org/tensorflow/internal/c_api/linux-x86_64-gpu/libjnitensorflow.so";
 
@@ -57,11 +59,16 @@ public final class Gpus {
 
   /** Lists the CPU, and in the CUDA build the visible GPUs. It opens none of them. */
   public static List<Device> andCpu() {
-    return Stream.concat(
-            Stream.of(Device.CPU),
-            orCpu(isCudaBuild() ? CudaDriver.find() : Optional.empty()).stream())
-        .distinct()
-        .toList();
+    return andCpu(isCudaBuild() ? CudaDriver.find() : Optional.empty());
+  }
+
+  static List<Device> andCpu(Optional<CudaDriver> driver) {
+    try {
+      List<Device> visible = driver.isEmpty() ? List.of() : driver.get().visible();
+      return Stream.concat(Stream.of(Device.CPU), visible.stream()).toList();
+    } catch (GpuException e) {
+      return List.of(Device.CPU); // the check of a configured GPU reports the error
+    }
   }
 
   /** Checks and sets all that TensorFlow needs for a GPU, but leaves the GPU closed. */
@@ -84,7 +91,7 @@ public final class Gpus {
   public static CudaDriver.Model open(SessionSettings session, GpuMath math) throws GpuException {
     CudaDriver.Model model = prepare(session.device(), math);
     if (!Devices.finds(session)) {
-      throw new GpuException("TensorFlow ignores it. TF_CPP_MIN_LOG_LEVEL=0 shows why", false);
+      throw new GpuException(IGNORED, false);
     }
     return model;
   }

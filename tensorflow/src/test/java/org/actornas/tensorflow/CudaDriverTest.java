@@ -139,4 +139,12 @@ class CudaDriverTest {
         .containsAllEntriesOf(GpuMath.FLOAT32.variables())
         .containsEntry("TF_DETERMINISTIC_OPS", "1");
   }
+
+  @ParameterizedTest
+  @CsvSource({"0, '[cpu, gpu:0, gpu:1]'", "100, [cpu]", "803, [cpu]"})
+  void only_gpus_that_the_driver_shows_are_listed(int started, String devices) {
+    calls.started = started;
+
+    assertThat(Gpus.andCpu(Optional.of(driver))).hasToString(devices);
+  }
 }

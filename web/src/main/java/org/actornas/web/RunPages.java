@@ -190,11 +190,9 @@ public final class RunPages extends AllDirectives {
     if (hasOwn && !Run.isSubmitted(run)) {
       return LogView.read(RecordedLog.in(own), "", parameters);
     }
-    List<Path> files = new ArrayList<>(RecordedLog.in(nodeLogs).files());
-    if (hasOwn) { // nas train has logged there
-      files.addAll(RecordedLog.in(own).files());
-    }
-    return LogView.read(new RecordedLog(files), String.valueOf(run.getFileName()), parameters);
+    // nas train logs to the run's own folder
+    RecordedLog log = hasOwn ? RecordedLog.in(nodeLogs, own) : RecordedLog.in(nodeLogs);
+    return LogView.read(log, String.valueOf(run.getFileName()), parameters);
   }
 
   private static Architecture architecture(Parameters parameters, RunSnapshot record) {

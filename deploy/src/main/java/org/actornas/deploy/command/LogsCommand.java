@@ -111,15 +111,16 @@ final class LogsCommand implements Callable<Integer> {
   }
 
   /** Prefers files to a core node, because they can be read while the cluster is down. */
-  private Source find(GivenRun given) throws CommandException, IOException {
+  private Source find(GivenRun given) throws CommandException, IOException, InterruptedException {
     Path folder = given.folder(path -> hasLogs(path) || GivenRun.isRun(path));
     boolean isSubmitted = Run.isSubmitted(folder);
     if (isSubmitted && !cluster.isNamed() && isInNodeLogs(given.search())) {
       // nas train logs to the run's own folder
-      return ofFiles(given.search(), List.of(NODE_LOGS, RunFile.LOGS.in(folder)));
+      return ofFiles(given.search(), NODE_LOGS, RunFile.LOGS.in(folder));
     }
-    if (hasLogs(folder) && !(isSubmitted && cluster.isNamed())) {
-      return ofFiles("", List.of(RunFile.LOGS.in(folder)));
+    if (hasLogs(folder)) {
+      Source own = ofFiles("", RunFile.LOGS.in(folder));
+      return isSubmitted && cluster.isNamed() ? ofCoreOr(given.search(), own) : own;
     }
     if (!GivenRun.isLocal(folder) && SearchConfig.Run.isId(given.search())) {
       return ofCore(given.search(), isSubmitted || cluster.isNamed());
@@ -134,14 +135,20 @@ final class LogsCommand implements Callable<Integer> {
     return !RecordedLog.in(NODE_LOGS).newest(any, 1, Instant.MIN).isEmpty();
   }
 
-  private Source ofFiles(String search, List<Path> folders) {
-    return (limit, after) -> {
-      List<Path> files = new ArrayList<>();
-      for (Path folder : folders) {
-        files.addAll(RecordedLog.in(folder).files());
-      }
-      return new RecordedLog(files).newest(filter(search), limit, after);
-    };
+  private Source ofFiles(String search, Path... folders) {
+    return (limit, after) -> RecordedLog.in(folders).newest(filter(search), limit, after);
+  }
+
+  /** Reads the run's own log if the core node does not answer. */
+  private Source ofCoreOr(String search, Source own) throws InterruptedException, IOException {
+    try {
+      Source core = ofCore(search, true);
+      var unused = core.newest(1, Instant.MIN);
+      return core;
+    } catch (CommandException e) {
+      spec.commandLine().getErr().println("Only the run's own log is shown: " + e.getMessage());
+      return own;
+    }
   }
 
   /**

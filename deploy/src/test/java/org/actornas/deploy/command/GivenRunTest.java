@@ -95,6 +95,16 @@ class GivenRunTest {
     assertThat(nas(3, "resume runs/run-enas", cluster)).contains("is complete");
   }
 
+  @Tag("slow")
+  @Test
+  void a_submitted_run_shows_its_own_log_if_the_core_node_refuses() throws Exception {
+    Path copy = SmallSearch.copy(run, folder.resolve("fetched"));
+    Files.createFile(copy.resolve("search.json"));
+
+    assertThat(nas(0, "logs ./fetched", Map.of("NAS_CORE", core + "/none", "NAS_TOKEN", "wrong")))
+        .contains("Only the run's own log", "search-finished");
+  }
+
   @Test
   void a_training_run_is_an_argument_of_resume_and_train() throws IOException {
     assertThat(SmallSearch.nas(folder, "train", "--architecture=1", "--run-id=t").code()).isZero();

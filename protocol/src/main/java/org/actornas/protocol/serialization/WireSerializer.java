@@ -37,7 +37,7 @@ public final class WireSerializer extends SerializerWithStringManifest
   /** Identifies this serializer in messages between nodes, so it must never change. */
   public static final int IDENTIFIER = 790_438;
 
-  /** The message types by manifest. Never reuse a manifest, nor the retired C3, C7 and H9. */
+  /** The message types by manifest. Never reuse a manifest, nor the retired C3, C7, H1 and H9. */
   static final Map<String, Class<? extends WireMessage>> MESSAGES =
       Map.ofEntries(
           entry("C1", ControllerProtocol.RequestWork.class),

@@ -56,13 +56,16 @@ public record RecordedLog(List<Path> files) {
     }
   }
 
-  /** Finds the log files in a folder, which may not exist. */
-  public static RecordedLog in(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return new RecordedLog(List.of());
+  /** Finds the log files in folders, which may not exist. */
+  public static RecordedLog in(Path... folders) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path folder : folders) {
+      if (Files.isDirectory(folder)) {
+        files.addAll(Disk.list(folder));
+      }
     }
     return new RecordedLog(
-        Disk.list(folder).stream()
+        files.stream()
             .filter(file -> file.toString().endsWith(".jsonl"))
             .filter(file -> Files.isRegularFile(file, NOFOLLOW_LINKS))
             .toList());
