@@ -28,7 +28,15 @@ class ProgramProblem implements Problem {
   ProgramProblem(SearchConfig config, String program, String... identity) {
     this.config = config;
     this.program = program;
-    this.identity = Stream.concat(Stream.of("nas.evaluation.kind"), Stream.of(identity)).toList();
+    this.identity =
+        Stream.concat(
+                Stream.of(
+                    "nas.evaluation.kind",
+                    "nas.objectives",
+                    "nas.constraints",
+                    "nas.evaluation.score"),
+                Stream.of(identity))
+            .toList();
   }
 
   @Override
@@ -38,7 +46,7 @@ class ProgramProblem implements Problem {
 
   @Override
   public Objectives objectives() {
-    return Objectives.REWARD;
+    return config.goals().over(Objectives.REWARD);
   }
 
   @Override

@@ -215,7 +215,7 @@ public final class SearchParts {
     long architectureBytes =
         6
             + problem.space().decisions().stream()
-                .mapToLong(decision -> decision.choices().size() <= 128 ? 1 : 5)
+                .mapToLong(decision -> decision.levels().count() <= 128 ? 1 : 5)
                 .sum();
     return new Team(
         workers.roundSize(),
@@ -242,6 +242,7 @@ public final class SearchParts {
                         config.run().strategy(),
                         config.policy(),
                         problem.space(),
+                        problem.objectives(),
                         random(),
                         config.session(Device.CPU)));
     try {

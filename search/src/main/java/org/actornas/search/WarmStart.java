@@ -220,6 +220,7 @@ public final class WarmStart {
             config.run().strategy(),
             config.policy(),
             config.space(),
+            config.problem().objectives(),
             new CounterRandom(config.run().seed()),
             SessionSettings.singleThreaded())) {
       for (int update = 0; update < updates; update++) {

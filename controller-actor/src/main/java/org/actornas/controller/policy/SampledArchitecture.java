@@ -23,6 +23,12 @@ public record SampledArchitecture(
     float[] argmaxProbabilities,
     float[] finalHidden) {
 
+  /** Returns these probabilities for another architecture in the same bins. */
+  public SampledArchitecture of(Architecture other) {
+    return new SampledArchitecture(
+        other, logProbabilities, entropies, argmaxProbabilities, finalHidden);
+  }
+
   /** The log probability of the whole architecture, in nats. */
   public double logProbability() {
     return sum(logProbabilities);

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Course;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
@@ -70,15 +72,39 @@ public final class HistoryFile {
       String time,
       String failure,
       boolean stopped,
-      int promotions) {
+      int promotions,
+      String started,
+      double seconds,
+      @JsonSetter(contentNulls = Nulls.FAIL) List<double[]> curve) {
     Report report() {
-      return new Report(reward, NamedNumber.all(numbers), failure, stopped, promotions);
+      Report report = new Report(reward, NamedNumber.all(numbers), failure, stopped, promotions);
+      return started.isEmpty() ? report : report.with(course());
+    }
+
+    private Course course() {
+      if (curve.stream().anyMatch(point -> point.length != 2)) {
+        throw new IllegalArgumentException("its curve is no list of [step, value]");
+      }
+      try {
+        return new Course(
+            Instant.parse(started).toEpochMilli(),
+            seconds,
+            curve.stream().map(point -> new Course.Point(point[0], point[1])).toList());
+      } catch (DateTimeException | ArithmeticException e) {
+        throw new IllegalArgumentException("started is no time: " + started, e);
+      }
     }
   }
 
   /** The keys that a line leaves out if they have these values. */
   private static final ObjectNode USUAL =
-      JSON.createObjectNode().put("failure", "").put("stopped", false).put("promotions", 0);
+      JSON.createObjectNode()
+          .put("failure", "")
+          .put("stopped", false)
+          .put("promotions", 0)
+          .put("started", "")
+          .put("seconds", 0)
+          .set("curve", JSON.createArrayNode());
 
   /** The line of a trial, with its line feed. */
   static byte[] line(Trial trial, SearchSpace space, Objectives objectives, Instant now) {
@@ -106,6 +132,16 @@ public final class HistoryFile {
     line.put("failure", report.failure())
         .put("stopped", report.stopped())
         .put("promotions", report.promotions());
+    report
+        .course()
+        .ifPresent(
+            course -> {
+              line.put("started", Instant.ofEpochMilli(course.startMillis()).toString());
+              ArrayNode curve = line.put("seconds", course.seconds()).putArray("curve");
+              course
+                  .curve()
+                  .forEach(point -> curve.addArray().add(point.step()).add(point.value()));
+            });
     line.properties().removeIf(USUAL.properties()::contains);
     try {
       return (JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);

@@ -490,7 +490,7 @@ public final class ControllerCore<W> {
       } else if (next instanceof Next.Finish) {
         finish();
       } else {
-        actions.add(requests.open(next, state.coverage().proposals()));
+        actions.add(requests.open(next, state.coverage().proposals(state.running())));
       }
     }
     saveIfDue();

@@ -29,7 +29,7 @@ final class ControllerSteps {
   private final Rewards rewards;
   private final Asynchrony asynchrony;
 
-  private final RewardRanks ranks = new RewardRanks();
+  private final RewardRanks ranks;
 
   /** All steps, in the order of sampling. */
   private final List<Step> steps = new ArrayList<>();
@@ -80,6 +80,7 @@ final class ControllerSteps {
 
   ControllerSteps(Rewards rewards, Asynchrony asynchrony) {
     this.rewards = rewards;
+    this.ranks = new RewardRanks(rewards.objectives());
     this.asynchrony = asynchrony;
   }
 

@@ -59,8 +59,9 @@ final class Coverage {
   }
 
   /** The source of the next step's architectures; empty if the strategy may repeat itself. */
-  Optional<UntriedProposals> proposals() {
-    return untried.map(left -> new UntriedProposals(left, settings.orElseThrow().random()));
+  Optional<UntriedProposals> proposals(List<Architecture> running) {
+    return untried.map(
+        left -> new UntriedProposals(left, running, settings.orElseThrow().random()));
   }
 
   /** How often a step evaluates each of its architectures. */

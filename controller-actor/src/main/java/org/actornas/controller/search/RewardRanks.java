@@ -2,6 +2,8 @@ package org.actornas.controller.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.actornas.protocol.trial.Merit;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -11,25 +13,32 @@ import org.actornas.protocol.work.Report;
  */
 final class RewardRanks {
   /** The reports of all programs that did not fail. */
-  private final List<Report> reports = new ArrayList<>();
+  private final List<Merit> reports = new ArrayList<>();
+
+  private final Objectives objectives;
+
+  RewardRanks(Objectives objectives) {
+    this.objectives = objectives;
+  }
 
   void add(Report report) {
     if (!report.hasFailed()) {
-      reports.add(report);
+      reports.add(objectives.merit(report));
     }
   }
 
   /**
    * Returns the rank of a report among all reports so far, from -1 to 1. The rank is the fraction
-   * of {@linkplain Report#WORST_FIRST worse} reports minus the fraction of better ones.
+   * of {@linkplain Merit#beats worse} reports minus the fraction of better ones.
    */
   double of(Report report) {
     if (reports.isEmpty()) {
       return 0;
     }
     double balance = 0;
-    for (Report other : reports) {
-      balance += Integer.signum(Report.WORST_FIRST.compare(report, other));
+    Merit own = objectives.merit(report);
+    for (Merit other : reports) {
+      balance += own.beats(other) ? 1 : other.beats(own) ? -1 : 0;
     }
     return balance / reports.size();
   }

@@ -75,7 +75,7 @@ public record SampledDecisions(
       int times = 0;
       for (int cell = 0; cell < sampled.size(); cell++) {
         if (active.get(cell)[step]) {
-          counts[sampled.get(cell)[step]]++;
+          counts[space.levels(step).choice(sampled.get(cell)[step])]++;
           times++;
         }
       }

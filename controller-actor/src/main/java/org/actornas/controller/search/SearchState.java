@@ -274,6 +274,11 @@ public final class SearchState {
     return coverage.isComplete() && policy.isIdle();
   }
 
+  /** The architectures of the controller steps that have no result yet. */
+  List<Architecture> running() {
+    return policy.openTasks().stream().flatMap(task -> task.architectures().stream()).toList();
+  }
+
   Coverage coverage() {
     return coverage;
   }
@@ -396,10 +401,7 @@ public final class SearchState {
     statistics = snapshot.statistics();
     training.restore(snapshot.phases().training());
     policy.restore(snapshot.phases().policy(), history);
-    coverage.restore(
-        objectives,
-        history,
-        policy.openTasks().stream().flatMap(task -> task.architectures().stream()).toList());
+    coverage.restore(objectives, history, running());
     best.restore(snapshot.best(), history);
     halving.restore(snapshot.rungs());
     if (epochsDone() == epoch && epoch < settings.epochs() && !isExhausted()) {

@@ -21,7 +21,7 @@ record ChoiceShares(SearchSpace space, List<float[]> probabilities) {
       int[] values = member.architecture().decisions();
       boolean[] active = space.active(values);
       for (int step = 0; step < values.length; step++) {
-        counts.get(step)[values[step]] += active[step] ? 1 : 0;
+        counts.get(step)[space.levels(step).choice(values[step])] += active[step] ? 1 : 0;
       }
     }
     return new ChoiceShares(space, counts.stream().map(ChoiceShares::probabilities).toList());
@@ -52,7 +52,8 @@ record ChoiceShares(SearchSpace space, List<float[]> probabilities) {
     for (int step = 0; step < values.length; step++) {
       largest[step] = active[step] ? 0 : 1;
       if (active[step]) {
-        logProbabilities[step] = log(probabilities.get(step)[values[step]]);
+        logProbabilities[step] =
+            log(probabilities.get(step)[space.levels(step).choice(values[step])]);
         for (float probability : probabilities.get(step)) {
           entropies[step] -= probability * log(probability);
           largest[step] = Math.max(largest[step], probability);

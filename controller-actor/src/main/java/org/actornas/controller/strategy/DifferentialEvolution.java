@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.Levels;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
@@ -79,15 +80,17 @@ record DifferentialEvolution(SearchSpace space) implements Explorer {
             point(parents.get(0), step, random)
                 + SCALE
                     * (point(parents.get(1), step, random) - point(parents.get(2), step, random));
-        values[step] =
-            Math.min((int) (reflected(point) * space.choices(step)), space.choices(step) - 1);
+        values[step] = space.levels(step).level(reflected(point));
       }
     }
     return space.architecture(values);
   }
 
   private float point(Architecture architecture, int step, RandomGenerator random) {
-    return (architecture.decision(step) + random.nextFloat()) / space.choices(step);
+    Levels levels = space.levels(step);
+    return (float)
+        (levels.position(architecture.decision(step))
+            + (random.nextFloat() - 0.5) / levels.count());
   }
 
   /** Maps a value in (-1, 2) into [0, 1] by reflecting it at the boundaries. */

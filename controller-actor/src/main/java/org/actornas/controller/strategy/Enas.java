@@ -2,6 +2,7 @@ package org.actornas.controller.strategy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.actornas.controller.policy.AuxiliaryTask;
 import org.actornas.controller.policy.PolicyNetwork;
 import org.actornas.controller.policy.PolicySettings;
@@ -23,24 +24,36 @@ import org.actornas.tensorflow.SessionSettings;
  * the ratio at c bounds the variance, at the cost of some bias. IMPALA (Espeholt et al., 2018)
  * calls c {@code rho-bar}.
  */
-record Enas(PolicyNetwork policy) implements SearchStrategy {
+record Enas(PolicyNetwork policy, SearchSpace space, CounterRandom random)
+    implements SearchStrategy {
   static Enas open(
       PolicySettings settings,
       SearchSpace space,
       CounterRandom random,
       SessionSettings session,
       AuxiliaryTask auxiliary) {
-    return new Enas(PolicyNetwork.open(settings, space, random, session, auxiliary));
+    return new Enas(
+        PolicyNetwork.open(settings, space.binned(), random, session, auxiliary), space, random);
   }
 
   @Override
   public List<SampledArchitecture> propose(long firstCounter, int count) {
-    return policy.sample(firstCounter, count);
+    List<SampledArchitecture> samples = new ArrayList<>();
+    for (SampledArchitecture bins : policy.sample(firstCounter, count)) {
+      RandomGenerator within =
+          random.at(CounterRandom.Purpose.WITHIN_BINS, firstCounter + samples.size());
+      samples.add(bins.of(space.drawIn(bins.architecture(), within)));
+    }
+    return samples;
+  }
+
+  private List<Architecture> binned(List<Architecture> architectures) {
+    return architectures.stream().map(space::binned).toList();
   }
 
   @Override
   public SampledArchitecture describe(Architecture architecture) {
-    return policy.trace(List.of(architecture)).get(0);
+    return policy.trace(List.of(space.binned(architecture))).get(0).of(architecture);
   }
 
   @Override
@@ -48,7 +61,7 @@ record Enas(PolicyNetwork policy) implements SearchStrategy {
     List<Double> weights =
         results
             .offPolicy()
-            .map(then -> weights(then, policy.trace(results.architectures())))
+            .map(then -> weights(then, policy.trace(binned(results.architectures()))))
             .orElse(List.of());
     float[] advantages = new float[results.advantages().size()];
     for (int k = 0; k < advantages.length; k++) {
@@ -56,14 +69,15 @@ record Enas(PolicyNetwork policy) implements SearchStrategy {
       advantages[k] = (float) (weight * results.advantages().get(k));
     }
     PolicyUpdate update =
-        policy.update(results.architectures(), advantages, remembered, results.rateFactor());
+        policy.update(
+            binned(results.architectures()), advantages, binned(remembered), results.rateFactor());
     return new Learned(
         update, weights.stream().mapToDouble(Double::doubleValue).average().orElse(1));
   }
 
   @Override
   public void prepare(List<Architecture> remembered) {
-    policy.reconstruct(remembered);
+    policy.reconstruct(binned(remembered));
   }
 
   /**

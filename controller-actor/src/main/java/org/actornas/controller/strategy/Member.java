@@ -1,8 +1,15 @@
 package org.actornas.controller.strategy;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.controller.predictor.CostScale;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Merit;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -11,13 +18,23 @@ import org.actornas.protocol.work.Report;
  * @param reward the reward, or negative infinity if the evaluation failed. Higher is better
  * @param stoppedAfter the number of rungs that the evaluation passed before it was stopped early,
  *     or {@link #NOT_STOPPED}
+ * @param numbers the cost of each further objective, then the value of each constraint
+ * @param beatenBy the number of members that {@linkplain Merit#beats beat} this one, if there are
+ *     trade-offs
  */
-public record Member(Architecture architecture, float reward, int stoppedAfter) {
+public record Member(
+    Architecture architecture, float reward, int stoppedAfter, List<Float> numbers, int beatenBy) {
+
   static final int NOT_STOPPED = -1;
 
-  /** Orders members as {@link Report#WORST_FIRST} orders their reports. */
+  /**
+   * Orders members as {@link Report#WORST_FIRST} orders their reports, but by trade-offs before
+   * rewards.
+   */
   static final Comparator<Member> WORST_FIRST =
-      Comparator.comparingInt(Member::progress).thenComparingDouble(Member::reward);
+      Comparator.comparingInt(Member::progress)
+          .thenComparingInt(member -> -member.beatenBy)
+          .thenComparingDouble(Member::reward);
 
   /** Returns the distinct architectures with the highest rewards, the best one first. */
   static List<Architecture> best(List<Member> members, int count) {
@@ -29,15 +46,56 @@ public record Member(Architecture architecture, float reward, int stoppedAfter) 
         .toList();
   }
 
-  static Member of(Architecture architecture, double reward) {
+  static Member of(Architecture architecture, Report report, Objectives objectives) {
     return new Member(
-        architecture, Double.isNaN(reward) ? Float.NEGATIVE_INFINITY : (float) reward, NOT_STOPPED);
+        architecture,
+        report.hasFailed() ? Float.NEGATIVE_INFINITY : (float) report.reward(),
+        report.isPartial() ? report.promotions() : NOT_STOPPED,
+        Stream.concat(
+                objectives.others().stream().map(one -> (float) one.cost(one.of(report))),
+                objectives.constraints().stream().map(one -> (float) one.of(report)))
+            .toList(),
+        0);
   }
 
-  static Member of(Architecture architecture, Report report) {
-    return report.isPartial()
-        ? new Member(architecture, (float) report.reward(), report.promotions())
-        : of(architecture, report.reward());
+  /** Counts how many of the others beat each member. */
+  static List<Member> compared(List<Member> members, Objectives objectives) {
+    if (!objectives.hasTradeOffs()) {
+      return members;
+    }
+    List<Merit> merits = members.stream().map(member -> member.merit(objectives)).toList();
+    List<Member> compared = new ArrayList<>();
+    for (Member one : members) {
+      Merit own = merits.get(compared.size());
+      int beatenBy = (int) merits.stream().filter(other -> other.beats(own)).count();
+      compared.add(
+          new Member(one.architecture, one.reward, one.stoppedAfter, one.numbers, beatenBy));
+    }
+    return compared;
+  }
+
+  Merit merit(Objectives objectives) {
+    int others = objectives.others().size();
+    double violation = 0;
+    for (int i = others; i < numbers.size(); i++) {
+      Constraint exact = objectives.constraints().get(i - others);
+      // rounded as the value is, so that a value on its bound still meets it
+      violation +=
+          new Constraint(exact.name(), (float) exact.min(), (float) exact.max())
+              .violation(numbers.get(i));
+    }
+    return new Merit(
+        progress(), violation, IntStream.rangeClosed(0, others).mapToDouble(this::cost).toArray());
+  }
+
+  /** The cost of an objective. The main one has the index 0. */
+  double cost(int objective) {
+    return objective == 0 ? -reward : numbers.get(objective - 1);
+  }
+
+  /** Replaces each member with the standard normal quantile of its rank. */
+  static double[] normalScores(List<Member> members) {
+    return CostScale.normalScores(members, WORST_FIRST);
   }
 
   /** Whether the reward is an early one, which cannot be compared with final rewards. */
@@ -45,7 +103,7 @@ public record Member(Architecture architecture, float reward, int stoppedAfter) 
     return stoppedAfter != NOT_STOPPED;
   }
 
-  private int progress() {
+  int progress() {
     return reward == Float.NEGATIVE_INFINITY ? -1 : wasStopped() ? stoppedAfter : Integer.MAX_VALUE;
   }
 }

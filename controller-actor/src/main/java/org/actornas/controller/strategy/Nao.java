@@ -31,16 +31,19 @@ record Nao(SearchSpace space, EmbeddingNetwork network) implements Explorer {
     if (population.size() < FIRST) {
       return space::draw;
     }
-    List<Architecture> known = population.stream().map(Member::architecture).toList();
-    network.train(known, RewardPredictor.normalScores(population));
+    List<Architecture> known =
+        population.stream().map(Member::architecture).map(space::binned).toList();
+    network.train(known, Member.normalScores(population));
     List<Architecture> best = Member.best(population, PARENTS);
     Set<Architecture> evaluated = new HashSet<>(known);
     List<Architecture> improved =
-        network.improve(best).stream().filter(found -> !evaluated.contains(found)).toList();
+        network.improve(best.stream().map(space::binned).toList()).stream()
+            .filter(found -> !evaluated.contains(found))
+            .toList();
     return random ->
         improved.isEmpty()
             ? space.mutate(best.get(random.nextInt(best.size())), random)
-            : improved.get(random.nextInt(improved.size()));
+            : space.drawIn(improved.get(random.nextInt(improved.size())), random);
   }
 
   @Override

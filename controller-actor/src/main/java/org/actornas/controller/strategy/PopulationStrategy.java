@@ -1,11 +1,8 @@
 package org.actornas.controller.strategy;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -16,16 +13,13 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.protocol.trial.Objectives;
 
 /** Keeps some results as its population, from which an {@link Explorer} proposes architectures. */
 final class PopulationStrategy implements SearchStrategy {
-  private static final String DECISIONS = "decisions";
-  private static final String REWARDS = "rewards";
-
-  /** The rungs that each member has passed, or -1. It exists only if a member was stopped early. */
-  private static final String STOPS = "stops";
 
   private final SearchSpace space;
+  private final Objectives objectives;
   private final CounterRandom random;
   private final Explorer explorer;
   private long version;
@@ -33,7 +27,9 @@ final class PopulationStrategy implements SearchStrategy {
   private ChoiceShares shares;
   private Function<RandomGenerator, Architecture> next;
 
-  PopulationStrategy(SearchSpace space, CounterRandom random, Explorer explorer) {
+  PopulationStrategy(
+      SearchSpace space, Objectives objectives, CounterRandom random, Explorer explorer) {
+    this.objectives = objectives;
     this.space = space;
     this.random = random;
     this.explorer = explorer;
@@ -47,6 +43,13 @@ final class PopulationStrategy implements SearchStrategy {
         .mapToObj(counter -> next.apply(random.at(Purpose.ARCHITECTURE, counter)))
         .map(shares::describe)
         .toList();
+  }
+
+  @Override
+  public SampledArchitecture propose(long counter, Explorer.Context context) {
+    RandomGenerator draws = random.at(Purpose.ARCHITECTURE, counter);
+    return shares.describe(
+        explorer.propose(population, context, draws).orElseGet(() -> next.apply(draws)));
   }
 
   /**
@@ -69,7 +72,10 @@ final class PopulationStrategy implements SearchStrategy {
   @Override
   public Learned learn(Results results, List<Architecture> remembered) {
     for (int k = 0; k < results.architectures().size(); k++) {
-      population = explorer.add(population, results.member(k));
+      List<Member> all = new ArrayList<>(population);
+      all.add(Member.of(results.architectures().get(k), results.reports().get(k), objectives));
+      all = Member.compared(all, objectives);
+      population = explorer.add(all.subList(0, population.size()), all.get(population.size()));
     }
     boolean learns = explorer.capacity() > 0;
     if (learns) {
@@ -92,6 +98,7 @@ final class PopulationStrategy implements SearchStrategy {
   }
 
   private void refresh() {
+    population = Member.compared(population, objectives);
     shares = ChoiceShares.of(space, population);
     next = explorer.explore(population);
   }
@@ -103,53 +110,13 @@ final class PopulationStrategy implements SearchStrategy {
 
   @Override
   public PolicySnapshot snapshot() {
-    if (population.isEmpty()) {
-      return new PolicySnapshot(version, Map.of());
-    }
-    float[] decisions = new float[population.size() * space.size()];
-    float[] rewards = new float[population.size()];
-    float[] stops = new float[population.size()];
-    for (int i = 0; i < rewards.length; i++) {
-      rewards[i] = population.get(i).reward();
-      stops[i] = population.get(i).stoppedAfter();
-      for (int step = 0; step < space.size(); step++) {
-        decisions[i * space.size() + step] = population.get(i).architecture().decision(step);
-      }
-    }
-    Map<String, float[]> variables = new HashMap<>(Map.of(DECISIONS, decisions, REWARDS, rewards));
-    if (population.stream().anyMatch(Member::wasStopped)) {
-      variables.put(STOPS, stops);
-    }
-    return new PolicySnapshot(version, variables);
+    return new PolicySnapshot(version, new PopulationFormat(space, objectives).write(population));
   }
 
   @Override
   public void restore(PolicySnapshot snapshot) {
-    Map<String, float[]> variables = snapshot.variables();
-    float[] rewards = variables.getOrDefault(REWARDS, new float[0]);
-    float[] decisions = variables.getOrDefault(DECISIONS, new float[0]);
-    float[] stops = variables.get(STOPS);
-    if (!Set.of(REWARDS, DECISIONS, STOPS).containsAll(variables.keySet())
-        || (stops != null && stops.length != rewards.length)
-        || decisions.length != rewards.length * space.size()
-        || rewards.length > explorer.capacity()) {
-      throw new IllegalArgumentException(
-          "expected a population of at most %d architectures, but the snapshot has %d rewards and the variables %s"
-              .formatted(explorer.capacity(), rewards.length, variables.keySet()));
-    }
-    List<Member> members = new ArrayList<>();
-    for (int i = 0; i < rewards.length; i++) {
-      int[] values = new int[space.size()];
-      for (int step = 0; step < values.length; step++) {
-        values[step] = (int) decisions[i * values.length + step];
-      }
-      Architecture architecture = Architecture.of(values);
-      space.require(architecture);
-      members.add(
-          new Member(
-              architecture, rewards[i], stops == null ? Member.NOT_STOPPED : (int) stops[i]));
-    }
-    population = List.copyOf(members);
+    population =
+        new PopulationFormat(space, objectives).read(snapshot.variables(), explorer.capacity());
     version = snapshot.version();
     refresh();
   }

@@ -1,90 +1,132 @@
 package org.actornas.controller.strategy;
 
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.controller.strategy.RewardPredictor.Prediction;
+import org.actornas.controller.predictor.Climb;
+import org.actornas.controller.predictor.FirstDesign;
+import org.actornas.controller.predictor.K;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
 
 /**
- * Proposes the candidate that a {@link RewardPredictor} rates highest. The candidates are random
- * architectures and mutations of the best architectures so far.
- *
- * @param isProgressive true for progressive search (Liu et al., 2018), false for Bayesian
- *     optimization (Jones et al., 1998). Progressive search maximizes the predicted reward and
- *     gradually varies more decisions, starting with the first. Bayesian optimization maximizes the
- *     expected improvement
+ * Bayesian optimization (Jones et al., 1998): proposes what a {@link RewardPredictor} rates
+ * highest.
  */
-record PredictorSearch(SearchSpace space, boolean isProgressive) implements Explorer {
-  /** The number of results required before the predictor is used. */
-  private static final int FIRST = 10;
+final class PredictorSearch implements Explorer {
+
+  /** The number of trials after which a progressive search predicts all decisions. */
+  private static final int GROWTH = 40;
+
+  /** A population of this size is thinned out, which bounds the cost of a proposal. */
+  private static final int FULL = 200;
+
+  private static final int MOST_RUNNING = 100;
+  private static final int PARENTS = 10;
+
+  private final SearchSpace space;
+  private final Objectives objectives;
+  private final boolean isProgressive;
+  private final RewardPredictor predictor;
 
   /**
-   * Controls how quickly a progressive search widens. After {@code GROWTH - FIRST} results, the
-   * search varies all decisions.
+   * @param isProgressive whether the predictor at first chooses only the first decisions, and
+   *     gradually more (Liu et al., 2018). The others are random
    */
-  private static final int GROWTH = 50;
-
-  private static final int CANDIDATES = 32;
-  private static final int PARENTS = 5;
+  PredictorSearch(SearchSpace space, Objectives objectives, boolean isProgressive) {
+    this.space = space;
+    this.objectives = objectives;
+    this.isProgressive = isProgressive;
+    this.predictor = new RewardPredictor(space, objectives);
+  }
 
   @Override
   public int capacity() {
-    return 300;
+    return 300; // the size of some stored populations
+  }
+
+  /** Of a full population, keeps the newest, the best, and a fixed random sample of the others. */
+  @Override
+  public List<Member> add(List<Member> population, Member result) {
+    List<Member> all = Explorer.super.add(population, result);
+    if (all.size() <= FULL) {
+      return all;
+    }
+    int part = FULL / 4;
+    if (sharesWeights()) {
+      return all.subList(all.size() - 3 * part, all.size()); // older rewards are outdated
+    }
+    List<Integer> older =
+        IntStream.range(0, all.size() - part)
+            .boxed()
+            .sorted(Comparator.comparing(all::get, Member.WORST_FIRST.reversed()))
+            .toList();
+    Set<Integer> dropped =
+        older.stream()
+            .skip(part)
+            .sorted(Comparator.comparingInt(i -> all.get(i).architecture().hashCode() * 0x9E3779B9))
+            .skip(part)
+            .collect(Collectors.toSet());
+    return IntStream.range(0, all.size())
+        .filter(i -> !dropped.contains(i))
+        .mapToObj(all::get)
+        .toList();
+  }
+
+  private boolean sharesWeights() {
+    return objectives.span() == Objectives.Span.STAGE;
   }
 
   @Override
   public Function<RandomGenerator, Architecture> explore(List<Member> population) {
-    int open =
-        isProgressive
-            ? Math.min(space.size(), space.size() * (population.size() + FIRST) / GROWTH + 1)
-            : space.size();
-    if (population.size() < FIRST) {
-      return random -> cut(space.draw(random), open);
-    }
-    RewardPredictor predictor = RewardPredictor.of(population);
-    ToDoubleFunction<Prediction> value =
-        isProgressive ? Prediction::mean : Prediction::expectedImprovement;
-    Set<Architecture> known = new HashSet<>();
-    population.forEach(member -> known.add(member.architecture()));
-    List<Architecture> best = Member.best(population, PARENTS);
-    return random -> {
-      List<Architecture> candidates =
-          Stream.concat(
-                  Stream.generate(() -> space.draw(random)).limit(CANDIDATES / 2),
-                  Stream.generate(() -> variant(best, random)).limit(CANDIDATES / 2))
-              .map(architecture -> cut(architecture, open))
-              .toList();
-      return candidates.stream()
-          .filter(architecture -> !known.contains(architecture))
-          .max(
-              Comparator.comparingDouble(
-                  architecture -> value.applyAsDouble(predictor.predict(architecture))))
-          .orElse(candidates.get(0));
-    };
+    Set<Architecture> known =
+        population.stream().map(Member::architecture).collect(Collectors.toSet());
+    return random -> next(population, new Context(List.of(), one -> !known.contains(one)), random);
   }
 
-  /** Picks one of the best architectures and mutates it one to three times. */
-  private Architecture variant(List<Architecture> best, RandomGenerator random) {
-    Architecture variant = best.get(random.nextInt(best.size()));
-    for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
-      variant = space.mutate(variant, random);
-    }
-    return variant;
+  @Override
+  public Optional<Architecture> propose(
+      List<Member> population, Context context, RandomGenerator random) {
+    return Optional.of(next(population, context, random));
   }
 
-  /** Keeps the first {@code open} decisions, and sets all later ones to their first choice. */
-  private Architecture cut(Architecture architecture, int open) {
+  private Architecture next(List<Member> population, Context context, RandomGenerator random) {
+    List<Architecture> running =
+        context.running().stream()
+            .skip(Math.max(0, context.running().size() - MOST_RUNNING))
+            .toList();
+    if (population.size() < K.p("first", 6)) {
+      return FirstDesign.next(
+          space,
+          Stream.concat(population.stream().map(Member::architecture), running.stream()).toList(),
+          random);
+    }
+    Climb climb = new Climb(space, predictor.rating(population, running, random), context.isNew());
+    List<Architecture> good = Member.best(population, PARENTS * objectives.all().size());
+    // shared weights are trained on the proposals, which must therefore differ
+    Architecture best =
+        (sharesWeights()
+                ? climb.from(good, 1, 16, random)
+                : climb.from(good, (int) K.p("rounds", 6), (int) K.p("width", 64), random))
+            .orElseGet(() -> space.draw(random));
+    return isProgressive
+        ? partly(best, space.size() * population.size() / GROWTH + 1, random)
+        : best;
+  }
+
+  /** Keeps the first {@code open} decisions, and draws the later ones. */
+  private Architecture partly(Architecture architecture, int open, RandomGenerator random) {
     return space.architecture(
         IntStream.range(0, space.size())
-            .map(step -> step < open ? architecture.decision(step) : 0)
+            .map(
+                step -> step < open ? architecture.decision(step) : space.levels(step).draw(random))
             .toArray());
   }
 }

@@ -102,8 +102,4 @@ public record Results(
         offPolicy,
         List.of());
   }
-
-  Member member(int index) {
-    return Member.of(architectures.get(index), reports.get(index));
-  }
 }

@@ -1,109 +1,138 @@
 package org.actornas.controller.strategy;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.controller.predictor.CostScale;
+import org.actornas.controller.predictor.GaussianProcess;
+import org.actornas.controller.predictor.GaussianProcess.Prediction;
+import org.actornas.controller.predictor.Improvement;
+import org.actornas.controller.predictor.K;
+import org.actornas.controller.predictor.Kernel;
+import org.actornas.controller.predictor.KernelFit;
+import org.actornas.controller.predictor.Points;
 import org.actornas.protocol.architecture.Architecture;
-import org.hipparchus.distribution.continuous.NormalDistribution;
-import org.hipparchus.linear.CholeskyDecomposition;
-import org.hipparchus.linear.DecompositionSolver;
-import org.hipparchus.linear.MatrixUtils;
-import org.hipparchus.linear.RealMatrix;
-import org.hipparchus.linear.RealVector;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objectives;
 
 /**
- * Predicts rewards of architectures by Gaussian process regression (Rasmussen &amp; Williams, 2006,
- * algorithm 2.1). The covariance of two architectures is {@code exp(-d / l)}, where d is the
- * fraction of decisions that differ. The length scale l is chosen by maximum likelihood from {@link
- * #LENGTHS}.
- *
- * <p>Each reward is replaced by its normal score: the standard normal quantile that corresponds to
- * its rank. The scale of the rewards and outliers therefore do not matter.
+ * Rates architectures by their expected improvement times their chance to meet the constraints. It
+ * has a Gaussian process for each objective and constraint. Ratings depend only on the arguments:
+ * the fields are a cache.
  */
 final class RewardPredictor {
-  private static final double[] LENGTHS = {0.1, 0.25, 0.6, 1.5};
-  private static final double NOISE = 0.1;
-  private static final NormalDistribution NORMAL = new NormalDistribution();
 
-  private final List<Architecture> known;
-  private final double best;
-  private final double length;
-  private final DecompositionSolver covariance; // the matrix K for n results, [n, n]
-  private final RealVector weights; // K^-1 times the normal scores, [n]
-  private final double logLikelihood;
+  /** The largest number of results that the kernels are fitted to. */
+  private static final int FITTED = 100;
 
-  /**
-   * A predicted reward, as a normal score.
-   *
-   * @param best the best of the known rewards
-   */
-  record Prediction(double mean, double deviation, double best) {
-    /** The expectation of {@code max(0, reward - best)}. */
-    double expectedImprovement() {
-      double z = (mean - best) / deviation;
-      return deviation * (z * NORMAL.cumulativeProbability(z) + NORMAL.density(z));
+  private final SearchSpace space;
+  private final Objectives objectives;
+  private List<Member> fitted = List.of();
+  private List<Kernel> kernels = List.of();
+
+  RewardPredictor(SearchSpace space, Objectives objectives) {
+    this.space = space;
+    this.objectives = objectives;
+  }
+
+  Function<Points, double[]> rating(
+      List<Member> results, List<Architecture> running, RandomGenerator random) {
+    fit(results);
+    Points points = points(results, running);
+    List<double[]> targets = targets(results);
+    List<GaussianProcess> models =
+        IntStream.range(0, targets.size())
+            .mapToObj(i -> new GaussianProcess(kernels.get(i), points, targets.get(i)))
+            .toList();
+    int goals = objectives.all().size();
+    List<double[]> reached =
+        new ArrayList<>(
+            accepted(
+                K.p("plug", 0) == 1
+                    ? models.stream().map(m -> m.predict(points).means()).toList()
+                    : targets));
+    if (!running.isEmpty()) {
+      Points busy = Points.of(space, running);
+      reached.addAll(accepted(models.stream().map(model -> model.predict(busy).means()).toList()));
+    }
+    Improvement.Measure improvement = Improvement.over(reached, random);
+    return candidates -> {
+      List<Prediction> predicted = models.stream().map(model -> model.predict(candidates)).toList();
+      double[] ratings = new double[candidates.size()];
+      Arrays.setAll(ratings, i -> improvement.of(predicted, i));
+      for (Prediction excess : predicted.subList(goals, predicted.size())) {
+        Arrays.setAll(ratings, i -> ratings[i] + Improvement.logChance(excess, i));
+      }
+      return ratings;
+    };
+  }
+
+  /** Fits the kernels again whenever the results have grown by a tenth. */
+  private void fit(List<Member> results) {
+    int count = 1;
+    while (count + 1 + count / 10 <= results.size()) {
+      count += 1 + count / 10;
+    }
+    int all = count;
+    int taken = Math.min(all, FITTED);
+    List<Member> sample =
+        Member.compared(
+            IntStream.range(0, taken).mapToObj(i -> results.get(i * all / taken)).toList(),
+            objectives);
+    if (!sample.equals(fitted)) {
+      Points points = points(sample, List.of());
+      kernels = targets(sample).stream().map(costs -> KernelFit.of(space, points, costs)).toList();
+      fitted = sample;
     }
   }
 
-  private RewardPredictor(List<Architecture> known, double[] scores, double length) {
-    this.known = known;
-    this.best = Arrays.stream(scores).max().orElseThrow();
-    this.length = length;
-    int n = known.size();
-    RealMatrix matrix = MatrixUtils.createRealMatrix(n, n);
-    for (int row = 0; row < n; row++) {
-      matrix.setRow(row, covariances(known.get(row)));
-      matrix.addToEntry(row, row, NOISE);
+  private Points points(List<Member> results, List<Architecture> running) {
+    return Points.of(
+        space,
+        Stream.concat(results.stream().map(Member::architecture), running.stream()).toList());
+  }
+
+  /** The scaled costs of each objective, then the scaled excess over each constraint, each [n]. */
+  private List<double[]> targets(List<Member> results) {
+    List<double[]> targets = new ArrayList<>();
+    for (int i = 0; i < objectives.all().size(); i++) {
+      int objective = i;
+      // an early reward says only where a stopped trial ranks
+      targets.add(
+          objective == 0 && results.stream().anyMatch(Member::wasStopped)
+              ? CostScale.normalScores(
+                  results,
+                  Comparator.comparingInt(Member::progress)
+                      .thenComparingDouble(Member::reward)
+                      .reversed())
+              : CostScale.compressed(
+                  results.stream().mapToDouble(one -> one.cost(objective)).toArray()));
     }
-    CholeskyDecomposition cholesky = new CholeskyDecomposition(matrix);
-    this.covariance = cholesky.getSolver();
-    RealVector targets = MatrixUtils.createRealVector(scores);
-    this.weights = covariance.solve(targets);
-    double logDeterminant = 0;
-    for (int row = 0; row < n; row++) {
-      logDeterminant += 2 * Math.log(cholesky.getL().getEntry(row, row));
+    for (Constraint bounds : objectives.constraints()) {
+      int number = targets.size() - 1;
+      targets.add(
+          CostScale.signed(
+              results.stream()
+                  .mapToDouble(one -> one.numbers().get(number))
+                  .map(
+                      value -> Math.max(value - (float) bounds.max(), (float) bounds.min() - value))
+                  .toArray()));
     }
-    this.logLikelihood = -(targets.dotProduct(weights) + logDeterminant) / 2;
+    return targets;
   }
 
-  /** Fits a predictor to one or more results. */
-  static RewardPredictor of(List<Member> results) {
-    List<Architecture> known = results.stream().map(Member::architecture).toList();
-    double[] scores = normalScores(results);
-    return Arrays.stream(LENGTHS)
-        .mapToObj(length -> new RewardPredictor(known, scores, length))
-        .max(Comparator.comparingDouble(predictor -> predictor.logLikelihood))
-        .orElseThrow();
-  }
-
-  /**
-   * Replaces rewards with standard normal scores based on their ranks. Equal rewards have equal
-   * scores.
-   */
-  static double[] normalScores(List<Member> results) {
-    return results.stream()
-        .mapToDouble(
-            result -> {
-              double rank = 0;
-              for (Member other : results) {
-                rank += (1 + Integer.signum(Member.WORST_FIRST.compare(result, other))) / 2.0;
-              }
-              return NORMAL.inverseCumulativeProbability(rank / results.size());
-            })
-        .toArray();
-  }
-
-  private double[] covariances(Architecture architecture) {
-    return known.stream()
-        .mapToDouble(
-            other -> StrictMath.exp(-architecture.distance(other) / (length * architecture.size())))
-        .toArray();
-  }
-
-  Prediction predict(Architecture architecture) {
-    RealVector covariances = MatrixUtils.createRealVector(covariances(architecture));
-    double explained = covariances.dotProduct(covariance.solve(covariances));
-    return new Prediction(
-        covariances.dotProduct(weights), Math.sqrt(Math.max(1 - explained, 1e-12)), best);
+  /** The costs of each point whose targets meet the constraints. */
+  private List<double[]> accepted(List<double[]> targets) {
+    int goals = objectives.all().size();
+    return IntStream.range(0, targets.get(0).length)
+        .filter(i -> targets.stream().skip(goals).allMatch(excess -> excess[i] <= 0))
+        .mapToObj(i -> targets.stream().limit(goals).mapToDouble(costs -> costs[i]).toArray())
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package org.actornas.controller.strategy;
 
 import java.util.List;
+import java.util.function.Function;
 import org.actornas.controller.policy.EmbeddingNetwork;
 import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.policy.PolicySnapshot;
@@ -8,6 +9,7 @@ import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
@@ -30,18 +32,28 @@ public interface SearchStrategy extends AutoCloseable {
       SearchSpace space,
       CounterRandom random,
       SessionSettings session) {
+    return open(name, settings, space, Objectives.REWARD, random, session);
+  }
+
+  /** Opens an untrained strategy for other objectives than the highest reward. */
+  static SearchStrategy open(
+      StrategyName name,
+      PolicySettings settings,
+      SearchSpace space,
+      Objectives objectives,
+      CounterRandom random,
+      SessionSettings session) {
+    Function<Explorer, SearchStrategy> of =
+        explorer -> new PopulationStrategy(space, objectives, random, explorer);
     return switch (name) {
       case ENAS, ENAS_MEMORY, ENAS_MULTITASK ->
           Enas.open(settings, space, random, session, name.auxiliaryTask());
-      case RANDOM -> new PopulationStrategy(space, random, new UniformSampling(space));
-      case EVOLUTION -> new PopulationStrategy(space, random, new Evolution(space));
-      case DIFFERENTIAL_EVOLUTION ->
-          new PopulationStrategy(space, random, new DifferentialEvolution(space));
-      case PREDICTOR -> new PopulationStrategy(space, random, new PredictorSearch(space, false));
-      case PROGRESSIVE -> new PopulationStrategy(space, random, new PredictorSearch(space, true));
-      case NAO ->
-          new PopulationStrategy(
-              space, random, new Nao(space, EmbeddingNetwork.open(space, random, session)));
+      case RANDOM -> of.apply(new UniformSampling(space));
+      case EVOLUTION -> of.apply(new Evolution(space));
+      case DIFFERENTIAL_EVOLUTION -> of.apply(new DifferentialEvolution(space));
+      case PREDICTOR -> of.apply(new PredictorSearch(space, objectives, false));
+      case PROGRESSIVE -> of.apply(new PredictorSearch(space, objectives, true));
+      case NAO -> of.apply(new Nao(space, EmbeddingNetwork.open(space.binned(), random, session)));
       case DARTS -> new Darts(space, random, settings.learningRate());
       case JAVA ->
           throw new IllegalArgumentException(
@@ -54,7 +66,7 @@ public interface SearchStrategy extends AutoCloseable {
    * architectures.
    */
   static SearchStrategy of(SearchSpace space, CounterRandom random, Explorer explorer) {
-    return new PopulationStrategy(space, random, explorer);
+    return new PopulationStrategy(space, Objectives.REWARD, random, explorer);
   }
 
   /**
@@ -64,6 +76,11 @@ public interface SearchStrategy extends AutoCloseable {
    * @param count the number of architectures, at least 0
    */
   List<SampledArchitecture> propose(long firstCounter, int count);
+
+  /** Proposes one architecture for a program. A strategy may ignore what else is being tried. */
+  default SampledArchitecture propose(long counter, Explorer.Context context) {
+    return propose(counter, 1).get(0);
+  }
 
   /** Returns an architecture with the probabilities that it would have as a proposal. */
   SampledArchitecture describe(Architecture architecture);

@@ -1,7 +1,7 @@
 package org.actornas.controller.strategy;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,8 +17,9 @@ import org.actornas.protocol.random.CounterRandom;
  * untried architecture of the space.
  *
  * @param untried is only read. It must not change during a call
+ * @param running the architectures that are being evaluated
  */
-public record UntriedProposals(Untried untried, CounterRandom random) {
+public record UntriedProposals(Untried untried, List<Architecture> running, CounterRandom random) {
   private static final int PROPOSALS = 16;
 
   /** The largest number of mutations between a proposal and its neighbour. */
@@ -29,22 +30,23 @@ public record UntriedProposals(Untried untried, CounterRandom random) {
 
   /** Returns {@code count} different architectures, or all untried ones if there are fewer. */
   public List<SampledArchitecture> from(SearchStrategy strategy, long firstCounter, int count) {
-    Set<Architecture> chosen = new HashSet<>();
+    Set<Architecture> chosen = new LinkedHashSet<>(running);
     Predicate<Architecture> isNew = one -> untried.contains(one) && !chosen.contains(one);
     long left = untried.stream().limit(count).count();
     List<SampledArchitecture> samples = new ArrayList<>();
     for (int i = 0; i < left; i++) {
-      samples.add(one(strategy, firstCounter + i, isNew));
+      samples.add(
+          one(strategy, firstCounter + i, new Explorer.Context(List.copyOf(chosen), isNew)));
       chosen.add(samples.get(i).architecture());
     }
     return samples;
   }
 
-  private SampledArchitecture one(
-      SearchStrategy strategy, long counter, Predicate<Architecture> isNew) {
+  private SampledArchitecture one(SearchStrategy strategy, long counter, Explorer.Context context) {
+    Predicate<Architecture> isNew = context.isNew();
     List<Architecture> tried = new ArrayList<>();
     for (int i = 0; i < PROPOSALS; i++) {
-      SampledArchitecture proposal = strategy.propose(counter + i * FURTHER, 1).get(0);
+      SampledArchitecture proposal = strategy.propose(counter + i * FURTHER, context);
       if (isNew.test(proposal.architecture())) {
         return proposal;
       }

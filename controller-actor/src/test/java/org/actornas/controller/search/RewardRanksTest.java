@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 
 class RewardRanksTest {
-  private final RewardRanks ranks = new RewardRanks();
+  private final RewardRanks ranks = new RewardRanks(Objectives.REWARD);
 
   @Test
   void a_rank_is_the_share_of_lower_rewards_less_that_of_higher_ones() {

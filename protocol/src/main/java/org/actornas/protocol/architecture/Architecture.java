@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * A point in a {@link SearchSpace}. It holds the index of the selected choice for each decision.
+ * A point in a {@link SearchSpace}. It holds a {@linkplain Levels level} for each decision.
  * Immutable.
  *
  * <p>The text form of an architecture lists its decisions in order, separated by spaces.

@@ -1,11 +1,14 @@
 package org.actornas.protocol.architecture;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -26,10 +29,13 @@ public record SearchSpace(List<Decision> decisions) {
    *
    * @param name any text. Decisions that share a name must have conditions that exclude each other
    * @param choices the possible values, which are strings, numbers, booleans or {@link
-   *     JsonLiteral}s. There must be at least one
+   *     JsonLiteral}s. There must be at least one. The choices of a {@link NumberRange} are the
+   *     names of its bins
    * @param conditions the conditions that must all hold for the decision to be active
    */
-  public record Decision(String name, List<Object> choices, List<Condition> conditions) {
+  public record Decision(
+      String name, List<Object> choices, List<Condition> conditions, @JsonIgnore Levels levels) {
+
     public Decision {
       choices = List.copyOf(choices);
       conditions = List.copyOf(conditions);
@@ -38,9 +44,38 @@ public record SearchSpace(List<Decision> decisions) {
       }
     }
 
+    public Decision(String name, List<Object> choices, List<Condition> conditions) {
+      this(name, choices, conditions, ListedLevels.of(choices));
+    }
+
+    public Decision(String name, NumberRange range, List<Condition> conditions) {
+      this(name, range.bins(), conditions, range);
+    }
+
     /** Creates an unconditional decision. */
     public Decision(String name, List<Object> choices) {
       this(name, choices, List.of());
+    }
+
+    /** Empty if the values are listed. */
+    public Optional<NumberRange> range() {
+      return levels instanceof NumberRange range ? Optional.of(range) : Optional.empty();
+    }
+
+    /** The value of a level, as the program gets it. */
+    public Object value(int level) {
+      return levels instanceof NumberRange range ? range.value(level) : choices.get(level);
+    }
+
+    /** Lists some choices for people. */
+    private String text(Set<Integer> some) {
+      return levels instanceof NumberRange range
+              && !some.isEmpty()
+              && Collections.max(some) - Collections.min(some) < some.size()
+          ? range.bins(Collections.min(some), Collections.max(some)).toString()
+          : some.stream()
+              .map(one -> choices.get(one).toString())
+              .collect(Collectors.joining(" or "));
     }
   }
 
@@ -110,10 +145,45 @@ public record SearchSpace(List<Decision> decisions) {
     return decisions.get(step).conditions().stream()
         .map(
             condition ->
-                condition.values().stream()
-                    .map(value -> choice(condition.step(), value))
-                    .collect(Collectors.joining(" or ", name(condition.step()) + " = ", "")))
+                name(condition.step())
+                    + " = "
+                    + decisions.get(condition.step()).text(condition.values()))
         .collect(Collectors.joining(", "));
+  }
+
+  public Levels levels(int step) {
+    return decisions.get(step).levels();
+  }
+
+  /** Returns this space with the bins of each range as listed choices. */
+  public SearchSpace binned() {
+    return new SearchSpace(
+        decisions.stream()
+            .map(
+                one ->
+                    one.range().isEmpty()
+                        ? one
+                        : new Decision(one.name(), one.choices(), one.conditions()))
+            .toList());
+  }
+
+  /** Returns the architecture of the {@link #binned()} space that an architecture falls into. */
+  public Architecture binned(Architecture architecture) {
+    int[] values = architecture.decisions();
+    Arrays.setAll(values, step -> levels(step).choice(values[step]));
+    return Architecture.of(values);
+  }
+
+  /** Draws an architecture that falls into one of the {@link #binned()} space. */
+  public Architecture drawIn(Architecture bins, RandomGenerator random) {
+    int[] values = bins.decisions();
+    Arrays.setAll(
+        values,
+        step ->
+            levels(step) instanceof NumberRange range
+                ? range.drawIn(values[step], random)
+                : values[step]);
+    return architecture(values);
   }
 
   /** The number of choices of the decision at a step. */
@@ -150,10 +220,13 @@ public record SearchSpace(List<Decision> decisions) {
 
   /** Whether a decision is active, given the earlier decisions. */
   private boolean isActive(int step, boolean[] active, int[] values) {
-    return decisions.get(step).conditions().stream()
-        .allMatch(
-            condition ->
-                active[condition.step()] && condition.values().contains(values[condition.step()]));
+    for (Condition condition : decisions.get(step).conditions()) {
+      int parent = condition.step();
+      if (!active[parent] || !condition.values().contains(levels(parent).choice(values[parent]))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**
@@ -171,7 +244,7 @@ public record SearchSpace(List<Decision> decisions) {
     }
     boolean[] active = active(values);
     for (int step = 0; step < size(); step++) {
-      int last = active[step] ? choices(step) - 1 : 0;
+      int last = active[step] ? levels(step).count() - 1 : 0;
       if (values[step] > last) {
         throw new InvalidArchitectureException(
             "decision %d (%s) is %d: expected %s"
@@ -187,7 +260,7 @@ public record SearchSpace(List<Decision> decisions) {
     Map<String, Object> choices = new LinkedHashMap<>();
     for (int step = 0; step < size(); step++) {
       if (active[step]) {
-        choices.put(name(step), decisions.get(step).choices().get(values[step]));
+        choices.put(name(step), decisions.get(step).value(values[step]));
       }
     }
     return choices;
@@ -231,9 +304,7 @@ public record SearchSpace(List<Decision> decisions) {
   /** Draws a random architecture. Each decision is drawn uniformly from its choices. */
   public Architecture draw(RandomGenerator random) {
     return architecture(
-        decisions.stream()
-            .mapToInt(decision -> random.nextInt(decision.choices().size()))
-            .toArray());
+        decisions.stream().mapToInt(decision -> decision.levels().draw(random)).toArray());
   }
 
   /**
@@ -250,10 +321,9 @@ public record SearchSpace(List<Decision> decisions) {
       return architecture;
     }
     int changed = open[random.nextInt(open.length)];
-    int other = random.nextInt(choices(changed) - 1);
-    values[changed] = other < values[changed] ? other : other + 1;
+    values[changed] = levels(changed).other(values[changed], random);
     for (int step = 0; step < values.length; step++) {
-      values[step] = before[step] ? values[step] : random.nextInt(choices(step));
+      values[step] = before[step] ? values[step] : levels(step).draw(random);
     }
     return architecture(values);
   }

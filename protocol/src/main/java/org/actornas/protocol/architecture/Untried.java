@@ -58,7 +58,7 @@ public final class Untried {
     int[] values = architecture.decisions();
     boolean[] active = space.active(values);
     for (int step = values.length - 1; step >= 0; step--) {
-      if (active[step] && values[step] + 1 < space.choices(step)) {
+      if (active[step] && values[step] + 1 < space.levels(step).count()) {
         values[step]++;
         Arrays.fill(values, step + 1, values.length, 0);
         return Optional.of(Architecture.of(values));

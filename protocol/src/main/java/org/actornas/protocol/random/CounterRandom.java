@@ -19,6 +19,7 @@ public record CounterRandom(long seed) {
     BUFFER_SAMPLE(4),
     BUFFER_REPLACEMENT(5),
     DROPOUT(6),
+    WITHIN_BINS(7),
     PERMUTATION(20);
 
     private final long key;

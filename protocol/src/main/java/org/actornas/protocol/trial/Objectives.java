@@ -3,18 +3,23 @@ package org.actornas.protocol.trial;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
+import org.actornas.protocol.work.Report;
 
 /**
  * What a search wants. Only this class and its {@link Ranking} say which trial is better.
  *
  * @param main the number that decides
  * @param span which trials can be compared
+ * @param others further objectives, which make the result a {@linkplain Ranking#front front}
  */
-public record Objectives(Objective main, Span span) {
+public record Objectives(
+    Objective main, Span span, List<Objective> others, List<Constraint> constraints) {
   /** The highest reward of the whole search. */
   public static final Objectives REWARD = new Objectives(Objective.REWARD, Span.SEARCH);
 
@@ -35,6 +40,64 @@ public record Objectives(Objective main, Span span) {
     STAGE
   }
 
+  public Objectives {
+    others = List.copyOf(others);
+    constraints = List.copyOf(constraints);
+  }
+
+  /** One objective without constraints. */
+  public Objectives(Objective main, Span span) {
+    this(main, span, List.of(), List.of());
+  }
+
+  /** The main objective and the others. */
+  public List<Objective> all() {
+    return Stream.concat(Stream.of(main), others.stream()).toList();
+  }
+
+  /** Whether there are further objectives or constraints. */
+  public boolean hasTradeOffs() {
+    return !others.isEmpty() || !constraints.isEmpty();
+  }
+
+  /** The cost of each objective; infinite if the report has no finite value. */
+  public double[] costs(Report report) {
+    return all().stream()
+        .mapToDouble(one -> one.cost(one.of(report)))
+        .map(cost -> Double.isFinite(cost) ? cost : Double.POSITIVE_INFINITY)
+        .toArray();
+  }
+
+  /** How far a report is from meeting the constraints; 0 if it meets all. */
+  public double violation(Report report) {
+    double sum = 0;
+    for (Constraint constraint : constraints) {
+      sum += constraint.violation(constraint.of(report));
+    }
+    return sum;
+  }
+
+  public Merit merit(Report report) {
+    return new Merit(report.progress(), violation(report), costs(report));
+  }
+
+  /** Whether a report is complete and meets all constraints. */
+  public boolean accepts(Report report) {
+    return report.isComplete() && violation(report) == 0;
+  }
+
+  /** Whether some costs are nowhere higher than others, and somewhere lower. */
+  public static boolean dominates(double[] one, double[] other) {
+    boolean isLower = false;
+    for (int i = 0; i < one.length; i++) {
+      if (one[i] > other[i]) {
+        return false;
+      }
+      isLower |= one[i] < other[i];
+    }
+    return isLower;
+  }
+
   /** The value of the main objective; NaN if the trial has none. */
   public double of(Trial trial) {
     return main.of(trial.result());
@@ -50,10 +113,16 @@ public record Objectives(Objective main, Span span) {
     return span == Span.SEARCH || trial.stage() != Phase.CONTROLLER;
   }
 
-  /** Orders single trials: complete ones, stopped ones, failed ones, each by their values. */
+  /**
+   * Orders single trials: complete ones, stopped ones, failed ones, each by how far they miss the
+   * constraints and then by their values.
+   */
   public Comparator<Trial> bestFirst() {
     return Comparator.comparingInt((Trial trial) -> -trial.result().progress())
+        .thenComparingDouble(
+            trial -> succeeded(trial) ? violation(trial.result()) : Double.POSITIVE_INFINITY)
         .thenComparingDouble(this::cost)
+        .thenComparing(trial -> costs(trial.result()), Arrays::compare)
         .thenComparingDouble(trial -> -trial.reward())
         .thenComparingLong(Trial::step);
   }

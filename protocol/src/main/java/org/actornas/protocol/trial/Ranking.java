@@ -1,6 +1,7 @@
 package org.actornas.protocol.trial;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -107,10 +108,32 @@ public final class Ranking {
     return best(1).stream().findFirst();
   }
 
-  /** The value of the best architecture; NaN until a trial is complete. */
+  /**
+   * The Pareto front, in the order of the main objective: the architectures that meet the
+   * constraints, and that no other one matches in all objectives and beats in one.
+   */
+  public List<Entry> front() {
+    List<Entry> front = new ArrayList<>();
+    List<double[]> held = new ArrayList<>();
+    for (Entry entry : bestFirst) { // only an earlier entry can dominate
+      double[] costs = objectives.costs(entry.report());
+      if (!entry.unstable()
+          && objectives.accepts(entry.report())
+          && Arrays.stream(costs).allMatch(Double::isFinite)
+          && held.stream().noneMatch(other -> Objectives.dominates(other, costs))) {
+        front.add(entry);
+        held.add(costs);
+      }
+    }
+    return front;
+  }
+
+  /**
+   * The value of the best architecture; NaN until a trial is complete and meets the constraints.
+   */
   public double bestValue() {
     return best()
-        .filter(entry -> entry.report().isComplete())
+        .filter(entry -> objectives.accepts(entry.report()))
         .map(entry -> objectives.of(entry.trial()))
         .orElse(Double.NaN);
   }

@@ -4,12 +4,16 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The result of evaluating an architecture, by a user's program or with shared weights.
@@ -20,9 +24,16 @@ import java.util.Map;
  * @param stopped whether the program was stopped early, because other architectures had better
  *     rewards
  * @param promotions the number of {@linkplain Rungs rungs} that the program has passed
+ * @param course only the history stores it, and no checkpoint
  */
+@JsonIgnoreProperties("course")
 public record Report(
-    double reward, List<NamedNumber> numbers, String failure, boolean stopped, int promotions) {
+    double reward,
+    List<NamedNumber> numbers,
+    String failure,
+    boolean stopped,
+    int promotions,
+    Optional<Course> course) {
   /**
    * Orders reports from worst to best: the failed ones, then those that were stopped early, then
    * the complete ones. An early reward can be compared only with rewards at the same rung.
@@ -35,6 +46,16 @@ public record Report(
     numbers = List.copyOf(numbers);
   }
 
+  @JsonCreator
+  public Report(
+      @JsonProperty("reward") double reward,
+      @JsonProperty("numbers") List<NamedNumber> numbers,
+      @JsonProperty("failure") String failure,
+      @JsonProperty("stopped") boolean stopped,
+      @JsonProperty("promotions") int promotions) {
+    this(reward, numbers, failure, stopped, promotions, Optional.empty());
+  }
+
   /** The report of a program that was not stopped. */
   public Report(double reward, List<NamedNumber> numbers, String failure) {
     this(reward, numbers, failure, false, 0);
@@ -42,17 +63,21 @@ public record Report(
 
   /** Returns a copy of this report, marked as stopped early. */
   public Report asLast() {
-    return new Report(reward, numbers, failure, true, promotions);
+    return new Report(reward, numbers, failure, true, promotions, course);
   }
 
   /** Returns a copy of this report with the given number of passed rungs. */
   public Report promoted(int rungs) {
-    return new Report(reward, numbers, failure, stopped, rungs);
+    return new Report(reward, numbers, failure, stopped, rungs, course);
   }
 
   /** Returns a copy of this report with another reward. */
   public Report rewarded(double other) {
-    return new Report(other, numbers, failure, stopped, promotions);
+    return new Report(other, numbers, failure, stopped, promotions, course);
+  }
+
+  public Report with(Course taken) {
+    return new Report(reward, numbers, failure, stopped, promotions, Optional.of(taken));
   }
 
   /** The report of an evaluation that succeeded. */

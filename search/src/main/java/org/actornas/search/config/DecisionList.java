@@ -61,8 +61,19 @@ final class DecisionList {
   static List<Decision> parse(Config config, String key) {
     List<WrittenDecision> written = config.getList(key).stream().map(WrittenDecision::new).toList();
     DecisionList list = new DecisionList(written);
+    written.forEach(list::divideParents);
     written.forEach(list::addWithParents);
     return list.decisions;
+  }
+
+  private void divideParents(WrittenDecision entry) {
+    for (List<When.Term> terms : When.of(entry, byName).alternatives()) {
+      for (When.Term term : terms) {
+        byName
+            .getOrDefault(term.name(), List.of())
+            .forEach(parent -> term.wanted().forEach(parent::divideFor));
+      }
+    }
   }
 
   private void addWithParents(WrittenDecision first) {
@@ -96,7 +107,7 @@ final class DecisionList {
     }
     for (List<Condition> conditions : cases) {
       stepsByName.computeIfAbsent(entry.name(), name -> new ArrayList<>()).add(decisions.size());
-      decisions.add(new Decision(entry.name(), entry.choices(), conditions));
+      decisions.add(entry.decision(conditions));
       entries.add(entry);
     }
     added.add(entry);
@@ -156,7 +167,7 @@ final class DecisionList {
     for (int step : steps(term.name())) {
       Set<Integer> values =
           term.wanted().stream()
-              .flatMap(wanted -> entries.get(step).indexOf(wanted).stream())
+              .flatMap(wanted -> entries.get(step).indicesOf(wanted).stream())
               .collect(toSet());
       if (!values.isEmpty()) {
         cases.forEach(each -> result.add(with(each, new Condition(step, values))));

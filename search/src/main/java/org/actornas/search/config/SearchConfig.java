@@ -27,6 +27,7 @@ import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.program.ProgramSettings;
+import org.actornas.worker.program.TrialSettings;
 import org.slf4j.event.Level;
 
 /**
@@ -39,6 +40,7 @@ public record SearchConfig(
     Run run,
     ConfiguredCorpus corpus,
     SearchSpace writtenSpace,
+    Goals goals,
     LanguageModelSettings model,
     Regularization regularization,
     SearchSettings search,
@@ -62,6 +64,8 @@ public record SearchConfig(
           "nas.run.strategy",
           "nas.corpus.vocabulary",
           "nas.search-space",
+          "nas.objectives",
+          "nas.constraints",
           "nas.model",
           "nas.regularization",
           "nas.search",
@@ -87,6 +91,8 @@ public record SearchConfig(
       Set.of(
           "nas.evaluation.timeout",
           "nas.evaluation.attempts",
+          "nas.evaluation.gpus",
+          "nas.evaluation.cores",
           "nas.evaluation.max-output",
           "nas.evaluation.working-directory",
           "nas.evaluation.link-paths");
@@ -172,7 +178,8 @@ public record SearchConfig(
       int splitStreams,
       ProgramSettings program,
       int compareFromStep,
-      int repeats) {}
+      int repeats,
+      TrialSettings trial) {}
 
   /** A study's settings for training from scratch and for permutation tests. */
   public record Study(int retrainedCells, int retrainEpochs, int permutations) {}
@@ -274,6 +281,7 @@ public record SearchConfig(
         new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
         text.isEmpty() ? corpus : new ConfiguredCorpus(text, corpus.reading()),
         writtenSpace,
+        goals,
         model,
         regularization,
         search,

@@ -51,6 +51,7 @@ import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.search.config.Key.Range;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.worker.program.ProgramSettings;
+import org.actornas.worker.program.TrialSettings;
 import org.slf4j.event.Level;
 
 /**
@@ -267,6 +268,7 @@ final class SearchKeys {
           RUN,
           CORPUS,
           SPACE,
+          Goals.KEYS,
           MODEL,
           REGULARIZATION,
           SEARCH,
@@ -289,7 +291,14 @@ final class SearchKeys {
                           "evaluation.working-directory", ProgramSettings.WorkingDirectory.class),
                       flag("evaluation.link-paths"))),
               whole("evaluation.compare-from-step", 0),
-              whole("evaluation.repeats", 0, 1000)),
+              whole("evaluation.repeats", 0, 1000),
+              record(
+                  TrialSettings.class,
+                  flag("evaluation.placeholders"),
+                  text("evaluation.step-name", "a name, such as epoch", name -> !name.isBlank()),
+                  choice("evaluation.score", TrialSettings.Score.class),
+                  whole("evaluation.gpus", 1, 1024),
+                  whole("evaluation.cores", 0, 4096))),
           SCRATCH,
           record(
               FinalsPlan.Limits.class,

@@ -94,11 +94,13 @@ record When(List<List<Term>> alternatives) {
                   name,
                   WrittenDecision.shown(unknown.get(0)),
                   named(name).map(WrittenDecision::listedChoices).collect(joining(" or ")),
-                  isRange ? ". A condition can't be a range: list the choices" : ""));
+                  isRange || named(name).anyMatch(WrittenDecision::isRange)
+                      ? ". Name a part of a range as { min = 0.1, max = 0.5 }; either bound may be missing"
+                      : ""));
     }
 
     private boolean isChoice(String name, ConfigValue value) {
-      return named(name).anyMatch(parent -> parent.indexOf(value).isPresent());
+      return named(name).anyMatch(parent -> !parent.indicesOf(value).isEmpty());
     }
 
     private Stream<WrittenDecision> named(String name) {

@@ -13,11 +13,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.actornas.protocol.architecture.JsonLiteral;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.search.text.Printable;
 
 /** One entry of {@code search-space.decisions}, with a valid name and valid choices. */
 final class WrittenDecision {
-  private static final List<String> KEYS = List.of("name", "choices", "when");
+  private static final List<String> KEYS =
+      List.of("name", "choices", "min", "max", "step", "log", "when");
 
   /** The keys with which other tools describe a range. */
   static final Set<String> RANGE_KEYS =
@@ -30,6 +34,7 @@ final class WrittenDecision {
   private final String name;
   private final List<ConfigValue> values;
   private final List<Object> choices;
+  private final Optional<WrittenRange> range;
   private final Map<String, Integer> byMeaning = new HashMap<>();
 
   /** Lets a condition name the choice {@code 1.0} as {@code 1} or {@code "1"}. */
@@ -45,7 +50,8 @@ final class WrittenDecision {
     this.object = entry;
     requireKnownKeys(entry);
     this.name = name(entry);
-    this.values = values(entry, name);
+    this.range = range(entry, name);
+    this.values = range.isPresent() ? List.of() : values(entry, name);
     for (int index = 0; index < values.size(); index++) {
       ConfigValue choice = values.get(index);
       Integer first = byMeaning.put(WrittenValue.meaning(choice), index);
@@ -55,6 +61,25 @@ final class WrittenDecision {
       byLooseText.putIfAbsent(String.valueOf(choice.unwrapped()), index);
     }
     this.choices = values.stream().map(WrittenValue::choice).toList();
+  }
+
+  private static Optional<WrittenRange> range(ConfigObject entry, String name) {
+    if (WrittenRange.KEYS.stream().noneMatch(entry::containsKey)) {
+      return Optional.empty();
+    }
+    if (entry.containsKey("choices")) {
+      throw mistake(
+          entry,
+          "'%s' has choices and a range: expected either choices, or min and max".formatted(name));
+    }
+    try {
+      return Optional.of(new WrittenRange(entry));
+    } catch (IllegalArgumentException e) {
+      throw mistake(
+          entry,
+          "the range %s: %s"
+              .formatted(WrittenValue.hocon(entry.withoutKey("when")), e.getMessage()));
+    }
   }
 
   private static String twice(String name, String first, String second) {
@@ -75,7 +100,7 @@ final class WrittenDecision {
       String key = unknown.iterator().next();
       throw mistake(
           entry,
-          "it has '%s': expected name, choices and when%s"
+          "it has '%s': expected name, choices or min, max, step and log, and when%s"
               .formatted(key, Spelling.suggestion(key, KEYS)));
     }
   }
@@ -83,7 +108,7 @@ final class WrittenDecision {
   private static InvalidValueException noRange(ConfigObject entry, Set<String> keys) {
     return mistake(
         entry,
-        "it has %s, but a decision can't be a range. List its values, such as choices = [1e-4, 1e-3, 1e-2]"
+        "it has %s, but a range is written as { name = lr, min = 1e-5, max = 1e-1, log = true }"
             .formatted(String.join(", ", new TreeSet<>(keys))));
   }
 
@@ -144,8 +169,20 @@ final class WrittenDecision {
     return name;
   }
 
-  List<Object> choices() {
-    return choices;
+  /** Call it after {@link #divideFor} has seen all conditions. */
+  SearchSpace.Decision decision(List<SearchSpace.Condition> conditions) {
+    return range
+        .map(written -> new SearchSpace.Decision(name, written.range(), conditions))
+        .orElseGet(() -> new SearchSpace.Decision(name, choices, conditions));
+  }
+
+  /** Prepares a range for a condition on it. */
+  void divideFor(ConfigValue wanted) {
+    range.ifPresent(written -> written.divideFor(wanted));
+  }
+
+  boolean isRange() {
+    return range.isPresent();
   }
 
   /** The value of {@code when}; empty if the decision has none. */
@@ -153,14 +190,30 @@ final class WrittenDecision {
     return Optional.ofNullable(object.get("when"));
   }
 
-  /** Finds the index of the choice that a condition names. */
-  Optional<Integer> indexOf(ConfigValue wanted) {
+  /** Finds the indices of the choices that a condition names. */
+  List<Integer> indicesOf(ConfigValue wanted) {
+    if (range.isPresent()) {
+      return range.get().bins(wanted);
+    }
     return Optional.ofNullable(byMeaning.get(WrittenValue.meaning(wanted)))
-        .or(() -> Optional.ofNullable(byLooseText.get(String.valueOf(wanted.unwrapped()))));
+        .or(() -> Optional.ofNullable(byLooseText.get(String.valueOf(wanted.unwrapped()))))
+        .map(List::of)
+        .or(() -> WrittenRange.Interval.of(wanted).map(this::indicesIn))
+        .orElse(List.of());
+  }
+
+  private List<Integer> indicesIn(WrittenRange.Interval interval) {
+    return IntStream.range(0, choices.size())
+        .filter(i -> JsonLiteral.number(choices.get(i)).filter(interval::contains).isPresent())
+        .boxed()
+        .toList();
   }
 
   /** Lists the first choices for an error message. */
   String listedChoices() {
+    if (range.isPresent()) {
+      return range.get().range().toString();
+    }
     return choices.stream()
         .limit(LISTED)
         .map(Objects::toString)

@@ -1,0 +1,56 @@
+package org.actornas.controller.predictor;
+
+/**
+ * The factor L of a symmetric matrix L L^T. All inner loops add one row to another, which the JVM
+ * turns into vector instructions without changing the result.
+ */
+final class Cholesky {
+
+  /** L^T. Only the upper triangle is used. */
+  private final double[][] upper;
+
+  /**
+   * @param matrix a positive definite matrix, which this object overwrites and keeps
+   */
+  Cholesky(double[][] matrix) {
+    this.upper = matrix;
+    for (int i = 0; i < upper.length; i++) {
+      for (int k = 0; k < i; k++) {
+        add(upper[i], -upper[k][i], upper[k], i, upper.length);
+      }
+      scale(upper[i], 1 / Math.sqrt(Math.max(1e-12, upper[i][i])));
+    }
+  }
+
+  static void add(double[] sum, double factor, double[] row, int from, int to) {
+    for (int i = from; i < to; i++) {
+      sum[i] += factor * row[i];
+    }
+  }
+
+  private static void scale(double[] row, double factor) {
+    for (int i = 0; i < row.length; i++) {
+      row[i] *= factor;
+    }
+  }
+
+  /** Multiplies a matrix by L^-1, in place. */
+  void whiten(double[][] rows) {
+    for (int i = 0; i < upper.length; i++) {
+      for (int k = 0; k < i; k++) {
+        add(rows[i], -upper[k][i], rows[k], 0, rows[i].length);
+      }
+      scale(rows[i], 1 / upper[i][i]);
+    }
+  }
+
+  /** Returns L^-1 times a vector. */
+  double[] whitened(double[] vector) {
+    double[] result = vector.clone();
+    for (int i = 0; i < upper.length; i++) {
+      result[i] /= upper[i][i];
+      add(result, -result[i], upper[i], i + 1, upper.length);
+    }
+    return result;
+  }
+}

@@ -1,0 +1,5 @@
+/** Gaussian processes, and what a search expects to gain from an architecture. */
+@NullMarked
+package org.actornas.controller.predictor;
+
+import org.jspecify.annotations.NullMarked;

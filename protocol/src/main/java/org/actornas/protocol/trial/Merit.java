@@ -1,0 +1,21 @@
+package org.actornas.protocol.trial;
+
+/**
+ * What counts of a result if there are trade-offs. Strategies that need a single number count the
+ * results that beat it.
+ *
+ * @param progress as in {@link org.actornas.protocol.work.Report#progress}
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record Merit(int progress, double violation, double[] costs) {
+
+  /** Whether this result got further, else is closer to the constraints, else dominates. */
+  public boolean beats(Merit other) {
+    if (progress != other.progress) {
+      return progress > other.progress;
+    }
+    return violation == other.violation
+        ? Objectives.dominates(costs, other.costs)
+        : violation < other.violation;
+  }
+}
