@@ -114,7 +114,7 @@ public record ChoiceEffect(
    * The bound for clamping costs: the upper quartile plus three times the interquartile range.
    * There is no bound if the quartiles are equal.
    */
-  private static double highestUsual(double[] costs) {
+  static double highestUsual(double[] costs) {
     double upper = StatUtils.percentile(costs, 75);
     double distance = upper - StatUtils.percentile(costs, 25);
     return distance > 0 ? upper + 3 * distance : Double.POSITIVE_INFINITY;
@@ -143,7 +143,10 @@ public record ChoiceEffect(
             if (active[step]) {
               tallies
                   .get(step)
-                  .merge(one.decision(step), Tally.of(score.mean() - origin), Tally::plus);
+                  .merge(
+                      space.levels(step).choice(one.decision(step)),
+                      Tally.of(score.mean() - origin),
+                      Tally::plus);
             }
           }
         });

@@ -21,7 +21,7 @@ public final class Csv {
   }
 
   /** A number at full precision; empty if it is not finite. */
-  static String number(double value) {
+  public static String number(double value) {
     if (!Double.isFinite(value)) {
       return "";
     }
