@@ -112,6 +112,10 @@ public record RunFacts(
       if (json instanceof ObjectNode object) {
         List.of("objectives", "corpus").forEach(key -> object.putIfAbsent(key, object.nullNode()));
       }
+      if (json.path("objectives") instanceof ObjectNode wanted) {
+        List.of("others", "constraints")
+            .forEach(key -> wanted.putIfAbsent(key, wanted.arrayNode()));
+      }
       RunFacts facts = JSON.treeToValue(json, RunFacts.class);
       if (facts == null || facts.version != VERSION) {
         throw new DamagedFileException(

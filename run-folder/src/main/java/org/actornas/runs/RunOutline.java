@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -13,15 +14,17 @@ import org.actornas.protocol.trial.Trial;
 /**
  * The facts about a run that a list of runs shows.
  *
+ * @param shown the {@linkplain RunSnapshot#shown objectives for people}
  * @param epochs the finished epochs
  * @param best the value of the best architecture; NaN until there is a {@linkplain
- *     Objectives#isResult result}
+ *     Objectives#isResult result} that meets the constraints
  * @param remaining the estimated time until a running search ends
  */
 public record RunOutline(
     RunState state,
     Asked plan,
     Objectives objectives,
+    Objectives shown,
     List<EpochsFile.Epoch> epochs,
     double best,
     Optional<Duration> remaining) {
@@ -40,6 +43,7 @@ public record RunOutline(
         new Asked(
             plan.strategy().label(), plan.seed(), name(record.corpus()), record.epochsPlanned()),
         record.objectives(),
+        record.shown(),
         record.epochs(),
         best(record.objectives(), record.ranking()),
         RemainingTime.of(record, now));
@@ -57,6 +61,7 @@ public record RunOutline(
         RunState.FINISHED,
         new Asked(facts.strategy(), facts.seed(), name(facts.corpus()), facts.epochs()),
         objectives,
+        ShownObjectives.of(objectives, results),
         epochs,
         best(objectives, objectives.rank(objectives.deciding(results, epochs.size()))),
         Optional.empty());
@@ -67,12 +72,18 @@ public record RunOutline(
         .best()
         .map(Ranking.Entry::trial)
         .filter(objectives::isResult)
+        .filter(trial -> objectives.violation(trial.result()) == 0)
         .map(objectives::of)
         .orElse(Double.NaN);
   }
 
   private static String name(Optional<CorpusFacts> corpus) {
     return corpus.map(CorpusFacts::name).orElse("");
+  }
+
+  /** Converts a value of this outline to the {@link #shown} objective. */
+  public double shownValue(double value) {
+    return ShownObjectives.value(objectives, shown, value);
   }
 
   /** The mean of the objective in each epoch. */

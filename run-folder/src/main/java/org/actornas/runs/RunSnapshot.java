@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
@@ -89,6 +90,24 @@ public record RunSnapshot(
     return problem().objectives();
   }
 
+  /** The objectives for people: a loss stays a loss. Each call reads the whole history. */
+  public Objectives shown() {
+    return ShownObjectives.of(objectives(), history);
+  }
+
+  /**
+   * The Pareto front; empty with one objective. With shared weights, it is the front of the final
+   * candidates, because only one finalist is trained to its end.
+   */
+  public List<Ranking.Entry> front() {
+    return objectives().others().isEmpty() ? List.of() : compared().front();
+  }
+
+  /** Ranks the architectures that have all objectives and constraints measured alike. */
+  public Ranking compared() {
+    return ranksAllTrials() ? ranking() : objectives().rank(candidates().toList());
+  }
+
   public Presentation presentation() {
     return problem().presentation();
   }
@@ -139,7 +158,7 @@ public record RunSnapshot(
   }
 
   /** Whether the {@link #ranking} has all trials, and not only the latest ones. */
-  boolean ranksAllTrials() {
+  public boolean ranksAllTrials() {
     return objectives().span() == Objectives.Span.SEARCH;
   }
 
@@ -181,6 +200,26 @@ public record RunSnapshot(
       ranked.add(new EpochsFile.Epoch(epoch.epoch(), values, epoch.seconds()));
     }
     return ranked;
+  }
+
+  /**
+   * The {@link #rankedEpochs}, with the mean and the best value of the {@link #shown} objective.
+   */
+  public List<EpochsFile.Epoch> shownEpochs() {
+    Objectives ranked = objectives();
+    Objectives shown = shown();
+    List<EpochsFile.Epoch> all = new ArrayList<>();
+    for (EpochsFile.Epoch epoch : rankedEpochs()) {
+      Map<Metric, Double> values = new HashMap<>(epoch.values());
+      values.put(
+          Metric.mean(shown),
+          ShownObjectives.value(ranked, shown, epoch.value(Metric.mean(ranked))));
+      values.put(
+          Metric.best(shown),
+          ShownObjectives.value(ranked, shown, epoch.value(Metric.best(ranked))));
+      all.add(new EpochsFile.Epoch(epoch.epoch(), values, epoch.seconds()));
+    }
+    return all;
   }
 
   /** The number of evaluations that were stopped early. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -95,9 +96,14 @@ public record ClusterStatus(
               ? objective.objectives()
               : metrics.containsKey("best_reward") ? Objectives.REWARD : Objectives.PERPLEXITY;
       List<NamedNumber> values = new ArrayList<>();
-      for (Metric metric : Metric.ofStatus(objectives)) {
-        if (metrics.get(metric.key(objectives)) instanceof Number known) {
-          values.add(new NamedNumber(metric.column(objectives), known.doubleValue()));
+      Objectives named = ShownObjectives.asLoss(objectives);
+      for (Metric metric : Metric.carried(named)) {
+        if (metrics.containsKey(metric.key(named))) {
+          double value =
+              metrics.get(metric.key(named)) instanceof Number known
+                  ? known.doubleValue()
+                  : Double.NaN;
+          values.add(new NamedNumber(metric.column(named), value));
         }
       }
       return new Standing(

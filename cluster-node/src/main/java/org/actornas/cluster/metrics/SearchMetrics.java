@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,9 +86,9 @@ final class SearchMetrics {
     for (String key : keys()) {
       metrics.add(
           ofStanding(
-              PrometheusNaming.sanitizeMetricName(key),
+              key,
               "The current " + key.replace('_', ' ') + ", as in GET /status.",
-              now -> Metric.byKey(now).getOrDefault(key, Double.NaN).doubleValue()));
+              now -> byName(now).getOrDefault(key, Double.NaN).doubleValue()));
     }
     metrics.add(
         ofSearches(
@@ -106,11 +107,22 @@ final class SearchMetrics {
             searches.stream().flatMap(SearchMetrics::workers)));
   }
 
+  /** The live metrics under valid names. Objectives such as val/acc and val.acc share a name. */
+  private static Map<String, Number> byName(Standing now) {
+    Map<String, Number> values = new LinkedHashMap<>();
+    Metric.byKey(now)
+        .forEach(
+            (key, value) ->
+                values.putIfAbsent(
+                    PrometheusNaming.sanitizeMetricName(key.replaceAll("\\W", "_")), value));
+    return values;
+  }
+
   /** The keys of the live metrics of all searches. */
   private List<String> keys() {
     return searches.stream()
         .flatMap(search -> search.status().stream())
-        .flatMap(status -> Metric.byKey(status.standing()).keySet().stream())
+        .flatMap(status -> byName(status.standing()).keySet().stream())
         .distinct()
         .toList();
   }

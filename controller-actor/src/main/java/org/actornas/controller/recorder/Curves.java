@@ -12,6 +12,7 @@ import java.util.function.ToDoubleFunction;
 import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SampledDecisions;
+import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
@@ -67,14 +68,19 @@ final class Curves {
     }
     Map<String, Double> values = new LinkedHashMap<>();
     List<Trial> finite = lines.stream().filter(objectives::succeeded).toList();
-    values.put("controller/" + objectives.main().name(), mean(finite, objectives::of));
+    Objectives shown = ShownObjectives.of(objectives, lines);
+    for (Objective one : shown.all()) {
+      values.put(
+          "controller/" + Metric.nameInKeys(one), mean(finite, trial -> one.of(trial.result())));
+    }
     values.put("controller/reward", mean(lines, Trial::reward));
     values.put("controller/entropy", mean(lines, each -> each.origin().entropy()));
     events.scalars(first.step(), values);
   }
 
   /** Records the metrics of an epoch and the distribution of its values. */
-  void epoch(EpochSummary epoch) {
+  void epoch(EpochSummary ended) {
+    EpochSummary epoch = ended.shown();
     Map<String, Double> values = new LinkedHashMap<>();
     for (Metric metric : Metric.values()) {
       String curve = metric.curve(epoch.objectives());
@@ -103,8 +109,11 @@ final class Curves {
     }
     events.scalars(epoch, decisions);
     Trial best = Collections.min(cellsOfEpoch, objectives.bestFirst());
-    Objective objective = objectives.main();
-    String result = objective.name() + " " + objective.text(objectives.of(best));
+    Objective objective = ShownObjectives.of(objectives, cellsOfEpoch).main();
+    String result =
+        objective.name().replaceAll("[\\\\`*<\\[]", "\\\\$0")
+            + " "
+            + objective.text(objective.of(best.result()));
     if (objective.equals(Objective.PERPLEXITY)) {
       String cell = best.architecture().text();
       events.text(epoch, "epoch/best_cell", "`%s`, %s on one minibatch".formatted(cell, result));

@@ -38,7 +38,8 @@ public final class EpochsFile {
   private static final int COLUMNS_AT_FIRST = TIMES + 2;
 
   private static final int COLUMNS = Metric.values().length + 3;
-  private static final Pattern OBJECTIVE = Pattern.compile(",evaluations,mean_([^,]+),");
+  private static final Pattern OBJECTIVE =
+      Pattern.compile(",evaluations,(?:mean_([^,]+)|\"mean_((?:[^\"]++|\"\")++)\"),");
   private static final MathContext DIGITS = new MathContext(7);
 
   private EpochsFile() {}
@@ -68,7 +69,14 @@ public final class EpochsFile {
 
   /** The header, without its line feed. */
   static String header(Objectives objectives) {
-    return String.join(",", row("epoch", metric -> metric.column(objectives), "seconds", "time"));
+    return String.join(
+        ",", row("epoch", metric -> quoted(metric.column(objectives)), "seconds", "time"));
+  }
+
+  private static String quoted(String name) {
+    return name.contains(",") || name.contains("\"")
+        ? '"' + name.replace("\"", "\"\"") + '"'
+        : name;
   }
 
   /** The row of an epoch, with its line feed. */
@@ -110,7 +118,12 @@ public final class EpochsFile {
   private static String expectedHeader(String found) {
     Matcher name = OBJECTIVE.matcher(found);
     Objective objective =
-        name.find() ? new Objective(name.group(1), Objective.Goal.MIN, 0) : Objective.REWARD;
+        name.find()
+            ? new Objective(
+                name.group(1) != null ? name.group(1) : name.group(2).replace("\"\"", "\""),
+                Objective.Goal.MIN,
+                0)
+            : Objective.REWARD;
     return header(new Objectives(objective, Objectives.Span.STAGE));
   }
 

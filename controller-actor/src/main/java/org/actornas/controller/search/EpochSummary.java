@@ -32,9 +32,19 @@ public record EpochSummary(
    */
   public record Policy(long version, double baseline, int bufferSize) {}
 
-  /** The value of the best architecture; NaN until an evaluation is complete. */
+  /** Returns this summary with the {@linkplain ShownObjectives objectives for people}. */
+  public EpochSummary shown() {
+    Objectives shown = ShownObjectives.of(objectives, best.stream().toList());
+    return new EpochSummary(epoch, learningRate, training, statistics, policy, shown, best);
+  }
+
+  /** The value of the best architecture; NaN until a complete evaluation meets the constraints. */
   double bestValue() {
-    return best.filter(trial -> trial.result().isComplete()).map(objectives::of).orElse(Double.NaN);
+    return best.filter(trial -> trial.result().isComplete())
+        // with shared weights, only the final candidates have the numbers of the constraints
+        .filter(trial -> !objectives.isResult(trial) || objectives.accepts(trial.result()))
+        .map(objectives::of)
+        .orElse(Double.NaN);
   }
 
   /** Turns a cost of the statistics into a value; NaN if the objective is the reward. */

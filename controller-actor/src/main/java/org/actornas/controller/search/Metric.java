@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.NumberText;
@@ -37,16 +38,11 @@ public enum Metric {
       "mean_%s", "mean_%s", "mean %s", 0, epoch -> epoch.value(epoch.statistics().meanCost())),
   /**
    * Best value of the main objective in the epoch. The live status instead shows the value of the
-   * best architecture so far.
+   * best architecture so far, and so does each epoch of a program.
    */
   BEST_VALUE(
       "best_%s",
-      "epoch/best_%s",
-      "best_%s",
-      "best %s",
-      0,
-      EpochSummary::bestValue,
-      epoch -> epoch.value(epoch.statistics().bestCost())),
+      "epoch/best_%s", "best_%s", "best %s", 0, EpochSummary::bestValue, Metric::bestOfEpoch),
   /** Worst value of the main objective in the epoch. */
   WORST_VALUE("worst_%s", "", epoch -> epoch.value(epoch.statistics().worstCost())),
   /** Mean reward of the evaluated cells, or of the complete evaluations of a program. */
@@ -96,7 +92,10 @@ public enum Metric {
       "best_reward",
       "best reward",
       4,
-      epoch -> isReward(epoch.objectives()) ? epoch.bestValue() : Double.NaN),
+      epoch ->
+          hasBestReward(epoch.objectives())
+              ? -epoch.objectives().main().cost(epoch.bestValue())
+              : Double.NaN),
   /** Architectures whose program failed. The mean reward leaves them out. */
   FAILED_EVALUATIONS("failed_evaluations", "", epoch -> epoch.statistics().count(Sum.FAILED));
 
@@ -105,15 +104,16 @@ public enum Metric {
     return isReward(objectives) ? MEAN_REWARD : MEAN_VALUE;
   }
 
-  /** The best value of the main objective: of the search if it is the reward, else of an epoch. */
+  /** The best value of the main objective: of the search for a program, else of an epoch. */
   public static Metric best(Objectives objectives) {
     return isReward(objectives) ? BEST_REWARD : BEST_VALUE;
   }
 
   /** The metrics that the live status shows, in the order of the console's table. */
   public static List<Metric> ofStatus(Objectives objectives) {
-    return isReward(objectives)
-        ? List.of(MEAN_REWARD, BEST_REWARD, MEAN_ENTROPY, RECONSTRUCTION_LOSS, BUFFER_SIZE)
+    return hasBestReward(objectives)
+        ? List.of(
+            mean(objectives), best(objectives), MEAN_ENTROPY, RECONSTRUCTION_LOSS, BUFFER_SIZE)
         : List.of(
             MEAN_VALUE,
             BEST_VALUE,
@@ -122,6 +122,26 @@ public enum Metric {
             BASELINE,
             RECONSTRUCTION_LOSS,
             BUFFER_SIZE);
+  }
+
+  /**
+   * The metrics that a status carries. Scripts get a program's rewards whatever its objective is.
+   */
+  public static List<Metric> carried(Objectives objectives) {
+    Stream<Metric> rewards =
+        hasBestReward(objectives) ? Stream.of(MEAN_REWARD, BEST_REWARD) : Stream.of();
+    return Stream.concat(rewards, ofStatus(objectives).stream()).distinct().toList();
+  }
+
+  private static boolean hasBestReward(Objectives objectives) {
+    return objectives.span() == Objectives.Span.SEARCH || isReward(objectives);
+  }
+
+  private static double bestOfEpoch(EpochSummary epoch) {
+    return epoch.value(
+        hasBestReward(epoch.objectives())
+            ? epoch.objectives().main().cost(epoch.bestValue())
+            : epoch.statistics().bestCost());
   }
 
   private static boolean isReward(Objectives objectives) {
@@ -144,8 +164,9 @@ public enum Metric {
   }
 
   /** Computes {@link Standing#metrics} from the running epoch. */
-  static List<NamedNumber> current(EpochSummary epoch) {
-    return ofStatus(epoch.objectives()).stream()
+  static List<NamedNumber> current(EpochSummary running) {
+    EpochSummary epoch = running.shown();
+    return carried(epoch.objectives()).stream()
         .map(
             metric ->
                 new NamedNumber(
@@ -157,10 +178,11 @@ public enum Metric {
    * Returns the metrics of a status, keyed by JSON name, in the column order of the console's
    * table.
    */
-  public static Map<String, Number> byKey(Standing status) {
+  public static Map<String, Number> byKey(Standing standing) {
+    Standing status = ShownObjectives.of(standing);
     Map<String, Number> values = new LinkedHashMap<>();
     Objectives objectives = status.objectives();
-    ofStatus(objectives).forEach(metric -> values.put(metric.key(objectives), metric.of(status)));
+    carried(objectives).forEach(metric -> values.put(metric.key(objectives), metric.of(status)));
     return values;
   }
 
@@ -222,12 +244,29 @@ public enum Metric {
 
   /** The name of an objective where space is short. */
   public static String shortName(Objective objective) {
-    return objective.equals(Objective.PERPLEXITY) ? "ppl" : objective.name();
+    return objective.equals(Objective.PERPLEXITY) ? "ppl" : oneLine(objective.name());
   }
 
   private String named(String pattern, Objectives objectives) {
     return pattern.replace(
-        "%s", this == TRAINING && !isReleased(objectives) ? "loss" : namesake(objectives).name());
+        "%s",
+        this == TRAINING && !isReleased(objectives) ? "loss" : nameInKeys(namesake(objectives)));
+  }
+
+  /**
+   * The name of an objective in columns, keys and tags: on one line, and unlike any other metric.
+   */
+  public static String nameInKeys(Objective objective) {
+    String name = oneLine(objective.name());
+    boolean isTaken =
+        !objective.measuresReward()
+            && Stream.of(values())
+                .anyMatch(metric -> metric != MEAN_VALUE && metric.column.equals("mean_" + name));
+    return isTaken ? "objective_" + name : name;
+  }
+
+  private static String oneLine(String name) {
+    return name.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
   }
 
   /** A value of this metric as people see it. */
