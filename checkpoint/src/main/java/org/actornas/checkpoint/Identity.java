@@ -53,6 +53,13 @@ public record Identity(
     return new Identity(corpus, all, implied, ignored);
   }
 
+  /** Returns a copy that saves a key, but accepts any value of it in a saved identity. */
+  public Identity changing(String key) {
+    Set<String> free = new TreeSet<>(ignored);
+    free.add(key);
+    return new Identity(corpus, settings, implied, free);
+  }
+
   /** Returns a copy without the given keys, which also ignores them in a saved identity. */
   public Identity ignoring(Set<String> keys) {
     Map<String, String> rest = new TreeMap<>(settings);
@@ -72,7 +79,7 @@ public record Identity(
     completed.keySet().retainAll(now.settings.keySet());
     completed.putAll(settings);
     completed.keySet().removeAll(now.ignored);
-    String changes = changes(completed, now.settings);
+    String changes = changes(completed, now.ignoring(now.ignored).settings);
     if (!changes.isEmpty()) {
       throw new UnfitFilesException(
           "since it was started, %s. These settings determine the result, so they must not change"

@@ -238,7 +238,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (message instanceof WorkFailed failed) {
       core.onFailed(failed.lease(), failed.workerId(), failed.reason(), failed.lost(), now());
     } else if (message instanceof GetStatus question) {
-      question.replyTo().tell(core.status());
+      question.replyTo().tell(core.status(now()));
     } else if (message instanceof StopSearch stop) {
       core.onStop(stop.reason(), now());
     } else if (message instanceof PauseSearch) {

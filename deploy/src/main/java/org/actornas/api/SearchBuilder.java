@@ -21,6 +21,7 @@ import org.actornas.search.RunningSearch;
 import org.actornas.search.SearchParts.JavaParts;
 import org.actornas.search.SearchRequest;
 import org.actornas.search.WarmStart;
+import org.actornas.search.Widening;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -135,7 +136,8 @@ public final class SearchBuilder {
     FolderLock lock = FolderLock.take(run.path());
     try {
       if (!isNew) {
-        run.requireUnfinished(config.settings().search().epochs());
+        run.requireResumable(config.settings());
+        Widening.apply(run, config);
       }
       SearchSpace space = config.settings().space();
       EventQueue events = new EventQueue(space);

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -248,5 +249,26 @@ class SearchTest {
         .isInstanceOf(SearchException.class)
         .hasMessageContaining("'layers', which is no decision");
     assertThat(runs.resolve("run")).doesNotExist();
+  }
+
+  @Test
+  void a_finished_search_goes_on_in_a_wider_space() throws Exception {
+    List<Integer> tried = new CopyOnWriteArrayList<>();
+    Evaluator evaluator =
+        (choices, steps) -> {
+          tried.add(choices.integer("x"));
+          return Evaluation.reward(1);
+        };
+    for (Decision x : List.of(Decision.of("x", 2, 3), Decision.of("x", 1, 2, 3, 4))) {
+      try (Search search =
+          new SearchBuilder(evaluator, x, Decision.of("y", 1.0))
+              .set("budget.evaluations", 9)
+              .folder(runs.resolve("wider"))
+              .start()) {
+        var unused = search.await();
+      }
+    }
+
+    assertThat(tried).containsExactlyInAnyOrder(1, 2, 3, 4);
   }
 }

@@ -2,17 +2,25 @@ package org.actornas.runs;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Course;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates when a search ends. The estimate assumes that each remaining epoch takes as long as the
  * last one. For training candidates from scratch, it assumes the average speed of the search so
- * far. For scoring them, it assumes three times that speed. Not thread-safe.
+ * far. For scoring them, it assumes three times that speed. A search with a budget follows its
+ * {@link BudgetUse}. Not thread-safe.
  */
 public final class RemainingTime {
   /**
@@ -77,7 +85,9 @@ public final class RemainingTime {
    * is not running or no epoch has finished.
    */
   static Optional<Duration> of(RunSnapshot run, Instant now) {
-    if (run.state() != RunState.RUNNING || run.epochs().isEmpty()) {
+    if (run.state() == RunState.RUNNING && !run.problem().schedule().budget().parts().isEmpty()) {
+      return budgetUse(run, now).flatMap(BudgetUse::remaining);
+    } else if (run.state() != RunState.RUNNING || run.epochs().isEmpty()) {
       return Optional.empty();
     }
     SearchSettings schedule = run.problem().schedule();
@@ -96,6 +106,40 @@ public final class RemainingTime {
                 Duration.ofMillis(Math.round(millis)),
                 Duration.between(run.epochEnded(), now),
                 millis / Math.max(1, work)));
+  }
+
+  /** Estimates from the files of a running search; empty if it has no budget. */
+  public static Optional<BudgetUse> budgetUse(RunSnapshot run, Instant now) {
+    long trials =
+        run.history().stream()
+            .map(trial -> Map.entry(trial.step(), trial.architecture()))
+            .distinct()
+            .count();
+    long ofEpochs =
+        Math.round(1000 * run.epochs().stream().mapToDouble(EpochsFile.Epoch::seconds).sum());
+    // an epoch's time lacks what came before a resume
+    long earlier = Math.max(ofEpochs, busyMillis(run.history(), run.epochEnded().toEpochMilli()));
+    return BudgetUse.of(
+        run.problem().schedule(),
+        trials,
+        Duration.between(run.epochEnded(), now).plusMillis(earlier));
+  }
+
+  /** The time until a moment in which at least one trial was running. */
+  private static long busyMillis(List<Trial> history, long until) {
+    List<Course> courses =
+        history.stream()
+            .flatMap(trial -> trial.result().course().stream())
+            .sorted(Comparator.comparingLong(Course::startMillis))
+            .toList();
+    long busy = 0;
+    long covered = 0;
+    for (Course course : courses) {
+      long end = Math.min(until, course.startMillis() + Math.round(1000 * course.seconds()));
+      busy += Math.max(0, end - Math.max(covered, course.startMillis()));
+      covered = Math.max(covered, end);
+    }
+    return busy;
   }
 
   /**
@@ -117,6 +161,10 @@ public final class RemainingTime {
    * @param work the work done in that time
    */
   public @Nullable Duration estimate(Standing now, Duration elapsed, long work) {
+    Optional<BudgetUse> use = BudgetUse.in(now);
+    if (use.isPresent()) {
+      return use.get().remaining().orElse(null);
+    }
     double perUnit = (double) elapsed.toMillis() / Math.max(1, work);
     Phase phase = Phase.labelled(now.phase());
     if (phase.compareTo(Phase.DERIVATION) >= 0) {

@@ -1,44 +1,37 @@
 package org.actornas.search;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.controller.recorder.HistoryFile;
+import org.actornas.controller.recorder.NamedChoices;
 import org.actornas.controller.recorder.NamedResult;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 
 /**
  * The results of an earlier search that fit a search space. A result fits if the program would get
  * the same names and values again. Their order does not matter.
  */
 final class EarlierResults {
-  /** Lets {@code 1} equal {@code 1.0}, and {@code 0.001} equal {@code 1e-3}. */
-  private static final Comparator<JsonNode> BY_VALUE =
-      (one, other) ->
-          one.isNumber() && other.isNumber()
-              ? one.decimalValue().compareTo(other.decimalValue())
-              : one.equals(other) ? 0 : 1;
-
   private final Path history;
-  private final SearchSpace space;
-  private final List<List<JsonNode>> choices;
-  private final Map<String, Integer> indices = new HashMap<>();
-  private final Ranking ranking = new Ranking(Objectives.REWARD);
+  private final NamedChoices choices;
+  private final Objectives objectives;
+  private final Ranking ranking;
 
   /** How many results do not fit, by reason. */
   private final Map<String, Integer> misfits = new LinkedHashMap<>();
@@ -47,10 +40,11 @@ final class EarlierResults {
   private int used;
   private boolean hasUnnamed;
 
-  private EarlierResults(Path history, SearchSpace space) {
+  private EarlierResults(Path history, SearchSpace space, Objectives objectives) {
     this.history = history;
-    this.space = space;
-    this.choices = choices(space);
+    this.choices = new NamedChoices(space);
+    this.objectives = objectives;
+    this.ranking = new Ranking(objectives);
   }
 
   /**
@@ -60,16 +54,17 @@ final class EarlierResults {
    * @param space the search space of the new search
    * @throws IOException if the file cannot be read, or has no result that fits
    */
-  static EarlierResults read(Path history, SearchSpace earlier, SearchSpace space)
+  static EarlierResults read(
+      Path history, SearchSpace earlier, SearchSpace space, Objectives objectives)
       throws IOException {
-    EarlierResults all = new EarlierResults(history, space);
+    EarlierResults all = new EarlierResults(history, space, objectives);
     HistoryFile.readNamed(history, earlier).forEach(all::add);
     if (all.results == 0) {
       throw new IOException("that search has no results");
     }
     if (!all.misfits.isEmpty() && all.ranking.best().isEmpty()) {
       throw new IOException(
-          "that search had another search space, and none of its successful results fits this one: "
+          "that search had another search space or other objectives, and none of its successful results fits this one: "
               + all.commonestMisfit());
     }
     return all;
@@ -80,8 +75,7 @@ final class EarlierResults {
     if (one.size() != other.size()) {
       return false;
     }
-    List<List<JsonNode>> first = choices(one);
-    List<List<JsonNode>> second = choices(other);
+    NamedChoices named = new NamedChoices(other);
     return IntStream.range(0, one.size())
         .allMatch(
             step ->
@@ -91,67 +85,54 @@ final class EarlierResults {
                         .conditions()
                         .equals(other.decisions().get(step).conditions())
                     && one.choices(step) == other.choices(step)
-                    && IntStream.range(0, one.choices(step))
-                        .allMatch(
-                            i -> first.get(step).get(i).equals(BY_VALUE, second.get(step).get(i))));
-  }
-
-  private static List<List<JsonNode>> choices(SearchSpace space) {
-    return space.decisions().stream()
-        .map(decision -> decision.choices().stream().map(NamedResult::value).toList())
-        .toList();
+                    && one.decisions().get(step).range().equals(other.decisions().get(step).range())
+                    && (one.decisions().get(step).range().isPresent()
+                        || IntStream.range(0, one.choices(step))
+                            .allMatch(
+                                i ->
+                                    named.level(
+                                            step,
+                                            NamedResult.value(one.decisions().get(step).value(i)))
+                                        == i)));
   }
 
   private void add(NamedResult result) {
     results++;
     hasUnnamed |= !result.isRecorded();
-    int[] values = new int[space.size()];
-    for (int step = 0; step < values.length; step++) {
-      values[step] = index(step, result.choices().path(space.name(step)));
-    }
-    Optional<String> misfit = misfit(result.choices(), values);
-    if (misfit.isPresent()) {
-      misfits.merge(misfit.get(), 1, Integer::sum);
-    } else {
-      Architecture architecture = space.architecture(values);
-      var unused = ranking.add(Trial.of(used++, architecture, result.report()));
+    try {
+      Architecture architecture = choices.architecture(result.choices());
+      Report report = result.report();
+      Optional<String> lacking = lackingNumber(report);
+      if (lacking.isPresent()) {
+        misfits.merge("the results have no number " + lacking.get(), 1, Integer::sum);
+        return;
+      }
+      Objective main = objectives.main(); // the earlier search may have had another one
+      var unused =
+          ranking.add(
+              Trial.of(
+                  used++,
+                  architecture,
+                  report.hasFailed() ? report : report.rewarded(-main.cost(main.of(report)))));
+    } catch (InvalidArchitectureException e) {
+      misfits.merge(String.valueOf(e.getMessage()), 1, Integer::sum);
     }
   }
 
-  /** Returns the index of a value among a decision's choices; -1 if it is none of them. */
-  private int index(int step, JsonNode value) {
-    List<JsonNode> all = choices.get(step);
-    String text = value.toString();
-    return indices.computeIfAbsent(
-        step + " " + text,
-        any ->
-            IntStream.range(0, all.size())
-                .filter(i -> all.get(i).equals(BY_VALUE, value))
-                .boxed()
-                .min(Comparator.comparing(i -> !all.get(i).toString().equals(text)))
-                .orElse(-1));
-  }
-
-  private Optional<String> misfit(JsonNode recorded, int[] values) {
-    boolean[] active = space.active(values);
-    Set<String> names = new HashSet<>();
-    for (int step = 0; step < values.length; step++) {
-      String name = space.name(step);
-      if (active[step] && values[step] < 0) {
-        return Optional.of(
-            recorded.has(name)
-                ? "%s has no choice %s".formatted(name, recorded.get(name))
-                : "the results do not say which choice of %s they had".formatted(name));
-      }
-      if (active[step]) {
-        names.add(name);
-      }
-    }
-    return recorded.properties().stream()
-        .map(Map.Entry::getKey)
-        .filter(name -> !names.contains(name))
-        .findFirst()
-        .map(name -> "the results depend on %s, which this search does not choose".formatted(name));
+  /** A stopped trial needs only the main objective, and a failed one no number at all. */
+  private Optional<String> lackingNumber(Report report) {
+    return Stream.concat(
+            objectives.all().stream()
+                .filter(one -> Double.isNaN(one.of(report)))
+                .map(Objective::name),
+            objectives.constraints().stream()
+                .filter(one -> Double.isNaN(one.of(report)))
+                .map(Constraint::name))
+        .filter(
+            name ->
+                report.isComplete()
+                    || (report.isPartial() && name.equals(objectives.main().name())))
+        .findFirst();
   }
 
   private String commonestMisfit() {

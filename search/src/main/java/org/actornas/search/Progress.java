@@ -1,6 +1,7 @@
 package org.actornas.search;
 
 import java.time.Duration;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.ShownPhase;
@@ -27,8 +28,12 @@ public record Progress(
     return ShownPhase.of(Phase.labelled(standing.phase()));
   }
 
-  /** The completed fraction of the phase, from 0 to 1. */
+  /** The completed fraction of the budget, or else of the phase, from 0 to 1. */
   public double fraction() {
+    double share = BudgetUse.in(standing).map(BudgetUse::share).orElse(Double.NaN);
+    if (!Double.isNaN(share)) {
+      return share;
+    }
     return standing.total() <= 0 ? 0 : Math.min(1, (double) standing.done() / standing.total());
   }
 }

@@ -8,20 +8,29 @@ import java.nio.file.LinkOption;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.search.Budget;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.runs.RunFacts;
+import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.runs.ShownPhase;
+import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 
@@ -214,6 +223,48 @@ public record RunDirectory(String id, Path path) {
             "nas train has trained the best cell of this search: %s. A resumed search may find a better cell. To resume it, first move best/ and checkpoints/from-scratch/ elsewhere."
                 .formatted(trained));
       }
+    }
+  }
+
+  /** Also checks that a complete search has not reached its budget. */
+  public void requireResumable(SearchConfig config) throws SearchFailedException {
+    Budget budget = config.search().budget();
+    if (!budget.parts().isEmpty() && isComplete(path)) {
+      Optional<Budget.Part> reached = reached(budget, config);
+      if (reached.isPresent()) {
+        String name = reached.get().label();
+        throw new SearchFailedException(
+            Reason.CONFIGURATION,
+            "the run in %s is complete: it has reached budget.%s = %s. To continue it, add --%s with a %s."
+                .formatted(
+                    path,
+                    name,
+                    budget.text(reached.get()),
+                    name,
+                    reached.get() == Budget.Part.TARGET
+                        ? "better value, or none"
+                        : "larger total, or 0 for no limit"));
+      }
+    }
+    requireUnfinished(config.search().mostEpochs());
+  }
+
+  private Optional<Budget.Part> reached(Budget budget, SearchConfig config)
+      throws SearchFailedException {
+    double seconds =
+        facts(path).seconds().entrySet().stream()
+            .filter(phase -> !phase.getKey().equals(ShownPhase.PREPARING.key()))
+            .mapToDouble(Map.Entry::getValue)
+            .sum();
+    try {
+      RunSnapshot run = Runs.at(path).read();
+      return budget.reached(
+          BudgetUse.trialsIn(run.history(), config.evaluation().repeats()),
+          Duration.ofMillis(Math.round(1000 * seconds)),
+          run.best(),
+          run.objectives());
+    } catch (UnreadableRunException e) {
+      throw new SearchFailedException(Reason.FILES, String.valueOf(e.getMessage()), e);
     }
   }
 

@@ -79,10 +79,11 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
     public static Resources open(SearchParts parts, Path run, String host) throws IOException {
       JournalImport.ifNeeded(parts, run, Disk.local());
       boolean hasBegun = RunStorage.exists(run);
+      Optional<WiderSpace> wider = Widening.sinceCheckpoint(run, parts);
       RunStorage storage =
           RunStorage.open(
               run,
-              parts.identity(),
+              wider.isPresent() ? parts.identity().changing(Widening.KEY) : parts.identity(),
               parts.config().space(),
               parts.config().problem().objectives(),
               parts.config().searchSettings(),
@@ -102,18 +103,23 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
         requireEpochs(parts, saved);
         RunFacts.delete(storage.fence());
         int begun = saved.map(search -> search.search().point().epoch()).orElse(0);
-        if (begun < parts.config().search().epochs()) {
+        if (begun < parts.config().search().mostEpochs()) {
           KeptModel.setAside(run, "the search goes on");
         }
         if (parts.corpusFacts().isPresent()) {
           parts.corpusFacts().get().write(storage.fence());
         }
+        List<Trial> history =
+            parts.supernet().isEmpty()
+                ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
+                : List.of();
+        if (wider.isPresent()) {
+          saved = saved.map(search -> Widening.translated(search, wider.get(), history, parts));
+        }
         return new Resources(
             storage,
             saved.map(SavedSearch::withoutWeights),
-            parts.supernet().isEmpty()
-                ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
-                : List.of(),
+            history,
             saved.isPresent() ? saved.map(SavedSearch::policy) : WarmStart.policy(parts.config()),
             saved.isPresent() ? saved.get().buffer() : WarmStart.buffer(parts.config()),
             parts.weights(saved.map(SavedSearch::weights)),
@@ -130,7 +136,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
 
     private static void requireEpochs(SearchParts parts, Optional<SavedSearch> saved)
         throws UnfitFilesException {
-      int epochs = parts.config().search().epochs();
+      int epochs = parts.config().search().mostEpochs();
       int begun = saved.map(search -> search.search().point().epoch()).orElse(0);
       if (begun > epochs) {
         throw new UnfitFilesException(

@@ -4,18 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.Architecture;
@@ -24,8 +20,6 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Ranking;
-import org.actornas.protocol.work.Report;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -43,9 +37,6 @@ import org.slf4j.LoggerFactory;
  * fit}, of any search that used the same evaluation program.
  */
 public final class WarmStart {
-
-  /** The largest number of updates in which a policy network learns from earlier results. */
-  private static final int MOST_UPDATES = 500;
 
   private WarmStart() {}
 
@@ -129,7 +120,8 @@ public final class WarmStart {
   private static History history(Path file, Optional<SearchSpace> earlier, SearchConfig config)
       throws IOException {
     EarlierResults results =
-        EarlierResults.read(file, earlier.orElse(config.space()), config.space());
+        EarlierResults.read(
+            file, earlier.orElse(config.space()), config.space(), config.problem().objectives());
     return new History(results, results.warnings(earlier.isPresent()));
   }
 
@@ -147,7 +139,14 @@ public final class WarmStart {
 
   private static void requireSameRewards(Path earlier, SearchConfig before, SearchConfig now)
       throws IOException {
-    for (Map.Entry<String, String> setting : now.problem().identity().entrySet()) {
+    Map<String, String> fixed = new TreeMap<>(now.problem().identity());
+    fixed.remove("nas.constraints");
+    // named numbers keep their meaning, but a reward is that of the earlier main objective
+    if (!now.problem().objectives().main().measuresReward()
+        || before.problem().objectives().main().measuresReward()) {
+      fixed.remove("nas.objectives");
+    }
+    for (Map.Entry<String, String> setting : fixed.entrySet()) {
       require(
           setting.getKey(), before.values().getOrDefault(setting.getKey(), ""), setting.getValue());
     }
@@ -209,12 +208,7 @@ public final class WarmStart {
         results.history(),
         results.used(),
         results.results());
-    List<Ranking.Entry> entries = new ArrayList<>(results.bestFirst());
-    Map<Report, Double> advantages = advantages(entries);
-    entries.sort(Comparator.comparingLong(Ranking.Entry::step));
-    // A policy network needs as many updates as it would have had in the earlier search.
-    int updates = config.run().strategy().hasPolicy() ? Math.min(results.used(), MOST_UPDATES) : 1;
-    int size = (entries.size() + updates - 1) / updates;
+
     try (SearchStrategy strategy =
         SearchStrategy.open(
             config.run().strategy(),
@@ -223,38 +217,9 @@ public final class WarmStart {
             config.problem().objectives(),
             new CounterRandom(config.run().seed()),
             SessionSettings.singleThreaded())) {
-      for (int update = 0; update < updates; update++) {
-        List<Ranking.Entry> some =
-            IntStream.range(update * size, (update + 1) * size)
-                .mapToObj(i -> entries.get(i % entries.size()))
-                .toList();
-        List<Report> reports = some.stream().map(Ranking.Entry::report).toList();
-        var unused =
-            strategy.learn(
-                new Results(
-                    some.stream().map(Ranking.Entry::architecture).toList(),
-                    reports,
-                    reports.stream().map(advantages::get).toList(),
-                    Optional.empty(),
-                    List.of()),
-                List.of());
-      }
+      Lessons.teach(strategy, config, results.bestFirst());
       return strategy.snapshot().restarted();
     }
-  }
-
-  /** Returns the rank of each report, from -1 to 1. Equal results have the same rank. */
-  private static Map<Report, Double> advantages(List<Ranking.Entry> bestFirst) {
-    Map<Report, Double> ranks = new TreeMap<>(Report.WORST_FIRST);
-    int all = bestFirst.size();
-    int better = 0;
-    for (int i = 0; i < all; i++) {
-      Report report = bestFirst.get(i).report();
-      better = ranks.containsKey(report) ? better : i;
-      int worse = all - 1 - i;
-      ranks.put(report, (double) (worse - better) / all);
-    }
-    return ranks;
   }
 
   private static SearchConfig settings(Path run) throws IOException {

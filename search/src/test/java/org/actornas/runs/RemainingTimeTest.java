@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.search.Progress;
 import org.actornas.search.SearchParts;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
@@ -125,5 +127,24 @@ class RemainingTimeTest {
 
   private static Standing standing(int epoch, String phase, int done, int total) {
     return new Standing(epoch, EPOCHS, phase, done, total, 4, 0, Objectives.PERPLEXITY, List.of());
+  }
+
+  @Test
+  void a_budget_gives_an_estimate_in_the_first_epoch() {
+    Standing now =
+        new Standing(
+            1,
+            1,
+            "controller",
+            5,
+            200,
+            0,
+            0,
+            Objectives.REWARD,
+            new BudgetUse(5, 10, 0.25).metrics());
+
+    assertThat(new RemainingTime(0, 0).estimate(now, Duration.ofSeconds(1), 0))
+        .isEqualTo(Duration.ofSeconds(30));
+    assertThat(new Progress(now, Duration.ZERO, null, 1, 1, 0).fraction()).isEqualTo(0.25);
   }
 }

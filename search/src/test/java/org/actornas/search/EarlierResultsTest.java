@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
@@ -78,7 +80,7 @@ class EarlierResultsTest {
             {name=rate, choices=[5, 1, 0.1]}, {name=optimizer, choices=[lion, sgd, adam]},
             {name=beta, choices=[1, 2], when={optimizer=[lion]}}""");
 
-    EarlierResults results = EarlierResults.read(history(), space, space);
+    EarlierResults results = read(history(), space, space);
 
     assertThat(rewards(results, space))
         .isEqualTo(
@@ -94,7 +96,7 @@ class EarlierResultsTest {
   void a_narrowed_space_says_how_many_results_fit() throws Exception {
     SearchSpace space = space("{name=optimizer, choices=[sgd]}," + RATE);
 
-    assertThat(EarlierResults.read(history(), space, space).warnings(true))
+    assertThat(read(history(), space, space).warnings(true))
         .singleElement()
         .asString()
         .contains("only 1 of 3 results", "optimizer has no choice \"adam\"");
@@ -110,7 +112,7 @@ class EarlierResultsTest {
           {name=rate, choices=["0.1", "1.0"]}                   | rate has no choice 0.1
           """)
   void a_foreign_space_is_rejected(String decisions, String reason) {
-    assertThatThrownBy(() -> EarlierResults.read(history(), space(decisions), space(decisions)))
+    assertThatThrownBy(() -> read(history(), space(decisions), space(decisions)))
         .hasMessageContainingAll("another search space", reason);
   }
 
@@ -120,7 +122,7 @@ class EarlierResultsTest {
     SearchSpace space = space(RATE + "," + OPTIMIZER);
 
     EarlierResults results =
-        EarlierResults.read(history(line("", 1, false)), space(OPTIMIZER + "," + RATE), space);
+        read(history(line("", 1, false)), space(OPTIMIZER + "," + RATE), space);
 
     assertThat(rewards(results, space)).containsOnlyKeys("{\"rate\":0.1,\"optimizer\":\"sgd\"}");
     assertThat(results.warnings(true)).isEmpty();
@@ -154,5 +156,35 @@ class EarlierResultsTest {
 
     assertThat(best("enas", 200).stream().filter(json -> json.contains("sgd")))
         .hasSizeGreaterThan(140);
+  }
+
+  private static EarlierResults read(Path history, SearchSpace earlier, SearchSpace space)
+      throws IOException {
+    return EarlierResults.read(history, earlier, space, Objectives.REWARD);
+  }
+
+  @Test
+  void a_range_takes_the_results_within_its_bounds() throws Exception {
+    SearchSpace space = space(OPTIMIZER + ",{name=rate, min=0.01, max=0.5, log=true}");
+
+    assertThat(rewards(read(history(), space, space), space))
+        .isEqualTo(Map.of("{\"optimizer\":\"adam\",\"rate\":0.1}", 3.0));
+    assertThat(EarlierResults.isSame(space, space)).isTrue();
+    assertThat(EarlierResults.isSame(space, space(OPTIMIZER + ",{name=rate, min=0.01, max=0.6}")))
+        .isFalse();
+  }
+
+  @Test
+  void results_count_by_the_new_objective_and_only_if_they_have_it() throws Exception {
+    SearchSpace space = space(OPTIMIZER + "," + RATE);
+    Objectives size =
+        new Objectives(new Objective("size", Objective.Goal.MIN, -1), Objectives.Span.SEARCH);
+    Path history =
+        history(line("sgd", "1", 9).replace("{}", "{\"size\":7}") + line("adam", "1", 1));
+
+    EarlierResults results = EarlierResults.read(history, space, space, size);
+
+    assertThat(rewards(results, space).values()).containsExactly(-7.0);
+    assertThat(results.warnings(true)).singleElement().asString().contains("no number size");
   }
 }

@@ -40,7 +40,7 @@ class SettingNotesTest {
       delimiter = '|',
       textBlock =
           """
-          PROGRAM evaluation.timeout=2h policy.hidden-size=9   | []
+          PROGRAM evaluation.timeout=2h policy.hidden-size=9   | [policy.hidden-size]
           PROGRAM model.hidden-size=64                         | []
           PROGRAM model.hidden-size=9 search.final-samples=3   | [model.hidden-size, search.final-samples]
           PROGRAM corpus.path=text                             | [corpus.path]

@@ -20,9 +20,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * written as a string: {@code "Infinity"} or {@code "NaN"}. Inactive decisions are written as null.
  * A line has {@code choices} and {@code numbers}, but a line of the paper's search has only the one
  * number, as a key of its own.
+ *
+ * <p>The {@code decisions} of a line are levels of the search space at that time. A resume may have
+ * widened the space since, so the {@code choices} count if the two disagree.
  */
 public final class HistoryFile {
   private static final JsonMapper JSON =
@@ -156,7 +161,7 @@ public final class HistoryFile {
    * @throws DamagedFileException if a line is invalid
    */
   public static RecordedLines<Trial> read(Path file, SearchSpace space) throws IOException {
-    return RecordedLines.read(file, any -> "", line -> parse(line, space));
+    return RecordedLines.read(file, any -> "", parser(space));
   }
 
   /**
@@ -186,7 +191,7 @@ public final class HistoryFile {
 
   /** Returns a reader that follows the file while a search appends to it. */
   public static GrowingLines<Trial> growing(Path file, SearchSpace space) {
-    return new GrowingLines<>(file, line -> parse(line, space));
+    return new GrowingLines<>(file, parser(space));
   }
 
   /**
@@ -197,12 +202,43 @@ public final class HistoryFile {
     return new GrowingLines<>(file, line -> parse(line, null)).readEnd(wanted);
   }
 
+  private static Function<String, Trial> parser(SearchSpace space) {
+    NamedChoices names = new NamedChoices(space);
+    return text -> {
+      Line line = read(text);
+      return trial(
+          line, byChoices(text, line, space, names).orElseGet(() -> chosen(line.decisions, space)));
+    };
+  }
+
+  /** Empty unless the line has choices that fit the space and differ from its decisions. */
+  private static Optional<Architecture> byChoices(
+      String text, Line line, SearchSpace space, NamedChoices names) {
+    String key = "\"" + CHOICES + "\":";
+    try {
+      if (!text.contains(key) || text.contains(key + space.json(chosen(line.decisions, space)))) {
+        return Optional.empty();
+      }
+    } catch (IllegalArgumentException e) {
+      // the decisions are those of another space
+    }
+    try {
+      return Optional.of(names.architecture(NamedResult.parse(text).path(CHOICES)));
+    } catch (InvalidArchitectureException e) {
+      return Optional.empty();
+    }
+  }
+
   private static Trial parse(String text, @Nullable SearchSpace space) {
     Line line = read(text);
+    return trial(line, chosen(line.decisions, space));
+  }
+
+  private static Trial trial(Line line, Architecture architecture) {
     // the name of the worker is interned, because a few names occur in up to millions of lines
     return new Trial(
         new Trial.Position(Phase.labelled(line.stage), line.epoch, line.step),
-        chosen(line.decisions, space),
+        architecture,
         line.report(),
         new Trial.Origin(
             line.entropy, line.worker.intern(), line.policyVersion, line.weightsVersion));

@@ -143,6 +143,25 @@ public final class RunStorage implements AutoCloseable {
         .orElse(BufferSnapshot.EMPTY);
   }
 
+  /**
+   * Returns the settings in the checkpoint that {@link #open} would read; none if there is no
+   * checkpoint. Changes no file.
+   *
+   * @throws UnfitFilesException if the run cannot be resumed with this identity
+   */
+  public static Map<String, String> savedSettings(Path run, Identity identity) throws IOException {
+    requireOnlyFiles(run);
+    requireFormat(run, Disk.local());
+    return SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run))
+        .restore(
+            parts -> {
+              RunFiles.require(run, SavedSearchFormat.read(identity, parts).files());
+              return SavedSearchFormat.settings(identity, parts);
+            })
+        .map(Restored::value)
+        .orElse(Map.of());
+  }
+
   private static void requireFormat(Path run, Disk disk) throws IOException {
     if (new JournalRun(run, disk).awaitsImport()) {
       throw new UnfitFilesException(

@@ -191,6 +191,11 @@ final class SavedSearchFormat {
     return free;
   }
 
+  /** Reads the settings with which a checkpoint was saved. */
+  static Map<String, String> settings(Identity identity, SavedParts parts) throws IOException {
+    return state(parts, identity.settings()).identity().settings();
+  }
+
   /** Reads only the memory buffer. The checkpoint may belong to any search. */
   static BufferSnapshot buffer(SavedParts parts) throws IOException {
     return state(parts, Map.of()).buffer();

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.policy.SampledArchitecture;
@@ -29,16 +30,31 @@ public sealed interface ControllerAction<W> {
    * Let the strategy propose architectures; answered by {@link ControllerCore#onDrawn}.
    *
    * @param isLast whether these are the final candidates, one of which becomes the result
+   * @param given architectures that take the place of the first proposals
    * @param untried empty if the strategy may propose any architecture
    */
-  record Draw<W>(long firstCounter, int count, boolean isLast, Optional<UntriedProposals> untried)
+  record Draw<W>(
+      long firstCounter,
+      int count,
+      boolean isLast,
+      List<Architecture> given,
+      Optional<UntriedProposals> untried)
       implements ControllerAction<W> {
     /** Asks the strategy, which may take long. */
     public List<SampledArchitecture> from(SearchStrategy strategy) {
-      if (untried.isPresent()) {
-        return untried.get().from(strategy, firstCounter, count);
+      if (isLast) {
+        return strategy.best(firstCounter, count);
       }
-      return isLast ? strategy.best(firstCounter, count) : strategy.propose(firstCounter, count);
+      List<SampledArchitecture> samples =
+          new ArrayList<>(given.stream().map(strategy::describe).toList());
+      long counter = firstCounter + given.size();
+      if (untried.isPresent()) {
+        int left = (int) untried.get().untried().stream().limit(count).count();
+        samples.addAll(untried.get().from(strategy, counter, left - given.size()));
+      } else {
+        samples.addAll(strategy.propose(counter, count - given.size()));
+      }
+      return samples;
     }
   }
 

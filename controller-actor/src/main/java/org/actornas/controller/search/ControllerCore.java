@@ -33,6 +33,7 @@ import org.actornas.protocol.work.WorkerDescription;
 public final class ControllerCore<W> {
   private final SearchState state;
   private final boolean samplesOnDemand;
+  private final Budget budget;
   private final Endings endings;
   private final LeaseDesk<W> desk;
   private final Teamwork teamwork;
@@ -45,6 +46,7 @@ public final class ControllerCore<W> {
   private final StrategyRequests<W> requests = new StrategyRequests<>();
   private Effort effort;
   private boolean isPaused;
+  private boolean isBudgetLogged;
   private Stage stage = Stage.SEARCHING;
   private long now;
 
@@ -73,6 +75,7 @@ public final class ControllerCore<W> {
     this.log = log;
     this.now = now;
     this.state = settings.newSearch();
+    this.budget = settings.search().budget();
     this.samplesOnDemand = !settings.search().usesSharedWeights();
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
     this.endings = new Endings(settings.search(), state);
@@ -254,6 +257,9 @@ public final class ControllerCore<W> {
   public void onTick(long now) {
     this.now = now;
     desk.checkDeadlines(now);
+    if (budget.has(Budget.Part.TIME) && stage == Stage.SEARCHING && desk.busyCount() > 0) {
+      checkpoints.changed(); // the time of a long trial must survive a crash
+    }
     reviewCheckpoints();
     proceed();
   }
@@ -268,13 +274,17 @@ public final class ControllerCore<W> {
     List<Double> entropies = samples.stream().map(SampledArchitecture::entropy).toList();
     switch (asked.purpose()) {
       case TRAINING -> happened(new SearchEvent.TrainingSampled(cells, teamwork.planLeases()));
-      case STEP ->
+      case STEP -> {
+        reviewBudget(); // it may have been reached while the strategy was busy
+        if (!state.isClosed()) {
           happened(
               new SearchEvent.StepSampled(
                   policyVersion,
                   cells,
                   entropies,
                   samples.stream().map(SampledArchitecture::logProbability).toList()));
+        }
+      }
       case CANDIDATES -> {
         health.sampled(
             state.epoch(),
@@ -417,6 +427,15 @@ public final class ControllerCore<W> {
         teamwork.limit());
   }
 
+  /** The status with the time until now, which a long trial would otherwise leave outdated. */
+  public Status status(long now) {
+    if (!budget.parts().isEmpty()) {
+      this.now = now;
+      proceed();
+    }
+    return status();
+  }
+
   /** The current epoch, from 1. */
   public int epoch() {
     return state.epoch();
@@ -457,6 +476,9 @@ public final class ControllerCore<W> {
     askPolicy();
     desk.grant(now);
     askPolicy();
+    if (!budget.parts().isEmpty()) { // a search that is paused or waits for workers spends nothing
+      clock.hold(desk.workerCount() == 0 || (desk.isPaused() && desk.busyCount() == 0), now);
+    }
     if (stage != Stage.SEARCHING || desk.isPaused()) {
       teamwork.rest(now);
     } else {
@@ -473,9 +495,21 @@ public final class ControllerCore<W> {
     }
   }
 
+  private void reviewBudget() {
+    if (budget.parts().isEmpty() || stage != Stage.SEARCHING) {
+      return;
+    }
+    Optional<Budget.Part> reached = state.reviewBudget(effort.lasting(clock.spent(now)).time());
+    if (reached.isPresent() && !isBudgetLogged) {
+      isBudgetLogged = true;
+      log.budgetReached(budget, reached.get(), state.runningTrials());
+    }
+  }
+
   private void askPolicy() {
     endings.hopeless().filter(any -> stage == Stage.SEARCHING).ifPresent(this::end);
     while (stage == Stage.SEARCHING && !requests.isOpen()) {
+      reviewBudget();
       if (clock.enter(state.phase(), now)) {
         log.phaseStarted(state.epoch(), state.phase());
       }
@@ -490,7 +524,7 @@ public final class ControllerCore<W> {
       } else if (next instanceof Next.Finish) {
         finish();
       } else {
-        actions.add(requests.open(next, state.coverage().proposals(state.running())));
+        actions.add(requests.open(next, state.coverage(), state.running()));
       }
     }
     saveIfDue();
@@ -534,7 +568,7 @@ public final class ControllerCore<W> {
 
   private void finish() {
     SearchEnd how = endings.finished();
-    if (how instanceof SearchEnd.Completed && state.isExhausted()) {
+    if (how instanceof SearchEnd.Completed && state.coverage().isComplete()) {
       log.spaceExhausted(state);
     }
     end(how);

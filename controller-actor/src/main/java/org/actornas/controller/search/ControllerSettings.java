@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.IntFunction;
@@ -50,7 +51,17 @@ public record ControllerSettings(
       Objectives objectives,
       IntFunction<StreamCursor> starts,
       OptionalDouble guessing,
-      Optional<FinalsPlan> finals) {
+      Optional<FinalsPlan> finals,
+      List<StartingPoint> startWith) {
+
+    /** A problem without settings that run first. */
+    public Subject(
+        Objectives objectives,
+        IntFunction<StreamCursor> starts,
+        OptionalDouble guessing,
+        Optional<FinalsPlan> finals) {
+      this(objectives, starts, guessing, finals, List.of());
+    }
 
     /** A problem without finals. */
     public Subject(

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.strategy.Results;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -257,7 +259,17 @@ final class ControllerSteps {
    * @param outcome the result of the evaluation; empty until the rewards arrive
    */
   record SavedStep(
-      Task.Evaluation task, SearchEvent.StepSampled drawn, Optional<Outcome.Evaluated> outcome) {}
+      Task.Evaluation task, SearchEvent.StepSampled drawn, Optional<Outcome.Evaluated> outcome) {
+
+    SavedStep translated(UnaryOperator<Architecture> translation) {
+      List<Architecture> all = task.architectures().stream().map(translation).toList();
+      return new SavedStep(
+          new Task.Evaluation(task.id(), all, task.policyVersion(), task.step()),
+          new SearchEvent.StepSampled(
+              drawn.policyVersion(), all, drawn.entropies(), drawn.logProbabilities()),
+          outcome);
+    }
+  }
 
   /**
    * A snapshot of all steps.

@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -11,19 +12,30 @@ import org.actornas.protocol.trial.Trial;
 
 /**
  * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
- * counts as tried as soon as it is sampled.
+ * counts as tried as soon as it is sampled. Also knows which starting points are still untried.
  */
 final class Coverage {
   private final Optional<ControllerSettings.Distinct> settings;
   private Optional<Untried> untried;
 
-  Coverage(Optional<ControllerSettings.Distinct> settings) {
+  private final List<StartingPoint> startWith;
+  private List<StartingPoint> waiting;
+
+  Coverage(Optional<ControllerSettings.Distinct> settings, List<StartingPoint> startWith) {
+    this.startWith = startWith;
+    this.waiting = new ArrayList<>(startWith);
     this.settings = settings;
     this.untried = settings.map(distinct -> new Untried(distinct.space()));
   }
 
   void tried(List<Architecture> architectures) {
     untried.ifPresent(left -> architectures.forEach(left::remove));
+    waiting.removeIf(point -> architectures.stream().anyMatch(point::isMetBy));
+  }
+
+  /** The architectures of the next untried starting points. */
+  List<Architecture> first(int most) {
+    return waiting.stream().map(StartingPoint::architecture).distinct().limit(most).toList();
   }
 
   /**
@@ -39,6 +51,7 @@ final class Coverage {
     tried(history.stream().filter(line -> !isOutdated(line)).map(Trial::architecture).toList());
     if (succeeded.isEmpty() || (isComplete() && running.isEmpty())) {
       untried = settings.map(distinct -> new Untried(distinct.space()));
+      waiting = new ArrayList<>(startWith);
       tried(succeeded);
     }
     tried(running);

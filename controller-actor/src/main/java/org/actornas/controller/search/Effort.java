@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import java.time.Duration;
 import java.util.Map;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Outcome;
@@ -30,5 +31,10 @@ public record Effort(Map<Phase, Long> nanos, long minibatches, long evaluatedTok
   /** Returns a copy with the given phase times. */
   Effort lasting(Map<Phase, Long> spent) {
     return new Effort(spent, minibatches, evaluatedTokens);
+  }
+
+  /** The time of all phases. */
+  Duration time() {
+    return Duration.ofNanos(nanos.values().stream().mapToLong(Long::longValue).sum());
   }
 }

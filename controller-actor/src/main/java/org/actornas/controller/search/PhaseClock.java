@@ -14,6 +14,7 @@ public final class PhaseClock {
   private Phase running;
   private long phaseBegan;
   private long epochBegan;
+  private boolean isHeld;
 
   /**
    * Starts with the first phase and epoch.
@@ -50,8 +51,14 @@ public final class PhaseClock {
     return Map.copyOf(spent);
   }
 
+  /** Sets whether the time from now on is left out of the phases. */
+  void hold(boolean held, long now) {
+    book(now);
+    isHeld = held;
+  }
+
   private void book(long now) {
-    spent.merge(running, now - phaseBegan, Long::sum);
+    spent.merge(running, isHeld ? 0 : now - phaseBegan, Long::sum);
     phaseBegan = now;
   }
 }

@@ -34,7 +34,7 @@ final class PolicyProgress {
   boolean stepIsDue(int epoch, long paced) {
     if (!settings.usesSharedWeights()) { // steps do not wait for the end of an epoch
       return updatesInPhase + steps.size()
-          < (settings.epochs() - epoch + 1L) * settings.controller().steps();
+          < (settings.mostEpochs() - epoch + 1L) * settings.controller().steps();
     }
     int drawn = updatesInPhase + steps.size();
     return drawn < settings.controller().steps()
@@ -64,6 +64,11 @@ final class PolicyProgress {
   /** Whether the policy has learned from every step that was sampled. */
   boolean isIdle() {
     return steps.size() == 0;
+  }
+
+  /** The steps that have been sampled and belong to no earlier phase. */
+  int sampledInPhase() {
+    return updatesInPhase + steps.size();
   }
 
   boolean isOpen(long taskId) {

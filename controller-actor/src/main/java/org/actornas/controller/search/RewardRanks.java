@@ -1,7 +1,7 @@
 package org.actornas.controller.search;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.actornas.protocol.trial.Merit;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
@@ -12,8 +12,11 @@ import org.actornas.protocol.work.Report;
  * diverged, does no harm.
  */
 final class RewardRanks {
-  /** The reports of all programs that did not fail. */
-  private final List<Merit> reports = new ArrayList<>();
+  /** Bounds the cost of a rank. */
+  private static final int KEPT = 1000;
+
+  /** The latest reports of programs that did not fail. */
+  private final Deque<Merit> reports = new ArrayDeque<>();
 
   private final Objectives objectives;
 
@@ -25,10 +28,13 @@ final class RewardRanks {
     if (!report.hasFailed()) {
       reports.add(objectives.merit(report));
     }
+    if (reports.size() > KEPT) {
+      reports.removeFirst();
+    }
   }
 
   /**
-   * Returns the rank of a report among all reports so far, from -1 to 1. The rank is the fraction
+   * Returns the rank of a report among the latest reports, from -1 to 1. The rank is the fraction
    * of {@linkplain Merit#beats worse} reports minus the fraction of better ones.
    */
   double of(Report report) {

@@ -94,6 +94,10 @@ public final class SearchLog {
     log(LogEvent.SEARCH_STOPPED, state.epoch(), state.phase().label(), reason);
   }
 
+  void budgetReached(Budget budget, Budget.Part part, int running) {
+    log(LogEvent.BUDGET_REACHED, part.label(), budget.text(part), running);
+  }
+
   void spaceExhausted(SearchState state) {
     log(LogEvent.SPACE_EXHAUSTED, state.coverage().size(), state.epoch());
   }

@@ -7,7 +7,7 @@ import org.actornas.protocol.work.Work;
 /**
  * The schedule of a search.
  *
- * @param epochs the number of epochs
+ * @param epochs the number of epochs. If the budget replaces them, it is an estimate
  * @param asynchrony what runs in parallel
  * @param memory when the buffer is filled and sampled
  * @param candidates the settings for the final candidates
@@ -18,12 +18,43 @@ public record SearchSettings(
     ControllerPhase controller,
     Asynchrony asynchrony,
     MemorySchedule memory,
-    Candidates candidates) {
+    Candidates candidates,
+    Budget budget) {
   /** A worker evaluates this many steps between two updates, so that it seldom waits for one. */
   private static final int STEPS_PER_WORKER = 4;
 
   /** The number of updates that an epoch keeps, however many workers there are. */
   private static final int FEWEST_UPDATES = 12;
+
+  public SearchSettings {
+    if (budget.replacesEpochs()) {
+      epochs =
+          Math.max(0, budget.evaluations() - 1)
+                  / controller.steps()
+                  / controller.architecturesPerStep()
+              + 1;
+    }
+  }
+
+  /** A schedule without a budget. */
+  public SearchSettings(
+      int epochs,
+      SharedPhase shared,
+      ControllerPhase controller,
+      Asynchrony asynchrony,
+      MemorySchedule memory,
+      Candidates candidates) {
+    this(epochs, shared, controller, asynchrony, memory, candidates, Budget.NONE);
+  }
+
+  /** The number of epochs after which the search ends, whatever is left of its budget. */
+  public int mostEpochs() {
+    return budget.replacesEpochs() ? Integer.MAX_VALUE : epochs;
+  }
+
+  long trialsPerEpoch() {
+    return (long) controller.steps() * controller.architecturesPerStep();
+  }
 
   /**
    * The settings for training the shared weights.
@@ -82,7 +113,8 @@ public record SearchSettings(
             Integer.MAX_VALUE,
             asynchrony.maxImportanceWeight()),
         memory,
-        new Candidates(0, 1, 0));
+        new Candidates(0, 1, 0),
+        budget);
   }
 
   boolean usesSharedWeights() {

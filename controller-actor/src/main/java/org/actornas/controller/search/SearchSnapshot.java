@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
@@ -51,6 +53,37 @@ public record SearchSnapshot(
       Derivation.Snapshot derivation,
       Retraining.Snapshot retraining,
       Optional<Finals.Snapshot> finals) {}
+
+  /** Returns the snapshot of a search by program with each architecture replaced. */
+  public SearchSnapshot translated(UnaryOperator<Architecture> translation) {
+    PolicyProgress.Snapshot old = phases.policy();
+    ControllerSteps.Snapshot steps =
+        new ControllerSteps.Snapshot(
+            old.steps().steps().stream().map(step -> step.translated(translation)).toList(),
+            old.steps().rewarded());
+    PolicyProgress.Snapshot policy =
+        new PolicyProgress.Snapshot(
+            old.baseline(),
+            old.version(),
+            old.updatesInPhase(),
+            old.stepsInSearch(),
+            old.updatesInSearch(),
+            steps);
+    return new SearchSnapshot(
+        point,
+        bufferSize,
+        statistics,
+        new Phases(
+            phases.training(), policy, phases.derivation(), phases.retraining(), phases.finals()),
+        Optional.empty(), // the history gives the best trial
+        rungs,
+        effort);
+  }
+
+  /** Whether the strategy has yet to learn from a controller step that was sampled. */
+  public boolean awaitsUpdate(long step) {
+    return phases.policy().steps().steps().stream().anyMatch(open -> open.task().step() == step);
+  }
 
   /** Whether finals have begun and not ended. */
   @JsonIgnore

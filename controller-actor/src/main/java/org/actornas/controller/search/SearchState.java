@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.protocol.work.Work;
 
 /**
@@ -50,6 +52,7 @@ public final class SearchState {
   private final SuccessiveHalving halving = new SuccessiveHalving();
   private final Coverage coverage;
   private final BestTrial best;
+  private final Spending spending;
 
   /**
    * Creates the state of a new search.
@@ -64,7 +67,8 @@ public final class SearchState {
       float rewardEntropyWeight,
       ControllerSettings.Subject subject,
       Optional<ControllerSettings.Distinct> distinct) {
-    this.coverage = new Coverage(distinct);
+    this.coverage = new Coverage(distinct, subject.startWith());
+    this.spending = new Spending(settings);
     this.settings = settings;
     this.objectives = subject.objectives();
     this.usesMemory = usesMemory;
@@ -131,7 +135,7 @@ public final class SearchState {
     return stepIsDue()
         ? draw(
             Next.Purpose.STEP,
-            policy.stepsToSample() * settings.controller().architecturesPerStep())
+            spending.allowed(policy.stepsToSample() * settings.controller().architecturesPerStep()))
         : new Next.Wait();
   }
 
@@ -155,7 +159,7 @@ public final class SearchState {
   }
 
   private boolean stepIsDue() {
-    return !coverage.isComplete()
+    return !isClosed()
         && policy.stepIsDue(epoch, phase == Phase.CONTROLLER ? Long.MAX_VALUE : stepsPaced());
   }
 
@@ -220,6 +224,7 @@ public final class SearchState {
     require(phase == Phase.CONTROLLER || phase == Phase.OVERLAPPED, event);
     require(stepIsDue(), event);
     coverage.tried(event.architectures());
+    spending.started(event.architectures().size());
     List<Task> tasks = new ArrayList<>();
     for (SearchEvent.StepSampled step : event.split(settings.controller().architecturesPerStep())) {
       tasks.add(policy.drawn(nextTask + tasks.size(), coverage.repeated(step)));
@@ -269,9 +274,35 @@ public final class SearchState {
     }
   }
 
-  /** Whether the whole search space has been evaluated, so that the search ends early. */
-  boolean isExhausted() {
-    return coverage.isComplete() && policy.isIdle();
+  /** Whether no further trial may start, because the search space or the budget is used up. */
+  boolean isClosed() {
+    return coverage.isComplete() || spending.allowed(1) <= 0;
+  }
+
+  private boolean isExhausted() {
+    return isClosed() && policy.isIdle();
+  }
+
+  /**
+   * Checks the budget, and ends the epoch if it is reached and no trial is running.
+   *
+   * @param spent the time that the whole search has taken
+   */
+  Optional<Budget.Part> reviewBudget(Duration spent) {
+    spending.review(spent, best.get(), objectives);
+    if (phase == Phase.CONTROLLER && isExhausted()) {
+      if (epoch > 1 && policy.updatesInPhase() == 0) { // an empty epoch is not recorded
+        epoch--;
+        enter(finals.phase());
+      } else {
+        endStepsIfDone();
+      }
+    }
+    return spending.reached();
+  }
+
+  int runningTrials() {
+    return running().size() / coverage.repeats();
   }
 
   /** The architectures of the controller steps that have no result yet. */
@@ -293,7 +324,7 @@ public final class SearchState {
 
   private Effects endEpoch(SearchEvent.EpochEnded event) {
     require(phase == Phase.EPOCH_END, event);
-    if (epoch >= settings.epochs()
+    if (epoch >= settings.mostEpochs()
         || isExhausted()) { // keep the last epoch's metrics for the status
       enter(finals.phase());
     } else {
@@ -404,7 +435,9 @@ public final class SearchState {
     coverage.restore(objectives, history, running());
     best.restore(snapshot.best(), history);
     halving.restore(snapshot.rungs());
-    if (epochsDone() == epoch && epoch < settings.epochs() && !isExhausted()) {
+    spending.started(BudgetUse.trialsIn(history, coverage.repeats()) + runningTrials());
+    spending.review(snapshot.effort().time(), best.get(), objectives);
+    if (epochsDone() == epoch && epoch < settings.mostEpochs() && !isExhausted()) {
       beginNextEpoch();
     } else {
       finals.restore(snapshot.phases());
@@ -495,7 +528,7 @@ public final class SearchState {
   public Standing standing() {
     return switch (phase) {
       case SHARED -> standing(training.tally().minibatches(), settings.shared().minibatches());
-      case CONTROLLER -> standing(policy.updatesInPhase(), settings.controller().steps());
+      case CONTROLLER -> standing(policy.updatesInPhase(), stepsOfEpoch());
       case OVERLAPPED ->
           standing(
               training.tally().minibatches() + policy.updatesInPhase(),
@@ -505,16 +538,27 @@ public final class SearchState {
     };
   }
 
+  /** The number of controller steps in this epoch, which the budget may shorten. */
+  private int stepsOfEpoch() {
+    double further =
+        (double) spending.allowed(Integer.MAX_VALUE) / settings.controller().architecturesPerStep();
+    return (int)
+        Math.min(settings.controller().steps(), policy.sampledInPhase() + Math.ceil(further));
+  }
+
   private Standing standing(int done, int total) {
+    List<NamedNumber> metrics = new ArrayList<>(Metric.current(summary()));
+    spending.use(runningTrials()).ifPresent(use -> metrics.addAll(use.metrics()));
+    long learned = phase == Phase.CONTROLLER ? 0 : settings.controller().steps();
     return new Standing(
         epoch,
-        settings.epochs(),
+        spending.lastEpoch(epoch, learned + policy.sampledInPhase()),
         phase.label(),
         done,
         total,
         training.tally().loss(),
         usesMemory ? settings.memory().capacity() : 0,
         objectives,
-        Metric.current(summary()));
+        metrics);
   }
 }

@@ -2,7 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import java.util.Optional;
-import org.actornas.controller.strategy.UntriedProposals;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 
 /**
@@ -25,16 +25,21 @@ final class StrategyRequests<W> {
   /**
    * Opens a request. Returns the action that sends it.
    *
-   * @param untried the source of a step's architectures; empty if they need not be new
+   * @param running the architectures that are being evaluated
    */
-  ControllerAction<W> open(Next next, Optional<UntriedProposals> untried) {
+  ControllerAction<W> open(Next next, Coverage coverage, List<Architecture> running) {
     open = Optional.of(next);
     if (next instanceof Next.Sample sample) {
+      boolean isStep = sample.purpose() == Next.Purpose.STEP;
+      List<Architecture> given = coverage.first(isStep ? sample.count() : 0);
       return new ControllerAction.Draw<>(
           sample.firstCounter(),
           sample.count(),
           sample.purpose() == Next.Purpose.CANDIDATES,
-          sample.purpose() == Next.Purpose.STEP ? untried : Optional.empty());
+          given,
+          isStep
+              ? coverage.proposals(Stream.concat(running.stream(), given.stream()).toList())
+              : Optional.empty());
     } else if (next instanceof Next.Preparation preparation) {
       return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
     }

@@ -1,20 +1,24 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.actornas.protocol.work.Rungs;
 
 /**
  * Decides which programs to stop early. When a program reaches a {@linkplain Rungs rung}, it
- * continues only if its reward is in the best third of all rewards at that rung so far. This is
+ * continues only if its reward is in the best third of the latest rewards at that rung. This is
  * asynchronous successive halving (ASHA; Li et al., 2020), in which no program waits for another
  * one.
  */
 final class SuccessiveHalving {
-  /** The rewards at each rung, by task. */
-  private final List<Map<Long, Double>> rewards = new ArrayList<>();
+  /** Bounds the cost of a comparison and the size of a checkpoint. */
+  private static final int KEPT = 1000;
+
+  /** The latest rewards at each rung, by task. */
+  private final List<NavigableMap<Long, Double>> rewards = new ArrayList<>();
 
   /**
    * Records a reward and returns whether the program may continue. If an evaluation is repeated,
@@ -25,9 +29,12 @@ final class SuccessiveHalving {
    */
   boolean goesOn(int rung, long task, double reward) {
     while (rewards.size() <= rung) {
-      rewards.add(new HashMap<>());
+      rewards.add(new TreeMap<>());
     }
-    Map<Long, Double> all = rewards.get(rung);
+    NavigableMap<Long, Double> all = rewards.get(rung);
+    while (all.size() >= KEPT) {
+      all.pollFirstEntry();
+    }
     all.put(task, reward);
     long better = all.values().stream().filter(other -> other > reward).count();
     return !Double.isNaN(reward) && better < Math.max(1, all.size() / Rungs.FACTOR);
@@ -38,6 +45,6 @@ final class SuccessiveHalving {
   }
 
   void restore(List<Map<Long, Double>> saved) {
-    saved.forEach(rung -> rewards.add(new HashMap<>(rung)));
+    saved.forEach(rung -> rewards.add(new TreeMap<>(rung)));
   }
 }

@@ -32,18 +32,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Duplicates, repeats and early results in a search by program. */
 class DistinctSearchTest {
   /** It has (1 + 2 * 4) * 3 = 27 architectures. */
-  private static final SearchSpace SPACE =
+  static final SearchSpace SPACE =
       new SearchSpace(
           List.of(
               new Decision("layers", List.of(0, 1, 2)),
               new Decision("units", List.of(1, 2, 3, 4), List.of(new Condition(0, Set.of(1, 2)))),
               new Decision("rate", List.of(1, 2, 3))));
 
-  private static List<Double> sum(Architecture architecture) {
+  static List<Double> sum(Architecture architecture) {
     return List.of((double) IntStream.of(architecture.decisions()).sum());
   }
 
-  private static SearchStrategy open(StrategyName name) {
+  static SearchStrategy open(StrategyName name) {
     return SearchStrategy.open(
         name,
         new PolicySettings(
@@ -59,7 +59,7 @@ class DistinctSearchTest {
         SessionSettings.singleThreaded());
   }
 
-  private static TableSearch random(Function<Architecture, List<Double>> rewards) {
+  static TableSearch random(Function<Architecture, List<Double>> rewards) {
     return new TableSearch(SPACE, open(StrategyName.RANDOM), rewards);
   }
 
@@ -204,6 +204,29 @@ class DistinctSearchTest {
       assertThat(sum(restored.best(0, 1).get(0).architecture()))
           .containsExactly(search.best().reward());
       assertThat(restored.snapshot().variables()).containsKey("stops");
+    }
+  }
+
+  private static StartingPoint point(int... levels) {
+    Architecture architecture = Architecture.of(levels);
+    return new StartingPoint(SPACE, SPACE.choicesOf(architecture), architecture);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"DARTS", "JAVA"})
+  void starting_points_run_first_and_once(StrategyName name) {
+    try (SearchStrategy strategy = open(name)) {
+      TableSearch search = new TableSearch(SPACE, strategy, DistinctSearchTest::sum);
+      search.workers = 2;
+      search.perStep = 2;
+      search.startWith = List.of(point(2, 1, 0), point(2, 1, 0), point(0, 0, 2), point(1, 3, 1));
+
+      assertThat(search.play(1).play().architectures())
+          .startsWith(Architecture.of(2, 1, 0), Architecture.of(0, 0, 2), Architecture.of(1, 3, 1))
+          .hasSize(27)
+          .doesNotHaveDuplicates();
     }
   }
 }

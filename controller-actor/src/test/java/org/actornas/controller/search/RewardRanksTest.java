@@ -57,4 +57,13 @@ class RewardRanksTest {
   private static Report report(double reward) {
     return Report.of(reward, List.of());
   }
+
+  @Test
+  void only_the_latest_thousand_reports_count() {
+    for (int reward = 0; reward < 3000; reward++) {
+      ranks.add(report(reward));
+    }
+
+    assertThat(ranks.of(report(1999))).isEqualTo(-1);
+  }
 }

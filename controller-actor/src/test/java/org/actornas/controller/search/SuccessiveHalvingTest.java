@@ -61,4 +61,14 @@ class SuccessiveHalvingTest {
     assertThat(restored.goesOn(0, 3, 0.6)).isFalse();
     assertThat(restored.goesOn(0, 4, 0.8)).isTrue();
   }
+
+  @Test
+  void a_rung_keeps_only_its_latest_thousand_rewards() {
+    SuccessiveHalving many = new SuccessiveHalving();
+    for (int task = 0; task < 1500; task++) {
+      assertThat(many.goesOn(0, task, task)).isTrue();
+    }
+
+    assertThat(many.snapshot().get(0)).hasSize(1000).containsKeys(500L, 1499L);
+  }
 }

@@ -15,6 +15,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
@@ -39,6 +40,12 @@ final class TableSearch {
   int repeats = 1;
   int workers = 1;
   long seed = 1;
+  Budget budget = Budget.NONE;
+  List<StartingPoint> startWith = List.of();
+
+  /** The nanoseconds that pass before each result. */
+  long pace;
+
   Predicate<Report> isOutdated = report -> false;
 
   private final SearchSpace space;
@@ -48,6 +55,7 @@ final class TableSearch {
   private Optional<SearchSnapshot> saved = Optional.empty();
   private ControllerCore<Integer> core;
   private boolean isStopped;
+  private long now;
 
   private record Running(int worker, Lease lease, List<Double> rewards, int rung) {}
 
@@ -75,7 +83,7 @@ final class TableSearch {
     while (!running.isEmpty() && history.size() < lines) {
       advance(running.removeFirst());
     }
-    core.onPause(0);
+    core.onPause(now);
     act();
     return this;
   }
@@ -87,17 +95,30 @@ final class TableSearch {
         saved,
         history,
         new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
-        0);
+        now);
   }
 
   private ControllerSettings settings() {
-    return new ControllerSettings(
+    SearchSettings plain =
         SmallSchedule.of(epochCount, 1, steps, perStep, new SearchSettings.Candidates(1, 1, 0))
-            .byProgram(),
+            .byProgram();
+    return new ControllerSettings(
+        new SearchSettings(
+            plain.epochs(),
+            plain.shared(),
+            plain.controller(),
+            plain.asynchrony(),
+            plain.memory(),
+            plain.candidates(),
+            budget),
         false,
         0,
         new ControllerSettings.Subject(
-            Objectives.REWARD, id -> new StreamCursor(id, 0, new float[0]), OptionalDouble.empty()),
+            Objectives.REWARD,
+            id -> new StreamCursor(id, 0, new float[0]),
+            OptionalDouble.empty(),
+            Optional.empty(),
+            startWith),
         new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)
@@ -129,18 +150,19 @@ final class TableSearch {
           .map(rewards)
           .forEach(curve -> reports.add(Report.of(curve.get(curve.size() - 1), List.of())));
     }
+    now += pace;
     core.onDone(
         program.lease().id(),
         "w" + program.worker(),
         Outcome.Evaluated.of(reports),
         Duration.ZERO,
-        0);
+        now);
     act();
     request(program.worker());
   }
 
   private void request(int worker) {
-    core.onRequest(new WorkerDescription("w" + worker, "cpu", ""), Optional.empty(), worker, 0);
+    core.onRequest(new WorkerDescription("w" + worker, "cpu", ""), Optional.empty(), worker, now);
     act();
   }
 
@@ -158,17 +180,17 @@ final class TableSearch {
         running.add(new Running(tell.worker(), granted.lease(), rewards.apply(first), 0));
       }
     } else if (action instanceof ControllerAction.Draw<Integer> draw) {
-      core.onDrawn(draw.from(strategy), strategy.version(), 0);
+      core.onDrawn(draw.from(strategy), strategy.version(), now);
     } else if (action instanceof ControllerAction.Learn<Integer> learn) {
       learned.add(learn.results());
-      core.onLearned(strategy.learn(learn.results(), learn.remembered()), 0);
+      core.onLearned(strategy.learn(learn.results(), learn.remembered()), now);
     } else if (action instanceof ControllerAction.RecordHistory<Integer> record) {
       history.addAll(record.lines());
     } else if (action instanceof ControllerAction.RecordEpoch<Integer> record) {
       epochs.add(record.epoch());
     } else if (action instanceof ControllerAction.Save<Integer> save) {
       saved = Optional.of(save.search());
-      core.onSaved(0);
+      core.onSaved(now);
     } else if (action instanceof ControllerAction.End<Integer> ended) {
       end = Optional.of(ended.how());
     }
@@ -180,5 +202,13 @@ final class TableSearch {
 
   Trial best() {
     return ((SearchEnd.Completed) end.orElseThrow()).best();
+  }
+
+  /** Returns the status after some time in which nothing happens. */
+  Standing after(Duration time) {
+    now += time.toNanos();
+    Standing standing = core.status(now).standing();
+    act();
+    return standing;
   }
 }

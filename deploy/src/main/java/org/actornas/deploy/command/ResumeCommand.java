@@ -36,6 +36,14 @@ final class ResumeCommand implements Callable<Integer> {
   @Option(names = "--epochs", paramLabel = "N", description = "Extend a local run to N epochs.")
   private @Nullable String epochs;
 
+  @Mixin private BudgetOptions budget = new BudgetOptions();
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "HOCON file with changes to a local run, such as a wider search space.")
+  private @Nullable String config;
+
   @Option(names = "--workers", paramLabel = "N", description = "Number of workers of a local run.")
   private @Nullable String workers;
 
@@ -128,6 +136,8 @@ final class ResumeCommand implements Callable<Integer> {
   private List<String> localOptions() {
     List<String> options = new ArrayList<>();
     add(options, "--epochs", epochs);
+    budget.given().forEach((name, value) -> add(options, "--" + name, value));
+    add(options, "--config", config);
     add(options, "--workers", workers);
     assignments.forEach(assignment -> add(options, "--set", assignment));
     add(options, "--data", data);

@@ -3,6 +3,7 @@ package org.actornas.deploy.command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,6 +11,7 @@ import org.actornas.controller.search.Finals;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.StartFolder;
+import org.actornas.search.Widening;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -38,7 +40,7 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
     Path file = RunDirectory.config(run);
     ResolvedConfig own = new ConfigSources().run(file).resolve();
     SearchConfig stored = own.settings();
-    ConfigSources sources = options.over(new ConfigSources().run(file));
+    ConfigSources sources = options.resuming(file);
     ResolvedConfig wanted = sources.resolve();
     SearchConfig settings = wanted.settings();
     requireSameSearch(own, wanted, file);
@@ -85,6 +87,10 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
       throws CommandException {
     Set<String> fixed = new TreeSet<>(stored.settings().searchOf("").settings().keySet());
     fixed.addAll(OF_A_NEW_RUN);
+    if (!Objects.equals(
+        stored.settings().values().get(Widening.KEY), now.settings().values().get(Widening.KEY))) {
+      fixed.remove(Widening.KEY); // more than digits has changed, so Widening decides
+    }
     fixed.removeIf(key -> key.startsWith(Finals.SETTING) || stored.agreesWith(now, key));
     if (!fixed.isEmpty()) {
       throw rejected(String.join(", ", fixed) + " cannot change", file);

@@ -29,6 +29,7 @@ import org.actornas.search.SearchRunner;
 import org.actornas.search.SettingNote;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
+import org.actornas.search.Widening;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.LogOrigin;
@@ -131,19 +132,19 @@ final class RunCommand implements Callable<Integer> {
           "%s is a study. To continue it, repeat its nas study command with --run-id %s"
               .formatted(directory, run.id()));
     }
-    if (config.hasPresetOrFile()) {
-      throw ResumedConfig.rejected(
-          "--preset and --config cannot be used", RunDirectory.config(run.path()));
+    if (config.hasPreset()) {
+      throw ResumedConfig.rejected("--preset cannot be used", RunDirectory.config(run.path()));
     }
     try (FolderLock lock = FolderLock.take(run.path())) {
       ResumedConfig stored = ResumedConfig.read(run.path(), config);
       ResolvedConfig resolved = stored.resolved();
       resolved.notes().forEach(err::println);
       stored.notes().forEach(err::println);
-      run.requireUnfinished(resolved.settings().search().epochs());
+      run.requireResumable(resolved.settings());
       long started = System.nanoTime();
       Workload workload = SearchChecks.ofResumed(resolved.settings(), devices(libraries));
       List<SettingNote> notes = inStudy ? List.of() : SettingNotes.ofDevices(resolved);
+      Widening.apply(run, resolved);
       return run(run, new Prepared(resolved, stored.isChanged(), workload, started, notes));
     }
   }

@@ -4,12 +4,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.search.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that configure a search on one machine or a cluster. */
 class SearchOptions extends SourceOptions {
   @Option(names = "--epochs", paramLabel = "N", description = "Number of epochs.")
   private @Nullable String epochs;
+
+  @Mixin private BudgetOptions budget = new BudgetOptions();
 
   @Option(names = "--seed", paramLabel = "N", description = "Seed of all random numbers.")
   private @Nullable String seed;
@@ -19,7 +22,8 @@ class SearchOptions extends SourceOptions {
       paramLabel = "NAME",
       description =
           "Strategy: enas-memory, enas, enas-multitask, evolution, differential-evolution,"
-              + " predictor, progressive, nao, darts or random.")
+              + " predictor, progressive, nao, darts or random. Default: predictor for your own"
+              + " program, else enas-memory.")
   private @Nullable String strategy;
 
   @Option(
@@ -38,6 +42,7 @@ class SearchOptions extends SourceOptions {
   ConfigSources over(ConfigSources sources) {
     super.over(sources);
     set(sources, "--epochs", "search.epochs", epochs);
+    budget.given().forEach((name, value) -> set(sources, "--" + name, "budget." + name, value));
     set(sources, "--seed", "run.seed", seed);
     set(sources, "--strategy", "run.strategy", strategy);
     set(sources, "--run-id", "run.id", id);

@@ -3,6 +3,7 @@ package org.actornas.deploy.command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.search.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -40,9 +41,13 @@ class SourceOptions {
       description = "Text file, or folder with train.txt, valid.txt and test.txt; or glosses.")
   private @Nullable String data;
 
-  /** Whether an option replaces the whole configuration. */
-  final boolean hasPresetOrFile() {
-    return preset != null || file != null;
+  final boolean hasPreset() {
+    return preset != null;
+  }
+
+  /** The sources of a resumed search: its config.conf, the file and the options. */
+  final ConfigSources resuming(Path run) {
+    return over(new ConfigSources().resuming(run, Optional.ofNullable(file)));
   }
 
   /** The sources of the configuration: preset, file and options. */

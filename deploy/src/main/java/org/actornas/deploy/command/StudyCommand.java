@@ -48,7 +48,8 @@ import picocli.CommandLine.Option;
       "Run the paper's experiment: search with each strategy and seed, train cells of each search"
           + " from scratch, and write one report. If a program evaluates the architectures, nothing"
           + " is trained.",
-      "By default, it compares random, enas and enas-memory with the seed of the configuration.",
+      "By default, it compares random, enas and enas-memory with the seed of the configuration,"
+          + " and for your own program also predictor.",
       "With --run-id it continues an earlier study of that name."
     })
 final class StudyCommand implements Callable<Integer> {
@@ -84,10 +85,12 @@ final class StudyCommand implements Callable<Integer> {
     SettingNotes.ofEvaluation(written).forEach(note -> err.println(note.text()));
     SettingNotes.ofDevices(written).forEach(note -> err.println(note.text()));
     ResolvedConfig resolved = CorpusChecks.here(written);
-    List<StudyRun> plan =
-        searches.plan(
-            List.of(StrategyName.RANDOM, StrategyName.ENAS, StrategyName.ENAS_MEMORY),
-            resolved.settings().run().seed());
+    List<StrategyName> usual =
+        new ArrayList<>(List.of(StrategyName.RANDOM, StrategyName.ENAS, StrategyName.ENAS_MEMORY));
+    if (resolved.settings().hasCommand()) {
+      usual.add(1, StrategyName.PREDICTOR);
+    }
+    List<StudyRun> plan = searches.plan(usual, resolved.settings().run().seed());
     Workload workload = resolved.settings().problem().load();
     Optional<Corpus> corpus =
         workload instanceof CorpusWorkload cells ? Optional.of(cells.text()) : Optional.empty();

@@ -3,8 +3,10 @@ package org.actornas.deploy.terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
@@ -82,12 +84,19 @@ public final class ProgressView {
   private static String headline(Progress now, Style style) {
     Standing standing = now.standing();
     String percent = String.format(Locale.ROOT, " %3.0f %%", Math.floor(100 * now.fraction()));
-    String steps = "  " + part(standing.done(), standing.total());
+    Optional<BudgetUse> use = BudgetUse.in(standing);
+    String steps =
+        "  "
+            + use.map(some -> String.format(Locale.ROOT, "trials %,d", some.trials()))
+                .orElseGet(() -> part(standing.done(), standing.total()));
     String remaining = now.remaining() == null ? "" : "  eta " + Numbers.duration(now.remaining());
     FittedLine line =
         new FittedLine(style)
             .add(padded("epoch " + standing.epoch() + "/" + standing.epochs(), NAME), style::bold)
             .add(padded(now.phase().label(), PHASE), UnaryOperator.identity());
+    if (use.filter(some -> Double.isNaN(some.share())).isPresent()) { // only a target ends it
+      return line.add(steps, UnaryOperator.identity()).toString();
+    }
     int room = line.room() - percent.length() - steps.length() - remaining.length();
     if (room >= MIN_BAR) {
       int columns = Math.min(MAX_BAR, room);

@@ -49,6 +49,7 @@ class ProgramRunTest {
         nas {
           %s
           evaluation { kind = %s, command = %s, attempts = 1, repeats = 0 }
+          run.strategy = enas-memory
           search { epochs = 3, controller-steps = 8 }
           memory-buffer { samples-per-epoch = 10, reconstruct-samples = 5 }
         }

@@ -35,6 +35,16 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("architectures", "epoch"),
       "A program has evaluated all `architectures` of the search space, so the search ends."),
+  BUDGET_REACHED(
+      Level.INFO,
+      List.of("budget", "limit", "running"),
+      "The search has reached the `limit` of its `budget`, which is `evaluations`, `time` or"
+          + " `target`. It ends when the `running` trials have finished."),
+  SPACE_WIDENED(
+      Level.INFO,
+      List.of("results"),
+      "A resumed search has a wider search space. Its strategy has learned again from the"
+          + " `results` so far."),
   RESULT_POOR(
       Level.WARN,
       List.of("perplexity", "unigram_perplexity", "vocabulary", "remedy"),
@@ -592,7 +602,8 @@ public enum LogEvent implements Labelled {
    * Logs one occurrence.
    *
    * @param values one value for each key, in order. If a value is an empty {@link Optional}, its
-   *     key is left out. A {@link NamedNumber} replaces the key with its name
+   *     key is left out. A {@link NamedNumber} replaces the key with its name, which gets the
+   *     prefix {@code objective_} if another key has it
    */
   public void log(Logger logger, Object... values) {
     log(logger, null, values);
@@ -608,7 +619,9 @@ public enum LogEvent implements Labelled {
     for (int i = 0; i < values.length; i++) {
       Object value = values[i] instanceof Optional<?> optional ? optional.orElse(null) : values[i];
       if (value instanceof NamedNumber number) {
-        builder = builder.addKeyValue(number.name(), number.value());
+        boolean isTaken = keys.contains(number.name()) && !keys.get(i).equals(number.name());
+        builder =
+            builder.addKeyValue((isTaken ? "objective_" : "") + number.name(), number.value());
       } else if (value != null) {
         builder = builder.addKeyValue(keys.get(i), value);
       }

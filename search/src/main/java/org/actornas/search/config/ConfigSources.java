@@ -170,6 +170,29 @@ public final class ConfigSources {
   }
 
   /**
+   * Adds the config.conf of a run that is resumed, as {@link #run} does.
+   *
+   * @param changes a file that overrides it. It may be the file with which the run was started, so
+   *     its name and place of the run and its warm start are ignored
+   */
+  public ConfigSources resuming(Path path, Optional<Path> changes) {
+    run(path);
+    stored = file;
+    file = ConfigFactory.empty();
+    if (changes.isPresent() && problems.isEmpty()) {
+      try { // only the user's own file may read the environment
+        stored = WorkerCount.resolve(stored.withFallback(REFERENCE), resolving);
+        resolving = ConfigResolveOptions.defaults();
+      } catch (ConfigException e) {
+        report(path.toString(), e);
+      }
+      file(changes.get());
+      file = file.withoutPath(RUN_DIRECTORY).withoutPath(RUN_ID).withoutPath("nas.run.warm-start");
+    }
+    return this;
+  }
+
+  /**
    * Takes the keys that no other source sets from the config.conf of an existing run, instead of
    * from the defaults. The name and the place of the run are not taken.
    */
@@ -330,11 +353,11 @@ public final class ConfigSources {
           "note: %s has no effect, because each search is saved in the folder of its run"
               .formatted(JOURNAL));
     }
-    merged = isAccepted ? merged : withCommandAsList(merged);
+    merged = withProgramDefaults(isAccepted ? merged : withCommandAsList(merged));
     Optional<SearchConfig> settings = SearchKeys.read(merged, problems);
     String place =
         settings.isEmpty() ? "" : ConfigProblem.place(merged.getValue(DECISIONS).origin());
-    if (!isOfRun && stored.isEmpty()) {
+    if ((!isOfRun && stored.isEmpty()) || (settings.isPresent() && changesDecisions(merged))) {
       settings
           .flatMap(ConfigLimits::exceededBy)
           .ifPresent(excess -> problems.add(new ConfigProblem(DECISIONS, "", place, excess)));
@@ -351,6 +374,12 @@ public final class ConfigSources {
       ConfigLimits.requireSubmittable(resolved.searchText(), place);
     }
     return resolved;
+  }
+
+  private boolean changesDecisions(Config merged) {
+    return stored.isResolved()
+        && stored.hasPath(DECISIONS)
+        && !stored.getValue(DECISIONS).equals(merged.getValue(DECISIONS));
   }
 
   /** A resumed search reads the list in config.conf, so the identity must have the list too. */
@@ -377,7 +406,7 @@ public final class ConfigSources {
    */
   public String searchAsWritten() throws InvalidConfigException {
     var unused = resolve();
-    Config search = WorkerCount.resolve(merged(), resolving);
+    Config search = withProgramDefaults(WorkerCount.resolve(merged(), resolving));
     if (stored.hasPath(DECISIONS)
         && ValueText.of(stored.getValue(DECISIONS))
             .equals(ValueText.of(search.getValue(DECISIONS)))) {
@@ -388,6 +417,11 @@ public final class ConfigSources {
       search = search.withValue(COMMAND, stored.getValue(COMMAND));
     }
     return ConfigText.of(NodeKeys.without(search));
+  }
+
+  private Config withProgramDefaults(Config merged) {
+    return new ProgramDefaults(options.withFallback(assignments), file.withFallback(preset), stored)
+        .over(merged);
   }
 
   private Config merged() {

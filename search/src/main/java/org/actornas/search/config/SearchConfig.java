@@ -1,5 +1,6 @@
 package org.actornas.search.config;
 
+import com.typesafe.config.ConfigObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.actornas.controller.search.ControllerSettings.Checkpoints;
 import org.actornas.controller.search.Finals;
 import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchSettings;
+import org.actornas.controller.search.StartingPoint;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.ConfiguredCorpus;
@@ -41,6 +43,7 @@ public record SearchConfig(
     ConfiguredCorpus corpus,
     SearchSpace writtenSpace,
     Goals goals,
+    List<ConfigObject> startWith,
     LanguageModelSettings model,
     Regularization regularization,
     SearchSettings search,
@@ -114,6 +117,11 @@ public record SearchConfig(
 
   public SearchSpace space() {
     return problem().space();
+  }
+
+  /** The entries of {@code start-with}, each completed to an architecture. */
+  public List<StartingPoint> startingPoints() {
+    return StartWith.points(this);
   }
 
   /** The corpus; empty if the search reads none. */
@@ -282,6 +290,7 @@ public record SearchConfig(
         text.isEmpty() ? corpus : new ConfiguredCorpus(text, corpus.reading()),
         writtenSpace,
         goals,
+        startWith,
         model,
         regularization,
         search,

@@ -142,7 +142,7 @@ final class SearchKeys {
   private static final Setting<SearchSettings> SEARCH =
       record(
           SearchSettings.class,
-          whole("search.epochs", 1),
+          BudgetKeys.EPOCHS.as(epochs -> epochs.orElse(1)),
           record(
               SearchSettings.SharedPhase.class,
               whole("search.shared-minibatches", 1),
@@ -170,7 +170,8 @@ final class SearchKeys {
               SearchSettings.Candidates.class,
               whole("search.final-samples", 1),
               whole("search.race-size", 1),
-              whole("search.retrained-cells", 0)));
+              whole("search.retrained-cells", 0)),
+          BudgetKeys.BUDGET);
 
   private static final Setting<PolicySettings> POLICY =
       record(
@@ -262,6 +263,9 @@ final class SearchKeys {
                         : Optional.of(new SearchSpace(decisions)));
       };
 
+  static final Key<ProblemKind> KIND =
+      choice("evaluation.kind", ProblemKind.all(), ProblemKind::toString);
+
   private static final Setting<SearchConfig> ALL =
       record(
           SearchConfig.class,
@@ -269,13 +273,14 @@ final class SearchKeys {
           CORPUS,
           SPACE,
           Goals.KEYS,
+          StartWith.KEY,
           MODEL,
           REGULARIZATION,
           SEARCH,
           POLICY,
           record(
               SearchConfig.Evaluation.class,
-              choice("evaluation.kind", ProblemKind.all(), ProblemKind::toString),
+              KIND,
               whole("evaluation.batch-size", 1, MAX_SIZE),
               whole("evaluation.split-streams", 1, MAX_SIZE),
               record(
@@ -345,6 +350,8 @@ final class SearchKeys {
     Optional<SearchConfig> settings = ALL.read(reader);
     SearchRules.check(reader);
     ClusterKeys.compare(reader);
+    settings.ifPresent(all -> BudgetKeys.check(all, reader));
+    settings.ifPresent(all -> StartWith.check(all, reader));
     reader.rejectUnknownKeys();
     return settings;
   }

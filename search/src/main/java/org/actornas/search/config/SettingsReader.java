@@ -123,6 +123,11 @@ final class SettingsReader {
     }
   }
 
+  /** Reports a mistake in a key that was read. */
+  void reject(String path, String mistake) {
+    report(name(path), mistake);
+  }
+
   private static String name(String path) {
     return ROOT + "." + path;
   }

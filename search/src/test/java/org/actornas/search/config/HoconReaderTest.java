@@ -107,7 +107,9 @@ class HoconReaderTest {
   @Test
   void a_space_that_is_too_wide_for_a_network_needs_another_strategy() throws Exception {
     String wide = "{ name = x, choices = %s }".formatted(IntStream.range(0, 2500).boxed().toList());
-    ConfigSources sources = Configs.file(folder, Configs.text(decisions(100) + wide, "[p]"));
+    ConfigSources sources =
+        Configs.file(folder, Configs.text(decisions(100) + wide, "[p]"))
+            .assignment("run.strategy=enas");
 
     assertThatThrownBy(sources::resolve)
         .hasMessageContainingAll("101 decisions with up to 2,500 choices", "--strategy evolution");

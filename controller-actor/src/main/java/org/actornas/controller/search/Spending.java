@@ -1,0 +1,65 @@
+package org.actornas.controller.search;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
+
+/** Counts what a search has spent of its epochs and its {@link Budget}. */
+final class Spending {
+
+  private final SearchSettings settings;
+  private long started;
+  private Duration time = Duration.ZERO;
+  private Optional<Budget.Part> reached = Optional.empty();
+
+  Spending(SearchSettings settings) {
+    this.settings = settings;
+  }
+
+  void started(long trials) {
+    started += trials;
+  }
+
+  /** Checks the budget. The first part that is reached stays reached. */
+  void review(Duration spent, Optional<Trial> best, Objectives objectives) {
+    time = spent;
+    reached = reached.or(() -> settings.budget().reached(started, time, best, objectives));
+  }
+
+  Optional<Budget.Part> reached() {
+    return reached;
+  }
+
+  /** How many of some further trials may start. */
+  int allowed(int wanted) {
+    return (int) Math.min(wanted, left());
+  }
+
+  private long left() {
+    if (reached.isPresent()) {
+      return 0;
+    }
+    Budget budget = settings.budget();
+    return budget.has(Budget.Part.EVALUATIONS) ? budget.evaluations() - started : Long.MAX_VALUE;
+  }
+
+  /**
+   * The number of the last epoch, as far as it is known.
+   *
+   * @param steps the steps that have been sampled and belong to no earlier epoch
+   */
+  int lastEpoch(int epoch, long steps) {
+    if (settings.usesSharedWeights() || left() == Long.MAX_VALUE) {
+      return Math.max(epoch, settings.epochs());
+    }
+    long trials = steps * settings.controller().architecturesPerStep() + left();
+    return (int)
+        Math.min(
+            settings.mostEpochs(), epoch + Math.max(0, trials - 1) / settings.trialsPerEpoch());
+  }
+
+  Optional<BudgetUse> use(int running) {
+    return BudgetUse.of(settings, started - running, time);
+  }
+}

@@ -1,0 +1,20 @@
+package org.actornas.controller.search;
+
+import java.util.Map;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+
+/**
+ * Settings that the user wants tried before any proposal of the strategy.
+ *
+ * @param given the JSON values that the user has written, as the architecture has them
+ * @param architecture an architecture with these values
+ */
+public record StartingPoint(
+    SearchSpace space, Map<String, Object> given, Architecture architecture) {
+
+  /** Whether an architecture has all the given values. */
+  boolean isMetBy(Architecture other) {
+    return space.choicesOf(other).entrySet().containsAll(given.entrySet());
+  }
+}

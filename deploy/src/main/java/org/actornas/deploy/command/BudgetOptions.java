@@ -1,0 +1,38 @@
+package org.actornas.deploy.command;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that end a search by program. */
+final class BudgetOptions {
+
+  @Option(
+      names = "--evaluations",
+      paramLabel = "N",
+      description = "End a search by program after N trials in all.")
+  private @Nullable String evaluations;
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      description = "Start no trial after this time in all, such as 90s, 30m or 2h.")
+  private @Nullable String time;
+
+  @Option(
+      names = "--target",
+      paramLabel = "VALUE",
+      description = "Start no trial after one has reached this value of the objective.")
+  private @Nullable String target;
+
+  /** The values that are given, by the name that an option and its key share. */
+  Map<String, String> given() {
+    Map<String, String> given = new LinkedHashMap<>();
+    Optional.ofNullable(evaluations).ifPresent(value -> given.put("evaluations", value));
+    Optional.ofNullable(time).ifPresent(value -> given.put("time", value));
+    Optional.ofNullable(target).ifPresent(value -> given.put("target", value));
+    return given;
+  }
+}

@@ -1,0 +1,176 @@
+package org.actornas.search;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.FileChanges;
+import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.checkpoint.UnfitFilesException;
+import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.recorder.HistoryFile;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.recorder.SavedSearch;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ProblemKind;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.text.Printable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a resumed search continue in a wider search space.
+ *
+ * <p>Replacing config.conf is the one step that widens a run. The history stays as it is, because
+ * its lines name their choices. A checkpoint has only levels, so the configuration that explains
+ * them is copied first. Whenever a search opens such a checkpoint, it translates it in memory.
+ */
+public final class Widening {
+
+  public static final String KEY = "nas.search-space.decisions";
+
+  private Widening() {}
+
+  /**
+   * Gives a run the search space of a configuration, if that differs from its own. The caller must
+   * hold the {@link FolderLock}.
+   *
+   * @throws SearchFailedException if the space is not wider, or the run cannot be resumed. No file
+   *     has changed then
+   */
+  public static void apply(RunDirectory run, ResolvedConfig config) throws SearchFailedException {
+    SearchConfig now = config.settings();
+    if (now.text().isPresent()) {
+      return; // cells have no written decisions
+    }
+    Path own = RunFile.CONFIG.in(run.path());
+    try {
+      SearchConfig before = read(own);
+      String wanted = now.values().getOrDefault(KEY, "");
+      if (!EarlierResults.isSame(before.space(), now.space())) {
+        requireWider(run.path(), before.space(), now);
+      } else if (wanted.equals(before.values().get(KEY))) {
+        return;
+      }
+      String saved =
+          RunStorage.savedSettings(run.path(), now.searchOf("").changing(KEY))
+              .getOrDefault(KEY, wanted);
+      FileChanges changes = FileChanges.unfenced();
+      Path copy = copy(run.path(), saved);
+      if (!saved.equals(wanted) && Files.notExists(copy)) { // else an earlier resume has made it
+        changes.write(copy, Files.readAllBytes(own));
+      }
+      changes.delete(RunFile.FACTS.in(run.path())); // the final policy fits only the earlier space
+      run.write(config);
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          Reason.FILES,
+          "the run in %s cannot be resumed: %s".formatted(run.path(), e.getMessage()),
+          e);
+    }
+  }
+
+  private static void requireWider(Path run, SearchSpace earlier, SearchConfig now)
+      throws IOException, SearchFailedException {
+    WiderSpace wider = new WiderSpace(earlier, now.space());
+    List<Architecture> tried = tried(run, earlier);
+    Optional<String> obstacle =
+        now.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)
+            ? Optional.of("the shared weights fit only the earlier one")
+            : wider.loss(tried);
+    if (obstacle.isEmpty()
+        && !readsAs(run, now.space(), tried.stream().map(wider::translate).toList())) {
+      obstacle =
+          Optional.of(
+              "this history has no names of choices, so add choices only at the end of a list");
+    }
+    if (obstacle.isPresent()) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "%s has changed, and the run cannot keep its results in the new search space: %s. A resumed search may only get more choices and wider ranges. For any other space, start a new search with --warm-start %s"
+              .formatted(KEY, Printable.of(obstacle.get()), run));
+    }
+  }
+
+  private static List<Architecture> tried(Path run, SearchSpace space) throws IOException {
+    Path history = RunFile.HISTORY.in(run);
+    return Files.isRegularFile(history)
+        ? HistoryFile.read(history, space).lines().stream().map(Trial::architecture).toList()
+        : List.of();
+  }
+
+  private static boolean readsAs(Path run, SearchSpace space, List<Architecture> expected)
+      throws IOException {
+    try {
+      return tried(run, space).equals(expected);
+    } catch (DamagedFileException e) {
+      return false;
+    }
+  }
+
+  /** The configuration of the checkpoints whose identity has these decisions. */
+  private static Path copy(Path run, String decisions) {
+    return RunFile.CHECKPOINTS
+        .in(run)
+        .resolve(
+            "space-%s.conf"
+                .formatted(UUID.nameUUIDFromBytes(decisions.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  private static SearchConfig read(Path file) throws IOException {
+    try {
+      return new ConfigSources().run(file).resolve().settings();
+    } catch (InvalidConfigException e) {
+      throw new UnfitFilesException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Empty unless the run was widened after its last checkpoint. */
+  static Optional<WiderSpace> sinceCheckpoint(Path run, SearchParts parts) throws IOException {
+    if (parts.supernet().isPresent()) {
+      return Optional.empty();
+    }
+    Identity identity = parts.identity();
+    String saved = RunStorage.savedSettings(run, identity.changing(KEY)).get(KEY);
+    if (saved == null
+        || saved.equals(identity.settings().get(KEY))
+        || Files.notExists(copy(run, saved))) {
+      return Optional.empty();
+    }
+    return Optional.of(new WiderSpace(read(copy(run, saved)).space(), parts.config().space()))
+        .filter(wider -> wider.loss(List.of()).isEmpty());
+  }
+
+  /** Returns a checkpoint in the wider space, with a new strategy that knows the history. */
+  static SavedSearch translated(
+      SavedSearch saved, WiderSpace wider, List<Trial> history, SearchParts parts) {
+    List<Trial> learned =
+        history.stream().filter(trial -> !saved.search().awaitsUpdate(trial.step())).toList();
+    try (SearchStrategy strategy = parts.strategy(Optional.empty())) {
+      Lessons.teach(strategy, parts.config(), parts.problem().objectives().rank(learned).all());
+      LogEvent.SPACE_WIDENED.log(LoggerFactory.getLogger(Widening.class), history.size());
+      return new SavedSearch(
+          saved.search().translated(wider::translateOrReplace),
+          new PolicySnapshot(saved.policy().version(), strategy.snapshot().variables()),
+          new BufferSnapshot(
+              saved.buffer().lastEpoch(),
+              saved.buffer().entries().stream().map(wider::translateOrReplace).toList()),
+          saved.weights(),
+          saved.files());
+    }
+  }
+}

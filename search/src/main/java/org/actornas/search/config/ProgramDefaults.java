@@ -1,0 +1,68 @@
+package org.actornas.search.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigValueFactory;
+import java.util.ArrayList;
+import java.util.Optional;
+import org.actornas.controller.search.Budget;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.search.config.ProblemKind.Keys;
+
+/**
+ * Sets the defaults that only a search by program has. They become ordinary values, so config.conf
+ * records them.
+ *
+ * @param commandLine the options and assignments
+ * @param files the user's file and the preset
+ * @param stored the configuration of the run that is continued
+ */
+record ProgramDefaults(Config commandLine, Config files, Config stored) {
+
+  private static final String STRATEGY = "nas.run.strategy";
+  private static final String EPOCHS = "nas.search.epochs";
+
+  /** Changes the resolved configuration of all sources. Its mistakes are reported later. */
+  Config over(Config merged) {
+    SettingsReader reader = new SettingsReader(merged, new ArrayList<>());
+    Optional<ProblemKind> kind = SearchKeys.KIND.read(reader);
+    if (kind.isEmpty() || kind.get().reads(Keys.SHARED_WEIGHTS)) {
+      return merged;
+    }
+    boolean isTuning = kind.get().reads(Keys.COMMAND) || kind.get().reads(Keys.JAVA);
+    Config config =
+        isTuning && !isGiven(STRATEGY) && !sets(stored, STRATEGY)
+            ? with(merged, STRATEGY, StrategyName.PREDICTOR.label())
+            : merged;
+    return BudgetKeys.BUDGET.read(reader).orElse(Budget.NONE).parts().stream()
+            .anyMatch(this::replacesEpochs)
+        ? with(config, EPOCHS, Key.AUTO)
+        : config;
+  }
+
+  /** Epochs that are given with a budget limit it, but --evaluations overrides those of a file. */
+  private boolean replacesEpochs(Budget.Part part) {
+    String key = "nas.budget." + part.label();
+    return isGiven(EPOCHS)
+        ? part == Budget.Part.EVALUATIONS && sets(commandLine, key) && !sets(commandLine, EPOCHS)
+        : isGiven(key);
+  }
+
+  private boolean isGiven(String key) {
+    return sets(commandLine, key) || sets(files, key);
+  }
+
+  private static boolean sets(Config source, String key) {
+    try {
+      return source.hasPathOrNull(key);
+    } catch (ConfigException.NotResolved e) {
+      return true; // its value is a substitution
+    }
+  }
+
+  private static Config with(Config config, String key, String value) {
+    return config.hasPath(key)
+        ? config.withValue(key, ConfigValueFactory.fromAnyRef(value, "reference.conf"))
+        : config;
+  }
+}

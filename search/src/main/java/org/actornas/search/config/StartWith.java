@@ -1,0 +1,182 @@
+package org.actornas.search.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.actornas.controller.recorder.NamedChoices;
+import org.actornas.controller.recorder.NamedResult;
+import org.actornas.controller.search.StartingPoint;
+import org.actornas.protocol.architecture.NumberRange;
+import org.actornas.protocol.architecture.Requirements;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.search.text.Printable;
+
+/** The key {@code start-with}. An object of this class completes one entry to an architecture. */
+final class StartWith {
+
+  static final Key<List<ConfigObject>> KEY =
+      new Key<>(
+          "start-with",
+          "a list such as [{ lr = 0.01, layers = 2 }]",
+          List.of(),
+          (config, key) -> List.copyOf(config.getObjectList(key)),
+          any -> true);
+
+  /** Limits the search among decisions that share their names. */
+  private static final int MOST_ATTEMPTS = 100_000;
+
+  private final SearchSpace space;
+  private final NamedChoices names;
+
+  /** For each value of the entry, the decisions that have it. */
+  private final List<List<Place>> places = new ArrayList<>();
+
+  private int attempts;
+
+  private record Place(int step, int level) {}
+
+  private StartWith(SearchSpace space, NamedChoices names) {
+    this.space = space;
+    this.names = names;
+  }
+
+  /** Reports the first wrong entry to the reader of these settings. */
+  static void check(SearchConfig config, SettingsReader keys) {
+    if (config.startWith().isEmpty()) {
+      return;
+    }
+    if (config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+      keys.reject(
+          KEY.path(),
+          "expected [] in a search with shared weights, whose first results say nothing. To try one cell, use nas train --architecture");
+      return;
+    }
+    try {
+      var unused = points(config);
+    } catch (InvalidValueException e) {
+      keys.reject(KEY.path(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Completes each entry with random choices.
+   *
+   * @throws InvalidValueException if no architecture has the values of an entry
+   */
+  static List<StartingPoint> points(SearchConfig config) {
+    SearchSpace space = config.space();
+    NamedChoices names = new NamedChoices(space);
+    CounterRandom random = new CounterRandom(config.run().seed());
+    List<StartingPoint> points = new ArrayList<>();
+    for (ConfigObject entry : config.startWith()) {
+      try {
+        StartWith start = new StartWith(space, names);
+        entry.forEach(start::add);
+        points.add(start.complete(random.at(CounterRandom.Purpose.ARCHITECTURE, points.size())));
+      } catch (IllegalArgumentException e) {
+        throw new InvalidValueException(
+            Printable.of("entry %d is wrong: %s".formatted(points.size() + 1, e.getMessage())));
+      }
+    }
+    return points;
+  }
+
+  private void add(String name, ConfigValue value) {
+    List<Integer> steps =
+        IntStream.range(0, space.size())
+            .filter(step -> space.name(step).equals(name))
+            .boxed()
+            .toList();
+    if (steps.isEmpty() && value instanceof ConfigObject group && !group.isEmpty()) {
+      // HOCON reads optimizer.lr = 0.1 as a group
+      group.forEach((inner, each) -> add(name + "." + inner, each));
+      return;
+    } else if (steps.isEmpty()) {
+      throw new IllegalArgumentException(
+          "there is no decision '%s'%s".formatted(name, Spelling.suggestion(name, space.names())));
+    }
+    JsonNode json = NamedResult.value(WrittenValue.choice(value));
+    List<Place> found =
+        steps.stream()
+            .map(step -> new Place(step, names.level(step, json)))
+            .filter(place -> place.level >= 0)
+            .toList();
+    if (found.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s = %s is outside the search space: expected %s"
+              .formatted(
+                  name,
+                  WrittenValue.hocon(value),
+                  steps.stream().map(this::values).distinct().collect(Collectors.joining(" or "))));
+    }
+    places.add(found);
+  }
+
+  private String values(int step) {
+    int listed = Math.min(20, space.choices(step));
+    return space.levels(step) instanceof NumberRange range
+        ? range.toString()
+        : IntStream.range(0, listed)
+            .mapToObj(i -> space.json(step, i))
+            .collect(
+                Collectors.joining(", ", "one of ", listed < space.choices(step) ? ", ..." : ""));
+  }
+
+  private StartingPoint complete(RandomGenerator random) {
+    List<Place> chosen = new ArrayList<>();
+    if (!choose(chosen)) {
+      throw new IllegalArgumentException(
+          "no architecture has all its values, because a `when` excludes one of them. Leave out the inactive decision");
+    }
+    int[] levels =
+        IntStream.range(0, space.size()).map(step -> space.levels(step).draw(random)).toArray();
+    for (SearchSpace.Condition needed : requirements(chosen).conditions()) {
+      int choice = List.copyOf(needed.values()).get(random.nextInt(needed.values().size()));
+      levels[needed.step()] =
+          space.levels(needed.step()) instanceof NumberRange range
+              ? range.drawIn(choice, random)
+              : choice;
+    }
+    Map<String, Object> given = new HashMap<>();
+    for (Place place : chosen) {
+      levels[place.step] = place.level;
+      given.put(space.name(place.step), space.decisions().get(place.step).value(place.level));
+    }
+    return new StartingPoint(space, given, space.architecture(levels));
+  }
+
+  /** Adds a place for each further value, so that all can be active at once. */
+  private boolean choose(List<Place> chosen) {
+    if (chosen.size() == places.size()) {
+      return true;
+    }
+    for (Place place : places.get(chosen.size())) {
+      chosen.add(place);
+      if (attempts++ < MOST_ATTEMPTS && requirements(chosen).canBeMet() && choose(chosen)) {
+        return true;
+      }
+      chosen.remove(chosen.size() - 1);
+    }
+    return false;
+  }
+
+  private Requirements requirements(List<Place> chosen) {
+    return Requirements.of(
+        space.decisions(),
+        chosen.stream()
+            .map(
+                place ->
+                    new SearchSpace.Condition(
+                        place.step, Set.of(space.levels(place.step).choice(place.level))))
+            .toList());
+  }
+}
