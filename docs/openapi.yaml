@@ -179,12 +179,21 @@ paths:
         - {name: reward_to, in: query, schema: {type: number}}
         - name: choice
           in: query
-          description: "number of a decision, a colon and its value: 3:1"
+          description: "number of a decision, a colon and that of a choice, or of a bin of a range: 3:1"
+          schema: {type: array, items: {type: string}}
+        - {name: state, in: query, schema: {enum: [complete, infeasible, stopped, failed, front]}}
+        - name: range
+          in: query
+          description: "two bounds, which may be empty, and a column as in sort, except line and rank: 0.1:0.5:decision:0"
           schema: {type: array, items: {type: string}}
         - name: sort
           in: query
           description: rank begins with the run's best architecture; value, perplexity and reward sort single rows by value
-          schema: {enum: [line, epoch, perplexity, reward, value, entropy, rank], default: line}
+          schema:
+            default: line
+            anyOf:
+              - enum: [line, epoch, perplexity, reward, value, entropy, rank, seconds]
+              - {type: string, pattern: "^(number:.+|decision:[0-9]+)$"}
         - {name: order, in: query, schema: {enum: [asc, desc], default: asc}}
         - {name: offset, in: query, schema: {type: integer, default: 0}}
         - {name: limit, in: query, schema: {type: integer, default: 100, maximum: 1000}}
@@ -205,7 +214,10 @@ paths:
   /api/cell:
     get:
       summary: An architecture and all its evaluations
-      parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/decisions"}]
+      parameters:
+        - {$ref: "#/components/parameters/run"}
+        - {name: decisions, in: query, schema: {type: string}, description: "such as 1,0,3; required without line"}
+        - {name: line, in: query, schema: {type: integer}, description: a line of history.jsonl with the architecture}
       responses:
         "200":
           description: OK
@@ -214,7 +226,7 @@ paths:
               schema:
                 type: object
                 unevaluatedProperties: false
-                required: [decisions, names, measurements]
+                required: [decisions, names, choices, measurements]
                 properties:
                   nodes: {type: integer, description: "like node, activations and parents, only for cells"}
                   node: {enum: [highway, plain], description: what a node computes}
@@ -223,8 +235,146 @@ paths:
                   parents: {type: array, items: {type: integer}, description: the nodes that nodes 1 to N-1 read}
                   decisions: {$ref: "#/components/schemas/Decisions"}
                   names: {type: array, items: {type: string}, description: "names of the decisions: act_0, prev_1, ..."}
+                  choices: {$ref: "#/components/schemas/Choices"}
                   measurements: {type: array, items: {$ref: "#/components/schemas/Evaluation"}}
         "400": {$ref: "#/components/responses/Message"}
+  /api/trials:
+    get:
+      summary: The trials that can be compared, the best value so far and the Pareto front
+      parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/objective"}]
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                unevaluatedProperties: false
+                required: [candidates, trials, front, best]
+                properties:
+                  candidates: {type: boolean, description: whether the trials are the final candidates}
+                  trials:
+                    type: array
+                    description: all of a program; with shared weights, the final candidates or else the latest epoch
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [line, step, state, ended, values, choices]
+                      properties:
+                        line: {type: integer}
+                        step: {type: integer}
+                        state: {$ref: "#/components/schemas/TrialState"}
+                        ended: {type: [integer, "null"], description: milliseconds since 1970}
+                        values:
+                          type: array
+                          description: of each of the objectives; repeats have their mean
+                          items: {$ref: "#/components/schemas/Number"}
+                        choices:
+                          type: array
+                          description: the value in a range or the number of a listed choice; null if inactive
+                          items: {$ref: "#/components/schemas/Number"}
+                  front: {type: array, items: {type: integer}, description: lines; empty with one objective}
+                  best:
+                    type: array
+                    description: each change of the best complete value that meets the constraints
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [line, value]
+                      properties:
+                        line: {type: integer}
+                        value: {$ref: "#/components/schemas/Number"}
+        "400": {$ref: "#/components/responses/Message"}
+        "404": {$ref: "#/components/responses/Message"}
+  /api/importance:
+    get:
+      summary: How much each decision matters for an objective
+      parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/objective"}]
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                unevaluatedProperties: false
+                required: [importance]
+                properties:
+                  importance:
+                    type: array
+                    description: the largest first; empty if the trials do not show it
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [decision, share]
+                      properties:
+                        decision: {type: integer}
+                        share: {type: number, description: all add up to 1}
+        "400": {$ref: "#/components/responses/Message"}
+        "404": {$ref: "#/components/responses/Message"}
+  /api/curves:
+    get:
+      summary: The learning curve of a trial, and of up to 60 others
+      parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/line"}]
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                unevaluatedProperties: false
+                required: [line, total, curves]
+                properties:
+                  line: {type: integer}
+                  total: {type: integer, description: number of trials with a curve}
+                  curves:
+                    type: array
+                    description: each point is a step and a value of the first of the objectives
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [line, step, state, points]
+                      properties:
+                        line: {type: integer}
+                        step: {type: integer}
+                        state: {$ref: "#/components/schemas/TrialState"}
+                        points: {type: array, items: {type: array, items: {$ref: "#/components/schemas/Number"}}}
+        "400": {$ref: "#/components/responses/Message"}
+        "404": {$ref: "#/components/responses/Message"}
+  /api/output:
+    get:
+      summary: The last 64 KiB of a trial's stdout and stderr
+      parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/line"}]
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                unevaluatedProperties: false
+                required: [files, message]
+                properties:
+                  message: {type: string, description: why there are no files; else empty}
+                  files:
+                    type: array
+                    description: links are not followed
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [path, omitted, text]
+                      properties:
+                        path: {type: string, description: in the run's folder}
+                        omitted: {type: integer, description: bytes before the text}
+                        text: {type: string, description: without colour codes}
+        "400": {$ref: "#/components/responses/Message"}
+        "404": {$ref: "#/components/responses/Message"}
+  /api/csv:
+    get:
+      summary: One row for each trial, as nas show --csv prints them
+      parameters: [{$ref: "#/components/parameters/run"}]
+      responses: {"200": {description: OK, content: {text/csv: {}}}, "404": {$ref: "#/components/responses/Message"}}
   /api/drawing:
     get:
       summary: A picture of an architecture, if the run has drawings
@@ -309,7 +459,8 @@ paths:
         With shared weights, architectures are compared with the mean value of their epoch. Otherwise they are
         compared with the mean value of all architectures in which the decision is active, and an architecture that
         was stopped early counts as the worst complete one. The effect with the strongest evidence comes first.
-      parameters: [{$ref: "#/components/parameters/run"}]
+        Without the parameter objective, a program's loss counts as a reward.
+      parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/objective"}]
       responses:
         "200":
           description: OK
@@ -384,6 +535,10 @@ components:
       required: true
       description: "path in the folder of runs: my-study/enas-1"
       schema: {type: string}
+    objective:
+      {name: objective, in: query, schema: {type: string}, description: one of the run's objectives; by default the first}
+    line:
+      {name: line, in: query, schema: {type: integer}, description: "of history.jsonl, from 1; by default the best trial"}
     decisions:
       name: decisions
       in: query
@@ -408,7 +563,12 @@ components:
       items: {type: integer}
       description: >-
         the number of the choice for each decision, from 0; an inactive decision has 0. The decisions of a cell
-        are act_0, prev_1, act_1, ...
+        are act_0, prev_1, act_1, ... The values of a range are numbered in ascending order.
+    Choices:
+      {type: array, items: {type: [string, "null"]}, description: the value of each decision as text; null if inactive}
+    TrialState:
+      enum: [complete, infeasible, stopped, failed]
+      description: an infeasible trial ran to its end, but breaks a constraint
     Objective:
       type: object
       description: the number that ranks architectures
@@ -473,7 +633,15 @@ components:
         - result
         - value
         - mean_value
+        - choices
+        - state
+        - started
+        - seconds
       properties:
+        choices: {$ref: "#/components/schemas/Choices"}
+        state: {$ref: "#/components/schemas/TrialState"}
+        started: {type: string, description: "a time in UTC, by the worker's clock; empty if unknown"}
+        seconds: {$ref: "#/components/schemas/Number"}
         line: {type: integer, description: "line of history.jsonl, from 1. docs/files.md describes the other keys"}
         stage: {enum: [controller, derivation, retraining, finals]}
         epoch: {type: integer}
@@ -516,6 +684,7 @@ components:
         - objective
         - mean_value
         - best_value
+        - objectives
       properties:
         run: {type: string}
         state:
@@ -544,6 +713,12 @@ components:
           $ref: "#/components/schemas/Number"
           description: mean_value if the objective is the reward
         best_reward: {$ref: "#/components/schemas/Number", description: best_value if the objective is the reward}
+        objectives:
+          type: array
+          items: {$ref: "#/components/schemas/Objective"}
+          description: >-
+            all objectives, as people see them. If none is configured and the program prints only losses, this has the
+            loss, while objective and its values are the reward
         by_program: {type: boolean, description: whether a program evaluates the architectures}
         objective:
           description: null if the run can't be read
@@ -577,6 +752,9 @@ components:
         - has_download
         - has_drawings
         - forms
+        - has_controller
+        - trials
+        - constraints
       properties:
         phase: {type: string, description: phase that the last result belongs to; empty between epochs}
         done: {type: integer, description: controller steps or candidates of the phase}
@@ -597,8 +775,12 @@ components:
         best:
           type: [object, "null"]
           additionalProperties: false
-          required: [decisions, text, perplexity, measured_on, report, repeats, stage, result, value]
+          required: [decisions, text, perplexity, measured_on, report, repeats, stage, result, value, line, step, choices, state]
           properties:
+            line: {type: integer}
+            step: {type: integer}
+            choices: {$ref: "#/components/schemas/Choices"}
+            state: {$ref: "#/components/schemas/TrialState"}
             decisions: {$ref: "#/components/schemas/Decisions"}
             text: {type: string}
             perplexity: {$ref: "#/components/schemas/Number"}
@@ -649,12 +831,32 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [label, choices, json, group]
+            required: [label, choices, json, group, range]
             properties:
               label: {type: string, description: a name that no other decision has}
               choices: {type: array, items: {type: string}, description: in words}
               json: {type: array, items: {type: string}, description: as the program receives them}
               group: {type: string, description: "of similar decisions, such as activations; may be empty"}
+              range:
+                type: [object, "null"]
+                description: null if the choices are listed; the choices of a range are its bins
+                additionalProperties: false
+                required: [min, max, log, integer]
+                properties: {min: {type: number}, max: {type: number}, log: {type: boolean}, integer: {type: boolean}}
+        has_controller: {type: boolean, description: whether the strategy has a policy network}
+        trials: {type: integer, description: number of lines in history.jsonl}
+        constraints:
+          type: array
+          description: a missing bound is null
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, min, max, text]
+            properties:
+              name: {type: string}
+              min: {$ref: "#/components/schemas/Number"}
+              max: {$ref: "#/components/schemas/Number"}
+              text: {type: string}
         has_repeats: {type: boolean, description: whether the program has evaluated an architecture more than once}
         numbers:
           {type: array, items: {type: string}, description: names of the results' numbers besides the objective}
@@ -695,6 +897,8 @@ components:
           type: object
           description: missing if the search has not begun; the last state if it was paused for another search
           additionalProperties: false
+          patternProperties:
+            "^(mean|best)_": {$ref: "#/components/schemas/Number", description: "of the objective, the reward or the loss"}
           required: [epoch, epochs, phase, done, total, elapsed_seconds, remaining_seconds]
           properties:
             epoch: {type: integer, description: "current epoch, from 1"}

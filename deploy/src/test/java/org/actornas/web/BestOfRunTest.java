@@ -1,5 +1,6 @@
 package org.actornas.web;
 
+import org.actornas.protocol.trial.Objective;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,7 +64,7 @@ class BestOfRunTest {
 
     assertThat(RunDetails.of(Runs.at(run), Instant.EPOCH).best()).isNull();
     assertThat(listed(run).bestValue()).isNaN();
-    assertThat(EffectsView.of(Runs.at(run).read()).effects()).isEmpty();
+    assertThat(EffectsView.of(Runs.at(run).read(), Objective.REWARD).effects()).isEmpty();
     assertThat(SmallSearch.plain("show", run.toString()).out()).doesNotContain("evaluations/");
   }
 

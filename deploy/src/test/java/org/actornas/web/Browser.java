@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.logging.Level;
 import org.actornas.deploy.TestMachine;
 import org.openqa.selenium.By;
@@ -99,6 +100,17 @@ public final class Browser implements AutoCloseable {
 
   List<String> texts(String selector) {
     return findAll(selector).stream().map(WebElement::getText).toList();
+  }
+
+  /** Runs the body of a function in the page, and returns its result as text. */
+  String evaluate(String script) {
+    return String.valueOf(driver.executeScript(script));
+  }
+
+  void setWidth(int pixels) {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", pixels, "height", 800, "deviceScaleFactor", 1, "mobile", false));
   }
 
   /** The new messages in the console of the browser. */

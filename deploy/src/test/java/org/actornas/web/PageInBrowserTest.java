@@ -94,8 +94,8 @@ class PageInBrowserTest {
   void cells_are_sorted_and_filtered_and_open() {
     show("#/run/run-enas-memory/architectures?sort=line&order=desc");
     browser.awaitRows(".architectures tbody th", EVALUATIONS);
-    assertThat(browser.find(".architectures tbody th").getText())
-        .isEqualTo(Integer.toString(EVALUATIONS));
+    assertThat(browser.find(".architectures tbody a").getDomProperty("href"))
+        .endsWith("line=" + EVALUATIONS);
     browser.find("select[name=stage] option[value=derivation]").click();
     browser.awaitRows(".architectures tbody th", SmallSearch.CANDIDATES);
     browser.find(".architectures tbody a").sendKeys(Keys.ENTER);
@@ -114,8 +114,7 @@ class PageInBrowserTest {
     browser.find(".architectures tbody a").sendKeys(Keys.ENTER);
     browser.awaitRows("dialog .problem", 1);
     assertThat(browser.find("dialog .problem").getText())
-        .matches(
-            "Line \\d+: The program failed with exit code 1. .*/evaluations/\\d+/stderr.txt.*");
+        .matches("The program failed with exit code 1. .*/evaluations/\\d+/stderr.txt.*");
     show("#/run/run-program/architectures");
     await()
         .atMost(Browser.PATIENCE)
@@ -133,7 +132,8 @@ class PageInBrowserTest {
     browser.awaitRows(".charts canvas", 1);
     browser.awaitTexts(".figures dt", "collapse index", "effective rank", "dependence");
     show("#/run/run-enas-memory/decisions");
-    browser.awaitRows("figure canvas", 1);
+    browser.awaitRows(".slices canvas", 4);
+    browser.awaitRows("figure.wide canvas", 1);
   }
 
   @Test

@@ -70,7 +70,7 @@ final class WrittenRuns {
             .toList());
   }
 
-  private static Path write(Path run, String config, List<String> history) throws IOException {
+  static Path write(Path run, String config, List<String> history) throws IOException {
     Files.createDirectories(run);
     Files.writeString(run.resolve("config.conf"), config);
     Files.writeString(run.resolve("epochs.csv"), EPOCHS);

@@ -5,7 +5,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.MediaTypes;
-import akka.http.javadsl.model.headers.RawHeader;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import java.io.IOException;
@@ -50,10 +49,6 @@ final class BestDownload {
             .map(ByteString::fromArrayUnsafe);
     return HttpResponse.create()
         .withEntity(HttpEntities.createChunked(MediaTypes.APPLICATION_ZIP.toContentType(), zip))
-        .addHeader(
-            RawHeader.create(
-                "Content-Disposition",
-                "attachment; filename=\"%s-best.zip\""
-                    .formatted(run.name().replaceAll("[^\\w.-]", "-"))));
+        .addHeader(Requests.attachment(run.name() + "-best.zip"));
   }
 }

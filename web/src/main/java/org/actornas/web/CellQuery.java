@@ -3,12 +3,15 @@ package org.actornas.web;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.actornas.protocol.architecture.JsonLiteral;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -18,6 +21,8 @@ import org.actornas.runs.RunSnapshot;
 final class CellQuery {
   private static final int MOST_ROWS = 1000;
   private static final int USUAL_ROWS = 100;
+  private static final String NUMBER = "number:";
+  private static final String DECISION = "decision:";
 
   private final Parameters parameters;
   private final RunSnapshot record;
@@ -47,7 +52,8 @@ final class CellQuery {
     // each key is computed only once, because the sort reads it many times
     double[] keys = keys(parameters.text("sort").orElse("line")).map(key -> sign * key).toArray();
     Predicate<Trial> selected = selected(record.problem().space());
-    List<Integer> rows = rows(selected).sorted(Comparator.comparingDouble(i -> keys[i])).toList();
+    List<Integer> rows =
+        rows(selected).filter(inState()).sorted(Comparator.comparingDouble(i -> keys[i])).toList();
     return new Result(
         rows.size(),
         history.size(),
@@ -71,7 +77,15 @@ final class CellQuery {
   }
 
   private ToDoubleFunction<Trial> number(String name) {
+    if (name.startsWith(NUMBER)) {
+      String number = name.substring(NUMBER.length());
+      return trial -> trial.result().number(number);
+    }
+    if (name.startsWith(DECISION)) {
+      return decision(name.substring(DECISION.length()));
+    }
     return switch (name) {
+      case "seconds" -> CellRow::seconds;
       case "entropy" -> trial -> trial.origin().entropy();
       case "epoch" -> Trial::epoch;
       case CellRow.PERPLEXITY -> trial -> CellRow.perplexity(trial, record);
@@ -79,9 +93,50 @@ final class CellQuery {
       case "value" -> record.objectives()::of;
       default ->
           throw new IllegalArgumentException(
-              "sort is '%s'; expected line or one of entropy, epoch, %s, reward, value, rank"
+              "sort is '%s'; expected line or one of entropy, epoch, %s, reward, value, rank, seconds, number:NAME, decision:INDEX"
                   .formatted(name, CellRow.PERPLEXITY));
     };
+  }
+
+  /** A decision's value if all its values are numbers, or else the index of its choice. */
+  private ToDoubleFunction<Trial> decision(String index) {
+    SearchSpace space = record.problem().space();
+    if (!index.matches("\\d{1,9}") || Integer.parseInt(index) >= space.size()) {
+      throw new IllegalArgumentException(
+          "the decision is '%s'; expected 0 to %d".formatted(index, space.size() - 1));
+    }
+    int step = Integer.parseInt(index);
+    SearchSpace.Decision decision = space.decisions().get(step);
+    boolean isNumeric =
+        decision.range().isPresent()
+            || decision.choices().stream()
+                .allMatch(choice -> JsonLiteral.number(choice).isPresent());
+    return trial -> {
+      int[] levels = trial.architecture().decisions();
+      if (!space.active(levels)[step]) {
+        return Double.NaN;
+      }
+      return isNumeric ? Double.parseDouble(decision.value(levels[step]).toString()) : levels[step];
+    };
+  }
+
+  /** Selects indices of the history by the parameter {@code state}. */
+  private Predicate<Integer> inState() {
+    String text = parameters.text("state").orElse("");
+    if (text.isEmpty()) {
+      return i -> true;
+    }
+    if (text.equals("front")) {
+      Set<Integer> lines = Set.copyOf(TrialsView.front(record));
+      return i -> lines.contains(i + 1);
+    }
+    TrialState state =
+        Parameters.parsed(
+            "state",
+            text,
+            name -> TrialState.valueOf(name.toUpperCase(Locale.ROOT)),
+            "complete, infeasible, stopped, failed or front");
+    return i -> TrialState.of(history.get(i), record) == state;
   }
 
   /** The rank of each row, from 0; NaN for a row without a value. */
@@ -129,10 +184,32 @@ final class CellQuery {
               cell ->
                   pair[0] >= 0
                       && pair[0] < space.size()
-                      && cell.architecture().decision(pair[0]) == pair[1]
+                      && space.levels(pair[0]).choice(cell.architecture().decision(pair[0]))
+                          == pair[1]
                       && space.active(cell.architecture().decisions())[pair[0]]);
     }
+    for (String range : parameters.all("range")) {
+      all =
+          all.and(
+              Parameters.parsed(
+                  "range",
+                  range,
+                  this::range,
+                  "two bounds and a column of this run, such as 0.1:0.5:decision:0 or :20:number:latency"));
+    }
     return all;
+  }
+
+  private Predicate<Trial> range(String text) {
+    String[] parts = text.split(":", 3);
+    if (parts.length < 3) {
+      throw new IllegalArgumentException("too few parts");
+    }
+    return within(parts[2], bound(parts[0]), bound(parts[1]));
+  }
+
+  private static Optional<Double> bound(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(Double.valueOf(text));
   }
 
   /**
@@ -140,9 +217,11 @@ final class CellQuery {
    * value are excluded.
    */
   private Predicate<Trial> within(String name) {
+    return within(name, parameters.number(name + "_from"), parameters.number(name + "_to"));
+  }
+
+  private Predicate<Trial> within(String name, Optional<Double> lowest, Optional<Double> highest) {
     ToDoubleFunction<Trial> value = number(name);
-    Optional<Double> lowest = parameters.number(name + "_from");
-    Optional<Double> highest = parameters.number(name + "_to");
     return row ->
         (lowest.isEmpty() || value.applyAsDouble(row) >= lowest.get())
             && (highest.isEmpty() || value.applyAsDouble(row) <= highest.get());

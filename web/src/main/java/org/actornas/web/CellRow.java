@@ -1,10 +1,15 @@
 package org.actornas.web;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Course;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.RunSnapshot;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param value the value of the main objective
  * @param meanValue the mean value of the architecture's repeats; NaN unless this row counts in it
  * @param repeats the number of rows that count in {@code meanValue}; 0 unless this row does
+ * @param choices the value of each decision as text; null if it is inactive
+ * @param started when the evaluation began; empty if unknown
  */
 record CellRow(
     int line,
@@ -36,7 +43,11 @@ record CellRow(
     int repeats,
     Report result,
     double value,
-    double meanValue) {
+    double meanValue,
+    List<@Nullable String> choices,
+    String state,
+    String started,
+    double seconds) {
   /** The name of the number that has keys and parameters of its own in the released answers. */
   static final String PERPLEXITY = "perplexity";
 
@@ -66,6 +77,28 @@ record CellRow(
         mean.map(Ranking.Entry::counted).orElse(0),
         trial.result(),
         record.objectives().of(trial),
-        mean.map(entry -> record.objectives().of(entry.trial())).orElse(Double.NaN));
+        mean.map(entry -> record.objectives().of(entry.trial())).orElse(Double.NaN),
+        choices(record.problem().space(), trial.architecture()),
+        TrialState.of(trial, record).label(),
+        trial
+            .result()
+            .course()
+            .map(one -> Instant.ofEpochMilli(one.startMillis()).toString())
+            .orElse(""),
+        seconds(trial));
+  }
+
+  static double seconds(Trial trial) {
+    return trial.result().course().map(Course::seconds).orElse(Double.NaN);
+  }
+
+  static List<@Nullable String> choices(SearchSpace space, Architecture architecture) {
+    int[] levels = architecture.decisions();
+    boolean[] active = space.active(levels);
+    List<@Nullable String> choices = new ArrayList<>();
+    for (int i = 0; i < levels.length; i++) {
+      choices.add(active[i] ? space.decisions().get(i).value(levels[i]).toString() : null);
+    }
+    return choices;
   }
 }

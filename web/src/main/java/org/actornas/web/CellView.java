@@ -19,6 +19,7 @@ record CellView(
     @JsonUnwrapped @Nullable Object structure,
     List<Integer> decisions,
     List<String> names,
+    List<@Nullable String> choices,
     List<CellRow> measurements) {
 
   static CellView of(Architecture architecture, RunSnapshot record) {
@@ -27,6 +28,7 @@ record CellView(
         record.presentation().structure(architecture).orElse(null),
         IntStream.of(architecture.decisions()).boxed().toList(),
         record.problem().space().decisions().stream().map(Decision::name).toList(),
+        CellRow.choices(record.problem().space(), architecture),
         IntStream.range(0, history.size())
             .filter(i -> history.get(i).architecture().equals(architecture))
             .mapToObj(i -> CellRow.of(i + 1, history.get(i), record))

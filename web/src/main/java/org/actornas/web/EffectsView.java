@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import org.actornas.analysis.measure.ChoiceEffect;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunSnapshot;
 
@@ -23,12 +25,13 @@ record EffectsView(long cells, boolean relative, List<Effect> effects) {
    */
   record Effect(String name, String label, @JsonUnwrapped ChoiceEffect effect) {}
 
-  static EffectsView of(RunSnapshot record) {
+  static EffectsView of(RunSnapshot record, Objective objective) {
+    Objectives only = new Objectives(objective, record.objectives().span());
     SearchSpace space = record.problem().space();
-    List<ChoiceEffect> effects = ChoiceEffect.of(space, record.objectives(), record.history());
+    List<ChoiceEffect> effects = ChoiceEffect.of(space, only, record.history());
     return new EffectsView(
         record.history().stream().map(Trial::architecture).distinct().count(),
-        ChoiceEffect.areRelative(record.objectives(), record.history()),
+        ChoiceEffect.areRelative(only, record.history()),
         effects.stream()
             .map(
                 effect ->

@@ -7,6 +7,7 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
+import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import java.io.IOException;
@@ -90,5 +91,12 @@ final class Requests extends AllDirectives {
 
   static HttpResponse file(String type, byte[] content) {
     return HttpResponse.create().withEntity(HttpEntities.create(ContentTypes.parse(type), content));
+  }
+
+  /** The header that makes a browser save an answer as a file. */
+  static RawHeader attachment(String name) {
+    return RawHeader.create(
+        "Content-Disposition",
+        "attachment; filename=\"%s\"".formatted(name.replaceAll("[^\\w.-]", "-")));
   }
 }

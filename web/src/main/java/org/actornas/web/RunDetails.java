@@ -12,7 +12,9 @@ import java.util.stream.IntStream;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SearchSettings;
+import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasCandidates whether the search ends with final candidates
  * @param hasDownload whether the folder best/ can be downloaded
  * @param forms the forms in which architectures can be exported
+ * @param hasController whether the strategy has a policy network
  */
 record RunDetails(
     @JsonUnwrapped RunSummary summary,
@@ -66,7 +69,26 @@ record RunDetails(
     boolean hasCandidates,
     boolean hasDrawings,
     boolean hasDownload,
-    List<Presentation.Form> forms) {
+    List<Presentation.Form> forms,
+    boolean hasController,
+    int trials,
+    List<Bound> constraints) {
+
+  /** A constraint, and the same in words. */
+  record Bound(String name, double min, double max, String text) {
+    static Bound of(Constraint one) {
+      return new Bound(one.name(), one.min(), one.max(), one.text());
+    }
+  }
+
+  /** The range of a decision. */
+  record Extent(double min, double max, boolean log, boolean integer) {
+    static Extent of(NumberRange range) {
+      NumberRange.Bounds bounds = range.bounds();
+      return new Extent(
+          bounds.min().doubleValue(), bounds.max().doubleValue(), bounds.log(), bounds.integer());
+    }
+  }
 
   /**
    * The progress of a search.
@@ -117,14 +139,17 @@ record RunDetails(
    * @param choices each choice as a person reads it
    * @param json each choice as JSON
    * @param group the name of its group of similar decisions; empty if it has none
+   * @param range null if the choices are listed. The choices of a range are its bins
    */
-  record Texts(String label, List<String> choices, List<String> json, String group) {
+  record Texts(
+      String label, List<String> choices, List<String> json, String group, @Nullable Extent range) {
     static Texts of(SearchSpace space, int step, Presentation presentation) {
       return new Texts(
           space.label(step),
           IntStream.range(0, space.choices(step)).mapToObj(i -> space.choice(step, i)).toList(),
           IntStream.range(0, space.choices(step)).mapToObj(i -> space.json(step, i)).toList(),
-          presentation.group(step));
+          presentation.group(step),
+          space.decisions().get(step).range().map(Extent::of).orElse(null));
     }
   }
 
@@ -144,9 +169,13 @@ record RunDetails(
       int repeats,
       String stage,
       Report result,
-      double value) {
+      double value,
+      int line,
+      long step,
+      List<@Nullable String> choices,
+      String state) {
     static Best of(Ranking.Entry best, RunSnapshot record) {
-      CellRow row = CellRow.of(0, best.trial(), record);
+      CellRow row = CellRow.of(lineOf(best, record), best.trial(), record);
       String data = best.trial().stage() == Phase.CONTROLLER ? "minibatch" : "whole-split";
       return new Best(
           row.decisions(),
@@ -157,7 +186,26 @@ record RunDetails(
           best.counted(),
           row.stage(),
           row.result(),
-          row.value());
+          row.value(),
+          row.line(),
+          row.step(),
+          row.choices(),
+          row.state());
+    }
+
+    /** The line of the first trial that counts in a result. */
+    static int lineOf(Ranking.Entry entry, RunSnapshot record) {
+      List<Trial> history = record.history();
+      return 1
+          + IntStream.range(0, history.size())
+              .filter(
+                  i ->
+                      history
+                          .get(i)
+                          .with(TrialState.ranked(history.get(i), record))
+                          .equals(entry.trial()))
+              .findFirst()
+              .orElseThrow();
     }
   }
 
@@ -193,7 +241,10 @@ record RunDetails(
         record.problem().schedule().candidates().count() > 0,
         presentation.forms().stream().anyMatch(form -> form.name().equals(RunPages.DRAWING)),
         BestDownload.isReady(run.folder(), record.state()),
-        presentation.forms());
+        presentation.forms(),
+        record.plan().strategy().hasPolicy(),
+        record.history().size(),
+        record.objectives().constraints().stream().map(Bound::of).toList());
   }
 
   private static @Nullable Object trained(Run run, Presentation presentation)
@@ -228,10 +279,14 @@ record RunDetails(
       facts.put("failed evaluations", String.format(Locale.ROOT, "%,d", failed));
       facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
     }
+    facts.put("strategy", record.plan().strategy().label());
     facts.put("seed", Long.toString(record.plan().seed()));
     SearchSettings search = record.problem().schedule();
     putUnlessZero(facts, "minibatches per epoch", search.shared().minibatches());
-    putUnlessZero(facts, "controller steps per epoch", search.controller().steps());
+    putUnlessZero(
+        facts,
+        record.plan().strategy().hasPolicy() ? "controller steps per epoch" : "steps per epoch",
+        search.controller().steps());
     putUnlessZero(facts, "candidates at the end", search.candidates().count());
     return facts;
   }

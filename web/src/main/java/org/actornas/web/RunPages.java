@@ -19,17 +19,22 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import org.actornas.analysis.measure.Importance;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 import org.actornas.protocol.transfer.DaemonThreads;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunsFolder;
+import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -107,11 +112,22 @@ public final class RunPages extends AllDirectives {
         requests.json(
             "run", parameters -> RunDetails.of(run(parameters.required("run")), clock.instant())),
         ofRun("cells", (record, parameters) -> new CellQuery(parameters, record).result()),
-        ofRun(
-            "cell", (record, parameters) -> CellView.of(architecture(parameters, record), record)),
+        ofRun("cell", RunPages::cell),
         ofRun("controller", (record, parameters) -> ControllerView.of(record)),
         requests.json("memory", parameters -> MemoryView.of(run(parameters.required("run")))),
-        ofRun("effects", (record, parameters) -> EffectsView.of(record)),
+        ofRun(
+            "effects",
+            (record, parameters) ->
+                EffectsView.of(
+                    record, objective(parameters, record).orElse(record.objectives().main()))),
+        ofRun("importance", RunPages::importance),
+        ofRun(
+            "trials",
+            (record, parameters) ->
+                TrialsView.of(record, objective(parameters, record).orElse(record.shown().main()))),
+        ofRun("curves", (record, parameters) -> CurvesView.of(record, line(parameters, record))),
+        requests.json("output", this::output),
+        path("csv", () -> requests.response(this::csv)),
         requests.json("log", this::log),
         path("drawing", () -> requests.response(this::drawing)),
         path("export", () -> requests.response(this::export)),
@@ -195,6 +211,58 @@ public final class RunPages extends AllDirectives {
     return LogView.read(log, String.valueOf(run.getFileName()), parameters);
   }
 
+  private static Optional<Objective> objective(Parameters parameters, RunSnapshot record) {
+    List<Objective> all = record.shown().all();
+    List<String> names = all.stream().map(Objective::name).toList();
+    Optional<String> name = parameters.text("objective");
+    if (name.isPresent() && !names.contains(name.get())) {
+      throw new IllegalArgumentException(
+          "objective is '%s'; expected %s".formatted(name.get(), String.join(" or ", names)));
+    }
+    return name.map(known -> all.get(names.indexOf(known)));
+  }
+
+  /** The requested line of the history, or else that of the best architecture. */
+  private static int line(Parameters parameters, RunSnapshot record) throws MissingException {
+    int line =
+        parameters
+            .integer("line")
+            .or(() -> record.ranking().best().map(best -> RunDetails.Best.lineOf(best, record)))
+            .orElse(1);
+    if (line < 1 || line > record.history().size()) {
+      throw new MissingException(
+          "the history has no line %d; it has %d".formatted(line, record.history().size()));
+    }
+    return line;
+  }
+
+  private static CellView cell(RunSnapshot record, Parameters parameters) throws MissingException {
+    return CellView.of(
+        parameters.text("line").isPresent()
+            ? record.history().get(line(parameters, record) - 1).architecture()
+            : architecture(parameters, record),
+        record);
+  }
+
+  private static Object importance(RunSnapshot record, Parameters parameters) {
+    Objectives shown = record.shown();
+    Objective objective = objective(parameters, record).orElse(shown.main());
+    return Map.of(
+        "importance", Importance.of(record.problem().space(), shown, objective, record.history()));
+  }
+
+  private OutputView output(Parameters parameters) throws Exception {
+    Run run = run(parameters.required("run"));
+    RunSnapshot record = run.read();
+    return OutputView.of(run.folder(), record.history(), line(parameters, record));
+  }
+
+  private HttpResponse csv(Parameters parameters) throws Exception {
+    Run run = run(parameters.required("run"));
+    return Requests.file("text/csv; charset=UTF-8", TrialsCsv.of(run.read()))
+        .addHeader(Requests.attachment(run.name() + "-trials.csv"));
+  }
+
   private static Architecture architecture(Parameters parameters, RunSnapshot record) {
     return Parameters.parsed(
         "decisions",
@@ -230,10 +298,7 @@ public final class RunPages extends AllDirectives {
     String type = form.endsWith("json") ? "json" : form.equals("svg") ? "svg" : "txt";
     return Requests.file("application/octet-stream", text)
         .addHeader(
-            RawHeader.create(
-                "Content-Disposition",
-                "attachment; filename=\"%s-%s.%s\""
-                    .formatted(record.presentation().noun(), form, type)));
+            Requests.attachment("%s-%s.%s".formatted(record.presentation().noun(), form, type)));
   }
 
   private HttpResponse best(Parameters parameters) throws IOException, MissingException {

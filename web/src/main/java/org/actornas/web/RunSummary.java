@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param bestValue the value of the best final candidate, or of the best architecture if the search
  *     has no such candidates
  * @param byProgram whether a program evaluates the architectures
+ * @param objectives all objectives as people see them. The first is a loss if the rewards are
+ *     negated losses
  */
 record RunSummary(
     String run,
@@ -44,7 +46,8 @@ record RunSummary(
     @Nullable ObjectiveRow objective,
     double meanValue,
     double bestValue,
-    boolean byProgram) {
+    boolean byProgram,
+    List<ObjectiveRow> objectives) {
 
   static RunSummary of(Run run, Instant now) {
     try {
@@ -67,7 +70,8 @@ record RunSummary(
           null,
           unknown,
           unknown,
-          false);
+          false,
+          List.of());
     }
   }
 
@@ -89,7 +93,8 @@ record RunSummary(
         ObjectiveRow.of(run.objectives()),
         run.mean(),
         run.best(),
-        byProgram);
+        byProgram,
+        ObjectiveRow.each(run.shown()));
   }
 
   /** The mean and the best value under the names of the two objectives that have such keys. */

@@ -6,6 +6,8 @@ import { State, Waiting } from './parts.js';
 import { Runs } from './runs.js';
 import { Overview } from './overview.js';
 import { Architectures } from './architectures.js';
+import { ArchitectureDialog } from './architecture-dialog.js';
+import { asShown } from './objective.js';
 import { Controller } from './controller.js';
 import { Decisions } from './decisions.js';
 import { Log } from './log.js';
@@ -73,15 +75,19 @@ function View({ view, run, tab, place, query }) {
 }
 
 function Run({ run, tab, query }) {
-  const { answer: detail, error } = useAnswer(url('api/run', { run }), { run });
+  const { answer, error } = useAnswer(url('api/run', { run }), { run });
+  const detail = answer && asShown(answer);
+  const tabs = Object.keys(RUN_VIEWS).filter(name => name !== 'controller' || name === tab || detail?.has_controller);
+  const [line, decisions] = [query.get('line'), query.get('architecture')];
   return html`
     <h1 tabindex="-1">${run} ${detail && html`<${State} state=${detail.state} />`}</h1>
     <nav class="tabs" aria-label="Views of the run">
-      ${Object.keys(RUN_VIEWS).map(name => html`
+      ${tabs.map(name => html`
         <a href=${address(['run', run, name])} aria-current=${name === tab ? 'page' : undefined}>${name}</a>`)}
     </nav>
     ${(!detail || error?.status) && html`<${Waiting} error=${error} />`}
-    ${detail && html`<${RUN_VIEWS[tab]} ...${{ run, query, detail }} />`}`;
+    ${detail && html`<${RUN_VIEWS[tab]} ...${{ run, query, detail }} />`}
+    ${detail && (line || decisions) && html`<${ArchitectureDialog} ...${{ detail, line, decisions }} />`}`;
 }
 
 render(html`<${App} />`, document.body);

@@ -1,32 +1,42 @@
 /* One architecture of a run: its choices, and every time that it was evaluated. */
 import { html, useEffect, useRef } from './preact.js';
 import { url, useAnswer } from './server.js';
-import { choose } from './route.js';
+import { changed, choose } from './route.js';
 import { count, counted } from './format.js';
 import { words } from './objective.js';
 import { Choices, Picture, resultColumns, Text } from './architecture.js';
 import { Lines } from './chart.js';
+import { Output, TrialFacts } from './trial.js';
+import { LearningCurves } from './trials.js';
 import { Headings, Waiting } from './parts.js';
 
 const LISTED = 50;
 
-/* decisions: the numbers of the choices, separated by commas */
-export function ArchitectureDialog({ detail, decisions }) {
+/* Shows the trial at a line, or else the newest one with some decisions. decisions: the numbers of the choices,
+   separated by commas. They change if a resume widens the space, but a line does not. */
+export function ArchitectureDialog({ detail, line, decisions }) {
   const dialog = useRef();
   const { run } = detail;
-  const { answer, error } = useAnswer(url('api/cell', { run, decisions }), { run });
+  const { answer, error } = useAnswer(url('api/cell', { run, line, decisions }), { run });
   useEffect(() => dialog.current.showModal(), []);
   const close = () => dialog.current.close();
-  const shown = answer && { detail, decisions: answer.decisions };
+  const shown = { detail, architecture: answer };
+  const all = answer && !error?.status && answer.measurements;
+  const trial = all && (all.find(one => one.line === Number(line)) ?? all.at(-1));
+  const title = trial ? `Trial ${trial.step}` : 'Architecture';
   return html`
-    <dialog ref=${dialog} aria-label="Architecture" onClose=${() => choose({ architecture: '' })}
+    <dialog ref=${dialog} aria-label=${title} onClose=${() => choose({ architecture: '', line: '' })}
       onClick=${event => event.target === dialog.current && close()}>
       <div class="sheet">
-        <header><h2>Architecture</h2><button onClick=${close}>Close</button></header>
-        ${answer ? html`
+        <header><h2>${title}</h2><button onClick=${close}>Close</button></header>
+        ${all ? html`
+          ${trial && html`<${TrialFacts} ...${{ detail, trial }} />`}
           <${Picture} ...${shown} />
-          <${Text} ...${shown} />
-          <${Evaluations} detail=${detail} all=${answer.measurements} />
+          <${Text} key=${answer.decisions.join()} ...${shown} />
+          ${(all.length !== 1 || !detail.by_program) && html`<${Evaluations} ...${{ detail, all }} />`}
+          ${trial && detail.by_program && html`
+            <${LearningCurves} detail=${detail} line=${trial.line} name="this trial" />
+            <${Output} run=${run} line=${trial.line} />`}
           ${detail.has_drawings && html`<h3>Decisions</h3><${Choices} ...${shown} />`}`
           : html`<${Waiting} error=${error} />`}
       </div>
@@ -36,20 +46,18 @@ export function ArchitectureDialog({ detail, decisions }) {
 function Evaluations({ detail, all }) {
   const newest = all.slice(-LISTED).reverse();
   const columns = resultColumns(detail);
-  const failed = newest.find(one => one.result.failure);
   return html`
     <h3>Evaluated ${counted(all.length, 'time')}</h3>
     <${Drift} ...${{ detail, all }} />
     ${newest.length < all.length && html`<p class="soft">The newest ${LISTED} of ${count(all.length)}:</p>`}
     <div class="scroll"><table>
-      <${Headings} labels=${['line', ...columns.map(column => column.label)]}
-        numbers=${['line', ...columns.filter(column => !column.text).map(column => column.label)]} />
+      <${Headings} labels=${['trial', ...columns.map(column => column.label)]}
+        numbers=${['trial', ...columns.filter(column => !column.text).map(column => column.label)]} />
       <tbody>${newest.map(one => html`
-        <tr><th scope="row">${one.line}</th>
+        <tr><th scope="row"><a href=${changed({ line: one.line })}>${one.step}</a></th>
           ${columns.map(column => html`<td class=${column.text ? 'text' : ''}>${column.value(one)}</td>`)}</tr>`)}
       </tbody>
-    </table></div>
-    ${failed && html`<p class="problem">Line ${failed.line}: ${failed.result.failure}</p>`}`;
+    </table></div>`;
 }
 
 /* Shows how the value of an architecture changes with the weights that it shares. */

@@ -3,9 +3,10 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { changed, choose } from './route.js';
 import { count } from './format.js';
-import { words } from './objective.js';
-import { isActive, RANK, resultColumns } from './architecture.js';
-import { ArchitectureDialog } from './architecture-dialog.js';
+import { columnOf, words } from './objective.js';
+import { goalNames, RANK, resultColumns } from './architecture.js';
+import { STATES } from './plot.js';
+import { inOrder, isNumeric } from './scales.js';
 import { Choice, Empty, Filter, Heading, Waiting } from './parts.js';
 
 const ROW_PX = 32;
@@ -13,27 +14,37 @@ const BLOCK = 100; // rows are requested in blocks: those in view, one before an
 const NUMBER = { type: 'number', step: 'any' };
 
 export function Architectures({ run, query, detail }) {
-  const { name } = detail.objective;
   const { title, order_note: note } = words(detail);
-  const filters = Object.fromEntries(['stage', 'epoch_from', 'epoch_to', name + '_from', name + '_to']
-    .map(filter => [filter, query.get(filter)]));
+  const filters = Object.fromEntries(query);
+  const goals = goalNames(detail);
+  const bounds = (name, column = name) =>
+    isBounded(filters, name) ? [filters[name + '_from'], filters[name + '_to'], column].join(':') : '';
   const chosen = query.getAll('choice');
   const [sort, order] = [query.get('sort') ?? RANK.name, query.get('order') ?? RANK.first];
-  const { [name + '_from']: from, [name + '_to']: to, ...others } = filters;
-  const selection = url('api/cells', { run, ...others, value_from: from, value_to: to, choice: chosen, sort, order });
-  const architecture = query.get('architecture');
+  const byEpoch = !goals.includes('epoch');
+  const range = [byEpoch ? bounds('epoch') : '', ...goals.map(name => bounds(name, columnOf(name))),
+    ...detail.texts.map((_, i) => bounds('decision:' + i))];
+  const selection = url('api/cells', { run, stage: filters.stage, state: filters.state, range, choice: chosen, sort, order });
+  const states = [['', 'all'], ...detail.objectives.length > 1 ? [['front', 'on the Pareto front']] : [],
+    ...Object.entries(STATES).map(([state, { name }]) => [state, name])
+      .filter(([state]) => state !== 'infeasible' || detail.constraints.length > 0)];
   return html`
     <div class="controls">
       ${detail.has_candidates && html`<${Choice} name="stage" label="Stage" value=${filters.stage}
         options=${[['', 'all'], ['controller', 'controller'], ['derivation', 'derivation'],
           ['retraining', 'retraining'], ['finals', 'finals']]} />`}
-      <${Range} name="epoch" label="Epoch" filters=${filters} />
-      <${Range} name=${name} label=${title} filters=${filters} />
-      <${Decisions} chosen=${chosen} space=${detail.texts} />
+      <${Choice} name="state" label="State" value=${filters.state} options=${states} />
+      ${byEpoch && html`<${Range} name="epoch" label=${detail.numbers.includes('epoch') ? 'Search epoch' : 'Epoch'} filters=${filters} />`}
+      ${goals.map((name, i) => html`<${Range} name=${name} label=${i === 0 ? title : name} filters=${filters} />`)}
+      <${Decisions} ...${{ chosen, detail, filters }} />
+      <a class="button" download href=${url('api/csv', { run })}>Download all trials (CSV)</a>
     </div>
     <${Table} ...${{ detail, selection, sort, order }} />
-    <p class="soft hint">${note}</p>
-    ${architecture && html`<${ArchitectureDialog} detail=${detail} decisions=${architecture} />`}`;
+    <p class="soft hint">${note}</p>`;
+}
+
+function isBounded(filters, name) {
+  return Boolean(filters[name + '_from'] || filters[name + '_to']);
 }
 
 function Range({ name, label, filters }) {
@@ -45,7 +56,8 @@ function Range({ name, label, filters }) {
 }
 
 /* Filters architectures by their choices. The address contains each chosen filter as DECISION:CHOICE. */
-function Decisions({ chosen, space }) {
+function Decisions({ chosen, detail, filters }) {
+  const space = detail.texts;
   const [index, setIndex] = useState(0);
   const without = other => chosen.filter(choice => !choice.startsWith(other + ':'));
   const add = event => choose({ choice: [...without(index), index + ':' + event.target.value] });
@@ -55,12 +67,15 @@ function Decisions({ chosen, space }) {
         ${space.map(({ label }, i) => html`<option value=${i}>${label}</option>`)}
       </select>
     </label>
-    <label>is
-      <select value="" aria-label=${space[index].label + ' is'} onChange=${add}>
-        <option value="">any</option>
-        ${space[index].choices.map((choice, value) => html`<option value=${value}>${choice}</option>`)}
-      </select>
-    </label>
+    ${!space[index].range && html`
+      <label>is
+        <select value="" aria-label=${space[index].label + ' is'} onChange=${add}>
+          <option value="">any</option>
+          ${inOrder(detail, index).map(value => html`<option value=${value}>${space[index].choices[value]}</option>`)}
+        </select>
+      </label>`}
+    ${space.map(({ label, range }, i) => range && (i === index || isBounded(filters, 'decision:' + i)) && html`
+      <${Range} key=${i} name=${'decision:' + i} ...${{ label, filters }} />`)}
     ${chosen.map(choice => {
       const [i, value] = choice.split(':').map(Number);
       const text = `${space[i]?.label} is ${space[i]?.choices[value]}`;
@@ -73,12 +88,10 @@ function Decisions({ chosen, space }) {
 function columns(detail) {
   const decisions = detail.has_drawings
     ? [{ label: 'decisions', text: true, value: one => html`<code>${one.decisions.join(' ')}</code>` }]
-    : detail.texts.map(({ label, choices }, i) => ({
-      label, text: detail.decisions[i].choices.some(choice => typeof choice !== 'number'),
-      value: one => isActive(detail, i, one.decisions) ? choices[one.decisions[i]] : ''
-    }));
-  const [best, ...others] = resultColumns(detail);
-  return [best, ...decisions, ...others];
+    : detail.texts.map(({ label }, i) =>
+      ({ name: 'decision:' + i, label, text: !isNumeric(detail, i), value: one => one.choices[i] }));
+  const results = resultColumns(detail);
+  return [...results.filter(column => column.leading), ...decisions, ...results.filter(column => !column.leading)];
 }
 
 function Table({ detail, selection, sort, order }) {
@@ -118,9 +131,9 @@ function Table({ detail, selection, sort, order }) {
       aria-label="Table of architectures">
       <table class="architectures" aria-rowcount=${answer.total + 1}>
         <thead><tr>
-          <${Heading} ...${{ name: 'line', label: 'line', first: 'desc', sort, order }} />
+          <${Heading} ...${{ name: 'line', label: 'trial', first: 'desc', sort, order }} />
           ${shown.map(({ name, label, first, falling, text }) => name
-            ? html`<${Heading} ...${{ name, label, first, falling, sort, order }} />`
+            ? html`<${Heading} ...${{ name, label, first, falling, text, sort, order }} />`
             : html`<th scope="col" class=${text ? 'text' : ''}>${label}</th>`)}
         </tr></thead>
         <tbody>
@@ -133,10 +146,10 @@ function Table({ detail, selection, sort, order }) {
 }
 
 function Row({ one, columns, index }) {
-  const link = changed({ architecture: one.decisions.join(',') });
+  const link = changed({ line: one.line });
   return html`
     <tr class="link" aria-rowindex=${index} onClick=${() => { location.hash = link; }}>
-      <th scope="row"><a href=${link} aria-label=${`Line ${one.line}: open the architecture`}>${one.line}</a></th>
+      <th scope="row"><a href=${link} aria-label=${`Open trial ${one.step}`}>${one.step}</a></th>
       ${columns.map(column => html`<td class=${column.text ? 'text' : ''}>${column.value(one)}</td>`)}
     </tr>`;
 }

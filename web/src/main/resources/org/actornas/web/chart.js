@@ -26,15 +26,15 @@ export function Figure({ title, note, rows, wide, children }) {
 
 /* Draws a chart with ECharts. draw: a function that returns the options of ECharts, called again when the
    reader's colour scheme changes; description: the chart in words; canvas: true for charts with thousands of
-   shapes; minWidth: the width in pixels below which the chart scrolls */
-export function Chart({ draw, description, height = 250, minWidth, canvas, ...figure }) {
+   shapes; minWidth: the width in pixels below which the chart scrolls; open: a function that gets a clicked item */
+export function Chart({ draw, description, height = 250, minWidth, canvas, open, legend, ...figure }) {
   const place = useRef();
   const chart = useRef();
   const [scheme, setScheme] = useState(dark.matches);
   useEffect(() => {
     const drawn = echarts.init(place.current, null, { renderer: canvas ? 'canvas' : 'svg' });
     chart.current = drawn;
-    const size = new ResizeObserver(() => drawn.resize());
+    const size = new ResizeObserver(() => place.current?.clientWidth !== drawn.getWidth() && drawn.resize());
     size.observe(place.current);
     const changeScheme = () => setScheme(dark.matches);
     dark.addEventListener('change', changeScheme);
@@ -47,9 +47,12 @@ export function Chart({ draw, description, height = 250, minWidth, canvas, ...fi
   useEffect(() => {
     const { fontFamily } = getComputedStyle(document.body);
     chart.current.setOption({ animation: false, textStyle: { fontFamily }, ...draw() }, { replaceMerge: ['series'] });
+    chart.current.off('click');
+    if (open) chart.current.on('click', open);
   }, [draw, scheme]);
   return html`
     <${Figure} ...${figure}>
+      ${legend}
       <div class="chart" tabindex=${minWidth ? 0 : undefined}>
         <div ref=${place} role="img" aria-label=${description} style=${{ height, minWidth }}></div>
       </div>
@@ -79,10 +82,13 @@ export function tooltip(formatter, more) {
 
 export function axis(more) {
   const soft = colour('soft');
+  // ECharts reserves room for labels by their own font, and ignores that of the chart
+  const { fontFamily } = getComputedStyle(document.body);
   return {
-    nameTextStyle: { color: soft }, axisLabel: { color: soft, hideOverlap: true },
-    axisLine: { lineStyle: { color: colour('rule') } }, axisTick: { show: false },
-    splitLine: { lineStyle: { color: colour('line') } }, ...more
+    nameTextStyle: { color: soft },
+    axisLine: { onZero: false, lineStyle: { color: colour('rule') } }, axisTick: { show: false },
+    splitLine: { lineStyle: { color: colour('line') } }, ...more,
+    axisLabel: { color: soft, hideOverlap: true, fontFamily, fontSize: 12, ...more.axisLabel }
   };
 }
 
@@ -97,9 +103,9 @@ export function Lines({ series, epochs, from, to, ...figure }) {
     legend: {
       top: 0, left: 0, itemGap: 14, itemWidth: 18, type: 'scroll', textStyle: { color: colour('ink') },
       data: listed.map(line => ({ name: line.name, icon: line.symbol === 'none' ? DASHES : undefined })),
-      show: legend
+      show: legend, pageTextStyle: { color: colour('soft') }, pageIconColor: colour('ink'), pageIconInactiveColor: colour('fog')
     },
-    grid: { left: 2, right: 14, top: legend ? 36 : 12, bottom: 20, containLabel: true },
+    grid: { left: 6, right: 20, top: legend ? 36 : 12, bottom: 20, containLabel: true },
     tooltip: tooltip(items => tip('epoch ' + items[0].value[0], items
       .filter(item => listed.some(line => line.name === item.seriesName))
       .map(item => [item.seriesName, short(item.value[1])])), { trigger: 'axis' }),
@@ -111,7 +117,7 @@ export function Lines({ series, epochs, from, to, ...figure }) {
       type: 'value', scale: true, min: from, max: to, interval: to && to / 5, splitNumber: 4, axisLine: { show: false }
     }),
     series: filled.map(line => ({
-      type: 'line', name: line.name, data: line.points, color: colour(line.colour),
+      type: 'line', name: line.name, data: line.points, color: colour(line.colour) || colour('blue'),
       symbol: line.faint ? 'none' : line.symbol ?? 'circle', symbolSize: 5, showSymbol: line.points.length <= 40,
       silent: line.faint, z: line.faint ? 1 : 2,
       zlevel: 0, // without it, ECharts warns when the mouse is over a point

@@ -110,9 +110,12 @@ function Checkpoint({ search: { checkpoint_seconds: age, checkpoint_fails: fails
 }
 
 /* The mean and the best value of a search, as [[name, text]]. The key of the mean reward is "reward". */
-function objectiveValues({ objective, ...search }) {
+function objectiveValues({ objective: ranked, ...search }) {
+  const objective = ranked.name === 'reward' && 'best_loss' in search ? { ...ranked, name: 'loss', label: 'loss' } : ranked;
+  // an objective that is named like another metric has a prefix
+  const name = `best_objective_${objective.name}` in search ? `objective_${objective.name}` : objective.name;
   return ['mean', 'best'].map(kind => {
-    const key = `${kind}_${objective.name}`.replace(/^mean_reward$/, 'reward');
+    const key = `${kind}_${name}`.replace(/^mean_reward$/, 'reward');
     return [`${kind} ${objective.label}`, valueText(objective, search[key])];
   });
 }

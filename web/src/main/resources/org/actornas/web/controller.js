@@ -30,16 +30,16 @@ export function Controller({ run, detail }) {
     { name: 'sampled', colour: 'soft', dashed: true, symbol: 'none', points: points(epoch => epoch.cells) },
     { name: 'distinct', colour: own, points: points(epoch => epoch.distinct) }
   ];
-  const dependence = [{ name: 'dependence', colour: own, points: points(epoch => epoch.dependence) }];
+  const correlation = [{ name: 'total correlation', colour: own, points: points(epoch => epoch.dependence) }];
   return html`
     <section class="charts" aria-label="The controller's choices">
       <${Lines} title="Share of the most frequent choice" epochs=${epochs} from=${0} to=${1} series=${shares}
         note="Thin lines are single decisions. At 1, all architectures of the epoch share a choice." />
       <${Lines} title="Distinct architectures" epochs=${epochs} from=${0} series=${distinct}
         note="If far fewer are distinct than sampled, the controller repeats itself and explores little." />
-      ${dependence[0].points.some(([, value]) => value !== null) && html`
-        <${Lines} title="Dependence between decisions" epochs=${epochs} from=${0} series=${dependence}
-          note="How much decisions depend on each other, in nats. Near 0, the controller ignores its earlier choices." />`}
+      ${correlation[0].points.some(([, value]) => value !== null) && html`
+        <${Lines} title="Total correlation of the decisions" epochs=${epochs} from=${0} series=${correlation}
+          note="How much the sampled choices say about each other, in nats. Near 0, the controller ignores its earlier choices." />`}
       <${Entropies} answer=${answer} free=${free} />
     </section>
     <${Memory} run=${run} />`;
@@ -68,7 +68,7 @@ function Entropies({ answer, free }) {
   const share = (epoch, i) => epoch.entropies[i] / Math.log(answer.choices[i]);
   const names = free.map(i => answer.names[i]);
   const draw = () => ({
-    grid: { left: 2, right: 14, top: 6, bottom: 72, containLabel: true },
+    grid: { left: 6, right: 14, top: 6, bottom: 72, containLabel: true },
     tooltip: tooltip(({ value: [x, y, part] }) => tip(names[y], [
       ['epoch', String(answer.epochs[x].epoch)], ['of random choices', percent(part)],
       ['entropy', short(answer.epochs[x].entropies[free[y]]) + ' nats'],

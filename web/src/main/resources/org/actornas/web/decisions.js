@@ -1,25 +1,37 @@
 /* Which decisions go with good architectures? */
-import { html, useState } from './preact.js';
-import { url, useAnswer } from './server.js';
+import { html, useMemo, useState } from './preact.js';
+import { url, useAnswer, useAnswers } from './server.js';
 import { address } from './route.js';
 import { count, counted, percent, short } from './format.js';
-import { axis, Chart, colour, Figure } from './chart.js';
-import { valueText, words } from './objective.js';
-import { isActive } from './architecture.js';
+import { Figure } from './chart.js';
+import { words } from './objective.js';
+import { chosenObjective, PlotControls, plotKey } from './trials.js';
+import { Slices } from './slices.js';
+import { Parallel } from './parallel.js';
 import { Empty, Headings, Waiting } from './parts.js';
 
 const FIRST = 20; // effects shown at first
-const LINES = 500; // the most lines in the chart of parallel coordinates
 
-export function Decisions({ detail }) {
-  return html`<${Effects} detail=${detail} /><${Parallel} detail=${detail} />`;
+export function Decisions({ run, query, detail }) {
+  const objective = detail.objectives[chosenObjective(detail, query)];
+  const requests = ['api/trials', 'api/importance'].map(path => url(path, { run, objective: objective.name }));
+  const { answers, paths, error } = useAnswers(requests, { run });
+  const charts = useMemo(() => {
+    if (paths?.[0] !== requests[0] || error?.status) return html`<${Waiting} error=${error} />`;
+    const [answer, { importance }] = answers;
+    return html`
+      ${answer.trials.length > 0 && html`
+        <${Slices} ...${{ detail, query, answer, importance }} /><${Parallel} ...${{ detail, query, answer }} />`}
+      <${Effects} detail=${{ ...detail, objective }} />`;
+  }, [answers, error, plotKey(detail, query)]);
+  return html`<${PlotControls} ...${{ detail, query }} />${charts}`;
 }
 
 function Effects({ detail }) {
   const { run, objective: { name, goal } } = detail;
   const { effects_note: compared, stopped_note: stopped = '' } = words(detail);
   const [all, setAll] = useState(false);
-  const { answer, error } = useAnswer('api/effects?run=' + encodeURIComponent(run), { run });
+  const { answer, error } = useAnswer(url('api/effects', { run, objective: name }), { run });
   if (!answer) return html`<${Waiting} error=${error} />`;
   if (answer.effects.length === 0) {
     return html`<${Empty}>Too few architectures have been evaluated to tell the effects of decisions.<//>`;
@@ -68,69 +80,4 @@ function Interval({ effect, low, high, least, most, goal }) {
       <line x1=${place(low)} x2=${place(high)} y1="10" y2="10" />
       <circle cx=${place(effect)} cy="10" r="4" />
     </svg>`;
-}
-
-/* The complete evaluations. Repeats that count by their mean become one row with that value. */
-function complete(rows) {
-  return [...new Map(rows.filter(one => one.value !== null && !one.result.stopped).map(one =>
-    [one.repeats > 0 ? one.decisions.join() : one.line, { ...one, value: one.mean_value ?? one.value }])).values()];
-}
-
-/* A chart in which each line is an architecture and each axis a decision. A line crosses an axis at the
-   architecture's choice. */
-function Parallel({ detail }) {
-  const { run, decisions: space, objective } = detail;
-  const { label } = objective;
-  const { newest: subject, choice_prefix: prefix = '' } = words(detail);
-  const newest = { run, sort: 'line', order: 'desc', limit: LINES };
-  const scored = useAnswer(url('api/cells', { ...newest, stage: 'derivation' }), { run });
-  const latest = useAnswer(url('api/cells', { ...newest, stage: 'controller' }), { run });
-  if (!scored.answer || !latest.answer) return html`<${Waiting} error=${scored.error ?? latest.error} />`;
-  // leaves out the candidates from before the search was extended
-  const candidates = scored.answer.cells.filter(one => one.epoch === detail.columns.epoch.length);
-  const final = candidates.length > 1;
-  const lines = complete(final ? candidates : latest.answer.cells);
-  if (lines.length < 2) return null;
-  const sign = objective.goal === 'min' ? 1 : -1;
-  lines.sort((a, b) => sign * (b.value - a.value)); // so that the best lines are on top
-  const fromBest = share => lines[Math.round((1 - share) * (lines.length - 1))].value;
-  const limits = [fromBest(0.02), fromBest(0.9)];
-  const colours = [colour('blue'), colour('fog')];
-  const spread = i => 0.5 * ((i * 0.618) % 1 - 0.5); // so that lines with the same choice do not hide each other
-  // if a decision is inactive, the line crosses its axis below all choices
-  const place = (one, i, line) => isActive(detail, i, one.decisions) ? one.decisions[i] + spread(line) : -1;
-  const labels = formatter => ({
-    color: colour('ink'), textBorderColor: colour('paper'), textBorderWidth: 3, fontSize: 11, margin: 4, formatter
-  });
-  const draw = () => ({
-    parallel: { left: 24, right: 44, top: 34, bottom: 54 },
-    parallelAxis: [
-      ...detail.texts.map(({ label, choices }, i) => axis({
-        dim: i, name: label, type: 'value', min: -1, max: choices.length, interval: 1,
-        nameTextStyle: { color: colour('soft'), align: i === 0 ? 'left' : 'center' }, // a long first name would be cut
-        axisLabel: labels(value => value === -1 && space[i].conditions.length > 0
-          ? 'none' : (choices[value] ?? '').replace(prefix, ''))
-      })),
-      axis({ dim: space.length, name: label, type: 'value', scale: true, axisLabel: labels() })
-    ],
-    visualMap: {
-      dimension: space.length, min: Math.min(...limits), max: Math.max(...limits), hoverLink: false,
-      orient: 'horizontal', left: 'center', bottom: 0, itemWidth: 10, itemHeight: 140,
-      text: [`higher ${label}`, `lower ${label}`], textStyle: { color: colour('soft') },
-      inRange: { color: sign > 0 ? colours : colours.reverse() }
-    },
-    series: [{
-      type: 'parallel', lineStyle: { width: 1.3, opacity: 0.6 }, smooth: 0.15,
-      data: lines.map((one, line) => [...space.map((_, i) => place(one, i, line)), one.value])
-    }]
-  });
-  const rows = () => [[...detail.texts.map(decision => decision.label), objective.name],
-    ...lines.map(one => [...space.map((_, i) => isActive(detail, i, one.decisions) ? one.decisions[i] : ''), one.value])];
-  const [best, worst] = [0, 1].map(share => valueText(objective, fromBest(share)));
-  return html`
-    <${Chart} title="Architectures as lines" wide canvas height=${380} draw=${draw} rows=${rows}
-      minWidth=${Math.min(1100, 90 * (space.length + 1))}
-      description=${`${lines.length} lines. The ${objective.name} goes from ${best} to ${worst}.`}
-      note=${`${final ? 'The final candidates' : subject}, ${count(lines.length)} in all. Each line
-        crosses an axis at its choice. Drag along an axis to see only the architectures that pass there.`} />`;
 }

@@ -8,7 +8,8 @@ export function decimal(value, digits = 2) {
 
 /* Formats a number that can have any size, with four significant digits. */
 export function fourDigits(value) {
-  return typeof value === 'number' && isFinite(value) ? value.toPrecision(4) : NONE;
+  if (typeof value !== 'number' || !isFinite(value)) return NONE;
+  return Math.abs(value) < 9999.5 ? value.toPrecision(4) : short(value);
 }
 
 export function count(value) {
@@ -41,6 +42,11 @@ export function duration(seconds) {
   if (minutes < 60) return `${minutes}m ${two(whole % 60)}s`;
   const hours = Math.floor(minutes / 60);
   return hours < 24 ? `${hours}h ${two(minutes % 60)}m` : `${Math.floor(hours / 24)}d ${two(hours % 24)}h`;
+}
+
+/* Formats a duration that may be a fraction of a second. */
+export function trialTime(seconds) {
+  return typeof seconds === 'number' && seconds < 10 ? `${Number(seconds.toPrecision(2))}s` : duration(seconds);
 }
 
 /* Formats the time that has passed since a given time, in one unit: "12m". */

@@ -6,19 +6,48 @@ export function valueText({ decimals }, value) {
   return decimals < 0 ? fourDigits(value) : decimal(value, decimals);
 }
 
+/* A run as people see it. If its program prints only losses, the server's values are rewards, and this function
+   turns them back. sign: the factor that does so for the values of other answers */
+export function asShown(run) {
+  const objective = run.objectives[0];
+  if (objective?.name === run.objective?.name) return { ...run, sign: 1 };
+  const minus = value => value && -value;
+  return {
+    ...run, objective, sign: -1,
+    curve: run.curve.map(minus), mean_value: minus(run.mean_value), best_value: minus(run.best_value)
+  };
+}
+
+/* The number with a name in the result of a trial; null if it has none. */
+export function numberOf(result, name) {
+  return name === 'reward' ? result.reward : result.numbers.find(number => number.name === name)?.value ?? null;
+}
+
+/* The name by which api/cells sorts and filters by a number. */
+export function columnOf(name) {
+  return name === 'reward' ? name : 'number:' + name;
+}
+
+export function better({ goal }) {
+  return goal === 'min' ? 'Lower is better.' : 'Higher is better.';
+}
+
+/* Objectives with the same key can share a column or a chart. */
+export function objectiveKey(objective) {
+  return objective && [objective.name, objective.goal, objective.span].join();
+}
+
 /* One run for each objective among the runs, in the order of the names. */
 export function onePerObjective(runs) {
   const readable = runs.filter(run => run.objective);
-  return [...new Map(readable.map(run => [run.objective.name, run])).values()]
+  return [...new Map(readable.map(run => [objectiveKey(run.objective), run])).values()]
     .sort((one, other) => one.objective.name.localeCompare(other.objective.name));
 }
 
 /* What the page says about a run with a user's program. */
 const OF_PROGRAM = {
-  curves_note: 'What the program reported. Higher is better.',
-  list_note: `mean reward: of the last epoch's architectures. best reward: of the run's best architecture.
-    Compare rewards only between runs of the same program.`,
-  output: 'evaluations/'
+  list_note: `mean: of the last epoch's architectures. best: of the best one that meets the constraints.
+    Compare values only between runs of the same program.`
 };
 
 /* The words for a run. The general ones depend on which of its evaluations can be compared, and the run's problem
@@ -26,21 +55,15 @@ const OF_PROGRAM = {
 export function words(run) {
   const { objective: { name, label, goal, span }, noun } = run;
   const own = { ...(run.by_program && OF_PROGRAM), ...Object.fromEntries(run.words) };
-  const title = capital(name);
-  const [better, improves] = goal === 'min' ? ['Lower is better.', 'falls'] : ['Higher is better.', 'rises'];
+  const title = name.includes('_') ? name : capital(name);
+  const improves = goal === 'min' ? 'falls' : 'rises';
   const ofSpan = {
     search: {
-      curves_title: title,
-      best_curve: 'best so far',
-      best_symbol: 'triangle',
       mean_title: `Mean ${name}`,
-      best_title: `Best ${name}`,
-      best_note: 'Of the best architecture so far.',
       order_note: `Repeats of an architecture count by their mean. An evaluation that was stopped early ranks
         below all complete ones.`,
       effects_note: `Mean ${name} with this choice minus the mean ${name} with any choice`,
-      stopped_note: 'An architecture that was stopped early counts as the worst complete one.',
-      newest: 'The newest architectures whose evaluation was complete'
+      stopped_note: 'An architecture that was stopped early counts as the worst complete one.'
     },
     stage: {
       curves_title: `Sampled ${noun}s`,
@@ -52,7 +75,6 @@ export function words(run) {
       order_note: `Values are comparable only within a stage and an epoch, so the final candidates rank first,
         and then the ${noun}s of each epoch, the latest first.`,
       effects_note: `${capital(noun)}s with this choice, compared with the mean of their epoch`,
-      newest: 'The newest evaluations',
       in_controller: ' in a controller step',
       in_derivation: ' as a final candidate',
       drift_note: `Mean of its evaluations in each epoch. It ${improves} as the shared weights improve.`
@@ -62,8 +84,8 @@ export function words(run) {
     title,
     best: `best ${label}`,
     list_note: `mean ${label}: of the last epoch's architectures. best ${label}: of the run's best architecture.`,
-    curves_note: `${title} of the ${noun}s of each epoch. ${better}`,
-    mean_note: `Of the architectures of each epoch. ${better}`,
+    curves_note: `${title} of the ${noun}s of each epoch. ${better(run.objective)}`,
+    mean_note: `Of the architectures of each epoch. ${better(run.objective)}`,
     reward_note: `What the controller receives for the ${name}.`,
     ...ofSpan, ...own
   };
@@ -72,11 +94,6 @@ export function words(run) {
 /* The name of the number that a run reports for its shared training, such as "loss". */
 export function trainingNumber(run) {
   return Object.keys(run.columns).find(column => column.startsWith('train_')).replace('train_', '');
-}
-
-/* The plural of an objective's name. */
-export function plural(name) {
-  return name.replace(/(?<=[^aeiou])y$/, 'ie').replace(/s$/, 'se') + 's';
 }
 
 function capital(text) {

@@ -1,14 +1,16 @@
 /* A run at a glance: how far it is, its learning curves, its best architecture, and what it shows so far. */
 import { html } from './preact.js';
-import { count, decimal, duration, short } from './format.js';
+import { count, counted, decimal, duration, short } from './format.js';
 import { Lines } from './chart.js';
-import { trainingNumber, valueText, words } from './objective.js';
+import { numberOf, trainingNumber, valueText, words } from './objective.js';
 import { Picture, Text } from './architecture.js';
 import { url } from './server.js';
+import { changed } from './route.js';
+import { LearningCurves, Trials } from './trials.js';
 import { Empty } from './parts.js';
 
 /* detail: the answer of api/run */
-export function Overview({ detail }) {
+export function Overview({ detail, query }) {
   return html`
     <${Progress} run=${detail} />
     ${detail.notes.length > 0 && html`
@@ -16,25 +18,43 @@ export function Overview({ detail }) {
         ${detail.notes.map(note => html`<li class=${note.kind}>${note.text}</li>`)}
       </ul>`}
     <div class="split">
-      <${Curves} run=${detail} />
+      <div>
+        ${(detail.by_program || detail.objectives.length > 1) && html`
+          <div class="trials">
+            <${Trials} ...${{ detail, query }} />
+            ${detail.by_program && detail.best && html`
+              <${LearningCurves} detail=${detail} line=${detail.best.line} name="best trial" scale=${query.get('scale')} />`}
+          </div>`}
+        ${(!detail.by_program || detail.has_controller) && html`<${Curves} run=${detail} />`}
+      </div>
       <div>
         <${Best} run=${detail} />
         <section><h2>Facts</h2>
-          <dl>${detail.facts.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
+          <dl>${[...goalFacts(detail), ...detail.facts].map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
         </section>
       </div>
     </div>`;
 }
 
+function goalFacts({ objectives, constraints }) {
+  return [...objectives.map(({ name, goal }) => [goal === 'min' ? 'minimize' : 'maximize', name]),
+    ...constraints.map(({ text }) => ['constraint', text])];
+}
+
 function Progress({ run }) {
   const phase = { derivation: 'Candidate', retraining: 'Training from scratch' }[run.phase]
     ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, controller step`;
-  const steps = run.phase === 'finals' ? `Finals, ${run.done} % of their leases`
+  const steps = run.by_program ? `${counted(run.trials, 'trial')} done`
+    : run.phase === 'finals' ? `Finals, ${run.done} % of their leases`
     : `${phase} ${count(run.done)} of ${count(run.total)}`;
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
-  const values = [
+  const ofEpochs = [
     ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time of the epochs', duration(run.seconds)],
-    [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)],
+    [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)]
+  ];
+  const values = [
+    ...(run.by_program ? [['trials', count(run.trials)]] : []),
+    ...(run.by_program && run.epochs === 0 ? [] : ofEpochs),
     [words(run).best, valueText(run.objective, run.best_value)],
     ...(run.trained ? [['test ppl, trained from scratch', decimal(run.trained.test_perplexity)]] : [])
   ];
@@ -61,13 +81,15 @@ function Curves({ run }) {
   const { objective: { name }, yardstick } = run;
   const said = words(run);
   const training = trainingNumber(run);
-  const charts = [
+  const ofWeights = run.by_program ? [] : [
     [said.curves_title, said.curves_note, line('mean_' + name, 'mean', own),
       line('best_' + name, said.best_curve, 'green', { symbol: said.best_symbol }),
       ...(yardstick ? [level(yardstick.value, yardstick.name + ' only')] : [])],
     ['Shared training', `Training ${training} of the weights that all ${run.noun}s share. It should fall.`,
-      line('train_' + training, 'training', own)],
-    ...(name === 'reward' ? [] : [['Reward', said.reward_note + ' The baseline is its moving average.',
+      line('train_' + training, 'training', own)]
+  ];
+  const ofController = !run.has_controller ? [] : [
+    ...(name === 'reward' || run.by_program ? [] : [['Reward', said.reward_note + ' The baseline is its moving average.',
       line('mean_reward', 'mean', own), line('baseline', 'baseline', 'soft', { symbol: 'rect' })]]),
     ['Entropy', 'How undecided the controller is, in nats. It falls as the controller forms preferences.',
       line('mean_entropy', 'entropy', own), level(run.max_entropy, 'random choices')],
@@ -75,7 +97,9 @@ function Curves({ run }) {
       'How badly the controller recalls stored architectures, in nats per decision. Lower is better.',
       line('reconstruction_loss', 'loss', own)],
     ['Memory buffer', 'Architectures that the controller rehearses.', line('buffer_size', 'architectures', own)]
-  ].filter(([, , first]) => first.points.some(([, value]) => value)); // leaves out charts without values
+  ];
+  const charts = [...ofWeights, ...ofController]
+    .filter(([, , first]) => first.points.some(([, value]) => value)); // leaves out charts without values
   return html`<section class="charts" aria-label="Learning curves">
     ${charts.map(([title, note, ...series]) => html`
       <${Lines} key=${title} ...${{ title, note, series, epochs }} />`)}
@@ -87,17 +111,20 @@ function Best({ run }) {
   if (!best) {
     return html`<section><h2>Best architecture</h2><p class="soft">No evaluation has given a result.</p></section>`;
   }
-  const shown = { detail: run, decisions: best.decisions };
+  const shown = { detail: run, architecture: best };
   const said = words(run);
   const others = best.result.numbers.filter(({ name }) => name !== run.objective.name);
   return html`
-    <section><h2>Best architecture</h2>
-      <p>${said.title} <strong>${valueText(run.objective, best.value)}</strong>
+    <section><h2>${best.state === 'infeasible' ? 'Closest' : 'Best'} architecture</h2>
+      ${best.state === 'infeasible' && html`<p class="problem">It breaks a constraint, but comes closest.</p>`}
+      <p><a href=${changed({ line: best.line })}>Trial ${best.step}</a>: ${said.title}${' '}
+        <strong>${valueText(run.objective, numberOf(best.result, run.objective.name))}</strong>
         ${others.map(({ name, value }) => `, ${name} ${short(value)}`)}${said['in_' + best.stage]}${
         best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.result.stopped && ', stopped early'}</p>
-      ${run.has_download && html`
-        <p class="controls"><a class="button" download href=${url('api/best', { run: run.run })}>
-          ${run.trained ? 'Download the model' : 'Download the result'} (ZIP)</a></p>`}
+      <p class="controls">
+        ${run.has_download && html`<a class="button" download href=${url('api/best', { run: run.run })}>
+          ${run.trained ? 'Download the model' : 'Download the result'} (ZIP)</a>`}
+        <a download href=${url('api/csv', { run: run.run })}>All trials (CSV)</a></p>
       <${Picture} ...${shown} />
       <${Text} ...${shown} />
     </section>`;

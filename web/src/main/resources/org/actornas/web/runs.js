@@ -3,31 +3,40 @@ import { html, useEffect, useMemo, useState } from './preact.js';
 import { useRuns } from './server.js';
 import { address, choose } from './route.js';
 import { age, count, duration } from './format.js';
-import { onePerObjective, valueText, words } from './objective.js';
+import { objectiveKey, onePerObjective, valueText, words } from './objective.js';
 import { Empty, Filter, Heading, Spark, State, Waiting } from './parts.js';
 
 const AGE_MS = 20000;
 
 const TEXT = { name: 'corpus', label: 'text', first: 'asc', text: true, value: run => run.corpus };
 
-/* The columns for the objective of a run. They are empty for runs with another objective. */
+/* The columns for an objective. They are empty for runs with another one. Without an objective, each run shows
+   its own. */
 function objectiveColumns({ objective }) {
   return ['best', 'mean'].map(kind => {
-    const key = run => run.objective?.name === objective.name ? run[kind + '_value'] : null;
-    const text = run => valueText(objective, key(run));
+    const key = run => !objective || objectiveKey(run.objective) === objectiveKey(objective) ? run[kind + '_value'] : null;
+    const text = run => valueText(run.objective, key(run));
     return {
-      name: `${kind}_${objective.name}`, label: `${kind} ${objective.label}`, sortKey: key,
-      first: objective.goal === 'min' ? 'asc' : 'desc',
+      name: `${kind}_${objective?.name ?? 'value'}`, label: `${kind} ${objective?.label ?? 'value'}`, sortKey: key,
+      first: objective?.goal === 'max' ? 'desc' : 'asc',
       value: kind === 'best' ? run => html`<strong>${text(run)}</strong>` : text
     };
   });
 }
 
+function objectiveName({ objective }) {
+  return objective && `${objective.goal} ${objective.name}`;
+}
+
 /* The columns of the table after the run's state: [{name, label, first, text, value, sortKey}]. sortKey: a
    function that returns what a run is sorted by; without it, this is the run's field of that name */
 export function columns(runs) {
+  const kinds = onePerObjective(runs).reverse();
+  const shared = kinds.length > 2 || kinds[0]?.objective.name === kinds[1]?.objective.name;
   return [
-    ...onePerObjective(runs).reverse().flatMap(objectiveColumns),
+    ...shared
+      ? [...objectiveColumns({}), { name: 'objective', label: 'objective', text: true, value: objectiveName, sortKey: objectiveName }]
+      : kinds.flatMap(objectiveColumns),
     { label: 'curve', text: true, value: run => html`<${Spark} values=${run.curve} />` },
     { name: 'epochs', label: 'epochs', first: 'desc', value: run => `${run.epochs}/${run.epochs_planned}` },
     { name: 'seconds', label: 'time', first: 'desc', value: run => duration(run.seconds) },
@@ -66,7 +75,7 @@ export function Runs({ query, place }) {
   const terms = filter.toLowerCase().split(/\s+/);
   const selected = query.getAll('run').filter(name => runs.some(run => run.run === name));
   const matches = run => {
-    const text = [run.run, run.state, run.strategy, run.corpus].join(' ').toLowerCase();
+    const text = [run.run, run.state, run.strategy, run.corpus, run.objective?.name].join(' ').toLowerCase();
     return terms.every(term => text.includes(term));
   };
   const shown = columns(runs);
@@ -101,13 +110,13 @@ export function Runs({ query, place }) {
         </tbody>
       </table>
     </div>
-    ${onePerObjective(runs).map(run => html`<p class="soft hint">${words(run).list_note}</p>`)}`;
+    ${[...new Set(onePerObjective(runs).map(run => words(run).list_note))].map(note => html`<p class="soft hint">${note}</p>`)}`;
 }
 
 function Row({ run, columns, selected, select, tick }) {
   // a running search draws the table every second, so the cells of the other runs are reused
   const cells = useMemo(
-    () => columns.map(({ text, value }) => html`<td class=${text ? 'text' : ''}>${value(run)}</td>`),
+    () => run.problem || columns.map(({ text, value }) => html`<td class=${text ? 'text' : ''}>${value(run)}</td>`),
     [run, tick, columns.map(column => column.label).join()]);
   return html`
     <tr class=${selected ? 'selected' : ''}>

@@ -1,7 +1,10 @@
 /* Requests to the server, and its news about changed runs. */
 import { useEffect, useState } from './preact.js';
+import { asShown } from './objective.js';
 
 const RETRY_MS = 2000;
+const LONGEST_REST_MS = 5000;
+const REST = 4; // after a request, a view waits this many times as long, so that it does not slow a large search
 const LONGEST_URL = 2000; // the server rejects longer ones
 
 /* Adds parameters to a path. Empty parameters are left out. A list becomes one parameter for each value. */
@@ -72,11 +75,11 @@ document.addEventListener('visibilitychange', () => {
   tell();
 });
 
-/* Calls an action after each change of a run or, if no run is given, of any run. The action gets the names of
+/* Calls an action after each change of some runs or, if none is given, of any run. The action gets the names of
    the changed runs, if they are known. Returns a function that ends this. */
 export function onChange(run, action) {
   const listener = changed => {
-    if (!changed || (run ? changed.includes(run) : changed.length > 0)) action(changed);
+    if (!changed || (run ? [run].flat().some(one => changed.includes(one)) : changed.length > 0)) action(changed);
   };
   listeners.add(listener);
   return () => listeners.delete(listener);
@@ -108,6 +111,7 @@ export function useAnswers(paths, { run, interval } = {}) {
       busy = true;
       while (shown && again) {
         again = false;
+        const start = performance.now();
         try {
           const texts = await Promise.all(paths.map(path => text(path)));
           const joined = texts.join('\n');
@@ -118,6 +122,7 @@ export function useAnswers(paths, { run, interval } = {}) {
         } catch (error) {
           if (shown) setState(old => ({ ...old, error }));
         }
+        await new Promise(resolve => setTimeout(resolve, Math.min(LONGEST_REST_MS, REST * (performance.now() - start))));
       }
       busy = false;
     }
@@ -163,7 +168,7 @@ export function useRuns() {
         try {
           const answer = JSON.parse(await text(whole ? 'api/runs' : some));
           const runs = answer.runs.map(run =>
-            ({ ...answer.terms.find(terms => terms.objective.name === run.objective?.name), ...run }));
+            asShown({ ...answer.terms.find(terms => JSON.stringify(terms.objective) === JSON.stringify(run.objective)), ...run }));
           if (shown) setState(old => ({ runs: whole ? runs : [...runs, ...old.runs.filter(one => !names.includes(one.run))] }));
         } catch (error) {
           if (shown) setState(old => ({ ...old, error }));

@@ -1,5 +1,6 @@
 package org.actornas.runs.json;
 
+import java.util.List;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objective.Goal;
@@ -7,19 +8,27 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Objectives.Span;
 
 /**
- * The main objective in HTTP answers, and which of its values can be compared.
+ * An objective in HTTP answers, and which of its values can be compared.
  *
  * @param label the name where space is short
  */
 public record ObjectiveRow(String name, String label, String goal, int decimals, String span) {
   public static ObjectiveRow of(Objectives all) {
-    Objective main = all.main();
-    return new ObjectiveRow(
-        main.name(),
-        Metric.shortName(main),
-        main.goal().label(),
-        main.decimals(),
-        all.span().label());
+    return each(all).get(0);
+  }
+
+  /** The main objective and the others. */
+  public static List<ObjectiveRow> each(Objectives all) {
+    return all.all().stream()
+        .map(
+            one ->
+                new ObjectiveRow(
+                    one.name(),
+                    Metric.shortName(one),
+                    one.goal().label(),
+                    one.decimals(),
+                    all.span().label()))
+        .toList();
   }
 
   public Objectives objectives() {
