@@ -13,7 +13,8 @@ public interface Evaluator {
   @FunctionalInterface
   interface Steps {
     /**
-     * Reports an intermediate result, so that a bad architecture can be stopped early.
+     * Reports an intermediate result, so that a bad architecture can be stopped early. It needs
+     * only the first objective, which makes the learning curve.
      *
      * @param step the evaluation's progress, such as the epoch number
      * @throws CancellationException if the evaluation should end. The evaluator need not catch this

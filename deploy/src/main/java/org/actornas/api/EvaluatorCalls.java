@@ -1,12 +1,18 @@
 package org.actornas.api;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.concurrent.CancellationException;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.worker.program.EvaluationMethod;
 import org.actornas.worker.program.ProgramSettings;
+import org.actornas.worker.program.Scoring;
+import org.actornas.worker.program.Tally;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,14 +26,22 @@ final class EvaluatorCalls implements EvaluationMethod {
 
   private final Evaluator evaluator;
   private final ProgramSettings settings;
+  private final Scoring scoring;
   private final Runnable progress;
+
+  /** Calls an evaluator whose returned reward counts. */
+  EvaluatorCalls(Evaluator evaluator, ProgramSettings settings, Runnable progress) {
+    this(evaluator, settings, Scoring.DEFAULT, progress);
+  }
 
   /**
    * @param settings the timeout and the number of attempts
    * @param progress a callback that runs once a second during an evaluation
    */
-  EvaluatorCalls(Evaluator evaluator, ProgramSettings settings, Runnable progress) {
+  EvaluatorCalls(
+      Evaluator evaluator, ProgramSettings settings, Scoring scoring, Runnable progress) {
     this.evaluator = evaluator;
+    this.scoring = scoring;
     this.settings = settings;
     this.progress = progress;
   }
@@ -78,17 +92,25 @@ final class EvaluatorCalls implements EvaluationMethod {
   private final class Call implements Runnable, Evaluator.Steps {
     private final Choices choices;
     private final StepListener steps;
+    private final Tally tally;
     private volatile Report result = Report.failed("The evaluator did not end");
 
     Call(Choices choices, StepListener steps) {
       this.choices = choices;
       this.steps = steps;
+      this.tally = new Tally(scoring, "The evaluator returned", steps);
     }
 
     @Override
     public void run() {
       try {
-        result = result(evaluator.evaluate(choices, this));
+        Evaluation last = evaluator.evaluate(choices, this);
+        if (scoring.takesLastReward()) {
+          result = result(last);
+        } else {
+          tally.add(OptionalDouble.empty(), numbers(last));
+          result = tally.result();
+        }
       } catch (Throwable failure) { // includes OutOfMemoryError
         result = Report.failed(describe(failure));
       }
@@ -99,15 +121,33 @@ final class EvaluatorCalls implements EvaluationMethod {
       if (Thread.currentThread().isInterrupted()) {
         throw new CancellationException("the search needs no further result of this evaluation");
       }
-      steps.reached(step, result(intermediate));
+      if (scoring.takesLastReward()) {
+        steps.measured((double) step, intermediate.reward());
+        steps.reached(step, result(intermediate));
+      } else {
+        tally.add(OptionalDouble.of((double) step), numbers(intermediate));
+      }
     }
+  }
+
+  private Map<String, Double> numbers(Evaluation evaluation) {
+    Map<String, Double> numbers = new LinkedHashMap<>(evaluation.numbers());
+    if (scoring.objectives().main().measuresReward() || !Double.isNaN(evaluation.reward())) {
+      numbers.put(Objective.REWARD.name(), evaluation.reward());
+    }
+    return numbers;
   }
 
   private static Report result(Evaluation evaluation) {
     if (!Double.isFinite(evaluation.reward())) {
       return Report.failed(
-          "The evaluator returned the reward %s, which is not a finite number"
-              .formatted(evaluation.reward()));
+          "The evaluator returned the reward %s, which is not a finite number%s"
+              .formatted(
+                  evaluation.reward(),
+                  evaluation.numbers().isEmpty() || evaluation.numbers().containsKey("loss")
+                      ? ""
+                      : ". To optimize one of %s, name it as an objective"
+                          .formatted(evaluation.numbers().keySet())));
     }
     return Report.of(
         evaluation.reward(),

@@ -6,12 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.worker.program.ProgramSettings;
+import org.actornas.worker.program.Scoring;
+import org.actornas.worker.program.TrialSettings;
 import org.junit.jupiter.api.Test;
 
 class EvaluatorCallsTest {
@@ -109,5 +115,33 @@ class EvaluatorCallsTest {
         .isInstanceOf(CancellationException.class);
 
     assertThat(reported).startsWith(1L, 2L, 3L);
+  }
+
+  @Test
+  void named_objectives_come_from_the_best_step_and_from_the_returned_numbers() {
+    Objectives objectives =
+        new Objectives(
+            new Objective("error", Objective.Goal.MIN, -1),
+            Objectives.Span.SEARCH,
+            List.of(),
+            List.of(new Constraint("params", 0, 9)));
+    Evaluator evaluator =
+        (choices, steps) -> {
+          steps.report(1, Evaluation.of(Map.of("error", 2)));
+          steps.report(2, Evaluation.of(Map.of("error", 3)));
+          return Evaluation.of(Map.of("params", 5L));
+        };
+    Report result =
+        new EvaluatorCalls(
+                evaluator,
+                settings(Duration.ofHours(1), 1),
+                new Scoring(objectives, true, "step", TrialSettings.Score.BEST),
+                () -> {})
+            .run("1", ARCHITECTURE, (step, intermediate) -> {});
+    assertThat(result)
+        .isEqualTo(
+            Report.of(-2, List.of(new NamedNumber("error", 2), new NamedNumber("params", 5))));
+    assertThat(run(evaluator).failure()).contains("one of [params], name it as an objective");
+    assertThat(Evaluation.of(Map.of("loss", 2))).isEqualTo(Evaluation.loss(2));
   }
 }

@@ -1,6 +1,5 @@
 package org.actornas.search;
 
-import org.actornas.runs.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -10,7 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.HistoryFile;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Problem;
+import org.actornas.runs.Run;
 import org.actornas.runs.Workload;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
@@ -20,7 +21,9 @@ import org.actornas.worker.program.EvaluationMethod;
 import org.actornas.worker.program.PortableProgram;
 import org.actornas.worker.program.Program;
 import org.actornas.worker.program.ProgramEngine;
+import org.actornas.worker.program.Scoring;
 import org.actornas.worker.program.StepWatch;
+import org.actornas.worker.program.TrialSettings;
 
 /** Lets a program or a Java method evaluate each architecture. */
 public final class ProgramWorkload implements Workload {
@@ -35,7 +38,18 @@ public final class ProgramWorkload implements Workload {
   public ProgramWorkload(SearchConfig config, Function<Seat, EvaluationMethod> methods) {
     this.config = config;
     this.methods = methods;
-    this.steps = new StepWatch(config.evaluation().compareFromStep());
+    this.steps = new StepWatch(config.evaluation().compareFromStep(), scoring(config));
+  }
+
+  /** Returns which numbers count in the trials of a search. */
+  public static Scoring scoring(SearchConfig config) {
+    Objectives objectives = config.problem().objectives();
+    TrialSettings trial = config.evaluation().trial();
+    return new Scoring(
+        objectives,
+        !config.goals().objectives().isEmpty() || !objectives.main().measuresReward(),
+        config.hasCommand() ? trial.stepName() : Scoring.DEFAULT.stepName(),
+        trial.score());
   }
 
   /** Runs the {@link SearchProgram} of a configuration. */
@@ -46,7 +60,12 @@ public final class ProgramWorkload implements Workload {
 
   @Override
   public Engine engine(Seat seat) {
-    return new ProgramEngine(methods.apply(seat), config.problem()::json, steps);
+    return new ProgramEngine(
+        methods.apply(seat),
+        config.problem()::json,
+        steps,
+        System::currentTimeMillis,
+        System::nanoTime);
   }
 
   private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
@@ -62,6 +81,7 @@ public final class ProgramWorkload implements Workload {
     Program program =
         new Program(
             SearchProgram.settings(config, device),
+            scoring(config),
             RunFile.EVALUATIONS.in(seat.run()),
             environment,
             progress);

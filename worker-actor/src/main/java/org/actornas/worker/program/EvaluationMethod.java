@@ -15,6 +15,9 @@ public interface EvaluationMethod extends AutoCloseable {
      */
     void reached(long step, Report result);
 
+    /** Receives a step's own reward before {@link #reached}, which may get the best one so far. */
+    default void measured(double step, double reward) {}
+
     /** Receives a result that has no step. */
     default void printed(Report result) {}
   }

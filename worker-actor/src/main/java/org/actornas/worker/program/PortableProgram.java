@@ -107,6 +107,11 @@ public final class PortableProgram implements EvaluationMethod {
     }
 
     @Override
+    public void measured(double step, double reward) {
+      listener.measured(step, reward);
+    }
+
+    @Override
     public void printed(Report result) {
       listener.printed(result);
     }

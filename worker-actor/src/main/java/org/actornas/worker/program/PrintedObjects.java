@@ -74,11 +74,16 @@ final class PrintedObjects {
       String text, Optional<JsonNode> fields, Optional<String> result, boolean isPlain) {}
 
   private final Consumer<Printed> objects;
+  private final Consumer<String> texts;
   private final StringBuilder open = new StringBuilder();
   private int depth;
 
-  PrintedObjects(Consumer<Printed> objects) {
+  /**
+   * @param texts receives each line after its objects. The lines of one object come together
+   */
+  PrintedObjects(Consumer<Printed> objects, Consumer<String> texts) {
     this.objects = objects;
+    this.texts = texts;
   }
 
   /** Reads a line. Keeps it for later if it leaves an object open. */
@@ -113,6 +118,11 @@ final class PrintedObjects {
     String text = open.toString().strip();
     open.setLength(0);
     depth = 0;
+    findObjects(text);
+    texts.accept(text);
+  }
+
+  private void findObjects(String text) {
     Matcher beginning = BEGINNING.matcher(text);
     int unclosed = 0;
     for (int from = 0; unclosed < MAX_UNCLOSED && beginning.find(from); ) {

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class PrintedResult {
   private static final String REWARD = "reward";
   private static final String LOSS = "loss";
-  private static final String STEP = "step";
   private static final int LONGEST_QUOTE = 200;
 
   /** Matches a number, or what a program prints when it has none. */
@@ -39,20 +38,26 @@ final class PrintedResult {
   /** Matches colours, and the lines that pretty-printers draw to show the indentation. */
   private static final Pattern DECORATION = Pattern.compile("\u001B\\[[\\d;?]*[A-Za-z]|\u2502");
 
+  private final String stepName;
   private final StepListener steps;
-  private final PrintedObjects objects = new PrintedObjects(this::read);
+  private final PrintedObjects objects = new PrintedObjects(this::read, text -> {});
   private @Nullable Printed last;
   private boolean hasPlainReward;
 
   /** The last object that is no result, for the error message. */
   private @Nullable Printed other;
 
-  PrintedResult(StepListener steps) {
+  PrintedResult(String stepName, StepListener steps) {
+    this.stepName = stepName;
     this.steps = steps;
   }
 
+  static String undecorated(String line) {
+    return DECORATION.matcher(line).replaceAll("");
+  }
+
   synchronized void readLine(String decorated) {
-    String line = DECORATION.matcher(decorated).replaceAll("");
+    String line = undecorated(decorated);
     if (last != null && !hasPlainReward && OUTDATING.matcher(line).find()) {
       // if the line has a result, that replaces this one
       last = new Printed(line, Optional.empty(), Optional.of(line), false);
@@ -70,10 +75,14 @@ final class PrintedResult {
         object.isPlain() && object.fields().filter(fields -> fields.has(REWARD)).isPresent();
     object
         .fields()
-        .map(fields -> fields.path(STEP))
+        .map(fields -> fields.path(stepName))
         .filter(JsonNode::isNumber)
         .ifPresentOrElse(
-            step -> steps.reached(step.longValue(), result(object)),
+            step -> {
+              Report result = result(object);
+              steps.measured(step.doubleValue(), result.reward());
+              steps.reached(step.longValue(), result);
+            },
             () -> steps.printed(result(object)));
   }
 
@@ -86,7 +95,7 @@ final class PrintedResult {
       return true;
     }
     String value = object.result().orElseThrow();
-    if (object.fields().filter(fields -> fields.has(STEP)).isPresent()) {
+    if (object.fields().filter(fields -> fields.has(stepName)).isPresent()) {
       return false;
     }
     boolean isAlone = object.fields().filter(fields -> fields.size() == 1).isPresent();

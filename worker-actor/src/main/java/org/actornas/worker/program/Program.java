@@ -56,6 +56,7 @@ public final class Program implements EvaluationMethod {
   private static final Pattern CONTROL = Pattern.compile("\u001B\\[[\\d;]*[A-Za-z]|\\p{Cntrl}");
 
   private final ProgramSettings settings;
+  private final Scoring scoring;
   private final Launch launch;
   private final SharedFiles shared;
   private final Path folder;
@@ -64,6 +65,12 @@ public final class Program implements EvaluationMethod {
   private boolean hasRun;
   private boolean closed;
   private @Nullable Runnable killRunning;
+
+  /** Finds a program that reads its choices itself, and prints a reward or a loss. */
+  public Program(
+      ProgramSettings settings, Path folder, Map<String, String> environment, Runnable progress) {
+    this(settings, Scoring.DEFAULT, folder, environment, progress);
+  }
 
   /**
    * Finds the program. The command may name files relative to the start folder.
@@ -76,8 +83,13 @@ public final class Program implements EvaluationMethod {
    * @throws ProgramMissingException if the program does not exist or is not executable
    */
   public Program(
-      ProgramSettings settings, Path folder, Map<String, String> environment, Runnable progress) {
+      ProgramSettings settings,
+      Scoring scoring,
+      Path folder,
+      Map<String, String> environment,
+      Runnable progress) {
     this.settings = settings;
+    this.scoring = scoring;
     this.folder = folder.toAbsolutePath().normalize();
     this.progress = progress;
     String inherited = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
@@ -193,9 +205,7 @@ public final class Program implements EvaluationMethod {
       throws IOException, InterruptedException {
     ProcessFamily family = ProcessFamily.create(builder.environment());
     Path errorFile = own.resolve(STDERR);
-    PrintedResult printed = new PrintedResult(steps);
-    // The order between the two streams is unknown, so only stdout reports steps.
-    PrintedResult logged = new PrintedResult((step, result) -> {});
+    OutputReading reading = OutputReading.of(scoring, steps);
     AtomicReference<String> lastError = new AtomicReference<>();
     AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
     List<Thread> readers = new ArrayList<>();
@@ -204,7 +214,7 @@ public final class Program implements EvaluationMethod {
     try {
       process.getOutputStream().close();
       Path outputFile = own.resolve(STDOUT);
-      readers.add(read(process.getInputStream(), outputFile, printed::readLine));
+      readers.add(read(process.getInputStream(), outputFile, reading.stdout()));
       readers.add(
           read(
               process.getErrorStream(),
@@ -212,7 +222,7 @@ public final class Program implements EvaluationMethod {
               line -> {
                 lastError.set(line);
                 sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
-                logged.readLine(line);
+                reading.stderr().accept(line);
               }));
       ended = waitFor(process, limits.timeout());
     } finally {
@@ -226,7 +236,7 @@ public final class Program implements EvaluationMethod {
     requireOpen();
     Report result =
         ended
-            ? result(process, !printed.hasResult() && logged.hasResult() ? logged : printed)
+            ? result(process, reading)
             : Report.failed(
                 "%s %s s, the evaluation.timeout".formatted(TIMED_OUT, limits.timeoutSeconds()));
     return result.hasFailed()
@@ -287,9 +297,9 @@ public final class Program implements EvaluationMethod {
     return process.waitFor(left.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private static Report result(Process process, PrintedResult printed) {
+  private static Report result(Process process, OutputReading reading) {
     int code = process.exitValue();
-    return code == 0 ? printed.result() : Report.failed(ProgramExit.explain(code));
+    return code == 0 ? reading.result().get() : Report.failed(ProgramExit.explain(code));
   }
 
   /** Returns an error message suffix with the path and last line of the stderr file. */

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -15,7 +16,6 @@ import org.actornas.protocol.work.Report;
  * instance, so that the user is told once.
  */
 public final class StepWatch {
-  private static final String STEP = "step";
   private static final int MOST_NAMES = 10;
   private static final Pattern COUNTER =
       Pattern.compile("(?i).*(step|epoch|iter|round|generation|episode).*");
@@ -24,6 +24,7 @@ public final class StepWatch {
       Pattern.compile("(?i)(val|valid|validation|eval|dev)[-_/. ]?loss");
 
   private final long firstRung;
+  private final Scoring scoring;
   private final Set<String> names = new LinkedHashSet<>();
   private long highest = Long.MIN_VALUE;
   private boolean isSettled;
@@ -33,9 +34,14 @@ public final class StepWatch {
    * @param firstRung the first step at which a bad architecture can be stopped early; 0 disables
    *     early stopping
    */
-  public StepWatch(long firstRung) {
+  public StepWatch(long firstRung, Scoring scoring) {
+    this.scoring = scoring;
     this.firstRung = firstRung;
     this.isSettled = firstRung == 0;
+  }
+
+  Objective objective() {
+    return scoring.objectives().main();
   }
 
   long firstRung() {
@@ -58,7 +64,7 @@ public final class StepWatch {
 
   /** Returns a warning if the first result counts by its loss, but also has a validation loss. */
   synchronized Optional<String> ignoredLoss(Report result) {
-    boolean isFirst = !hasSeenResult;
+    boolean isFirst = !hasSeenResult && !scoring.named();
     hasSeenResult = true;
     Map<String, Double> numbers = result.numbersByName();
     double loss = numbers.getOrDefault("loss", Double.NaN);
@@ -68,7 +74,7 @@ public final class StepWatch {
         .findFirst()
         .map(
             name ->
-                "the search minimizes \"loss\", and only records \"%s\". To minimize that, print it as \"loss\""
+                "the search minimizes \"loss\", and only records \"%s\". To minimize that, print it as \"loss\", or name it in objectives"
                     .formatted(name));
   }
 
@@ -88,11 +94,11 @@ public final class StepWatch {
     }
     List<String> quoted = names.stream().map(name -> '"' + name + '"').toList();
     String found =
-        names.contains(STEP)
-            ? " Its \"step\" is on stderr."
+        names.contains(scoring.stepName())
+            ? " Its \"%s\" is on stderr.".formatted(scoring.stepName())
             : names.isEmpty() ? "" : " It has %s instead.".formatted(String.join(", ", quoted));
     return Optional.of(
-        "early stopping is on, but no result of the program has a number \"step\", so nothing is stopped.%s Print lines like {\"step\": 1, \"loss\": 0.5} on stdout"
-            .formatted(found));
+        "early stopping is on, but no result of the program has a number \"%1$s\", so nothing is stopped.%2$s Print lines like {\"%1$s\": 1, \"%3$s\": 0.5} on stdout, or set evaluation.step-name"
+            .formatted(scoring.stepName(), found, scoring.mainName(Map.of())));
   }
 }

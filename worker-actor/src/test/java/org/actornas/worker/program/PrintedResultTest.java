@@ -23,7 +23,7 @@ class PrintedResultTest {
   private final List<Long> steps = new ArrayList<>();
 
   private Report result(String output) throws IOException {
-    PrintedResult printed = new PrintedResult((step, result) -> steps.add(step));
+    PrintedResult printed = new PrintedResult("step", (step, result) -> steps.add(step));
     new ProgramOutput(
             new ByteArrayInputStream(output.getBytes(StandardCharsets.UTF_8)),
             new OutputFile(folder.resolve("stdout.txt"), 1000),

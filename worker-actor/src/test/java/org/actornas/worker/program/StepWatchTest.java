@@ -8,7 +8,7 @@ import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 
 class StepWatchTest {
-  private final StepWatch watch = new StepWatch(3);
+  private final StepWatch watch = new StepWatch(3, Scoring.DEFAULT);
 
   private static Report with(String... names) {
     return Report.of(1, Stream.of(names).map(name -> new Report.NamedNumber(name, 1)).toList());
@@ -38,17 +38,18 @@ class StepWatchTest {
   void there_is_no_warning_if_a_program_was_compared_or_early_stopping_is_off() {
     watch.reached(3);
 
-    assertThat(List.of(watch, new StepWatch(0))).allMatch(one -> one.succeeded(with()).isEmpty());
+    assertThat(List.of(watch, new StepWatch(0, Scoring.DEFAULT)))
+        .allMatch(one -> one.succeeded(with()).isEmpty());
   }
 
   @Test
   void an_ignored_validation_loss_is_named_once() {
-    StepWatch watch = new StepWatch(0);
+    StepWatch watch = new StepWatch(0, Scoring.DEFAULT);
     List<Report.NamedNumber> losses =
         List.of(new Report.NamedNumber("loss", 0.1), new Report.NamedNumber("val_loss", 0.9));
 
     assertThat(watch.ignoredLoss(Report.of(-0.1, losses)).orElseThrow()).contains("val_loss");
     assertThat(watch.ignoredLoss(Report.of(-0.1, losses))).isEmpty();
-    assertThat(new StepWatch(0).ignoredLoss(Report.of(0.8, losses))).isEmpty();
+    assertThat(new StepWatch(0, Scoring.DEFAULT).ignoredLoss(Report.of(0.8, losses))).isEmpty();
   }
 }

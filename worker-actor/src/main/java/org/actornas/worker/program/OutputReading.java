@@ -1,0 +1,67 @@
+package org.actornas.worker.program;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.actornas.protocol.work.Report;
+import org.actornas.worker.program.EvaluationMethod.StepListener;
+
+/**
+ * Reads the lines of one attempt. What stderr has counts only if stdout lacks it.
+ *
+ * @param result supplies the result after the last line
+ */
+record OutputReading(Consumer<String> stdout, Consumer<String> stderr, Supplier<Report> result) {
+  private static final String SOURCE = "The program printed";
+
+  static OutputReading of(Scoring scoring, StepListener steps) {
+    return scoring.takesLastReward()
+        ? ofReward(scoring.stepName(), steps)
+        : ofNumbers(scoring, steps);
+  }
+
+  private static OutputReading ofReward(String stepName, StepListener steps) {
+    PrintedResult printed = new PrintedResult(stepName, steps);
+    // The order between the two streams is unknown, so only stdout reports steps.
+    PrintedResult logged = new PrintedResult(stepName, (step, result) -> {});
+    return new OutputReading(
+        printed::readLine,
+        logged::readLine,
+        () -> (!printed.hasResult() && logged.hasResult() ? logged : printed).result());
+  }
+
+  private static OutputReading ofNumbers(Scoring scoring, StepListener steps) {
+    Tally printed = new Tally(scoring, SOURCE, steps);
+    Tally logged =
+        new Tally(
+            scoring,
+            SOURCE,
+            scoring.named() ? new LoggedSteps(printed, steps) : (step, result) -> {});
+    PrintedNumbers stdout = new PrintedNumbers(scoring, printed);
+    PrintedNumbers stderr = new PrintedNumbers(scoring, logged);
+    return new OutputReading(
+        stdout::readLine,
+        stderr::readLine,
+        () -> {
+          stdout.flush();
+          stderr.flush();
+          return printed.result(logged);
+        });
+  }
+
+  /** Passes on the steps of stderr, where Python's logging writes, until stdout has one. */
+  private record LoggedSteps(Tally stdout, StepListener steps) implements StepListener {
+    @Override
+    public void reached(long step, Report result) {
+      if (!stdout.hasSteps()) {
+        steps.reached(step, result);
+      }
+    }
+
+    @Override
+    public void measured(double step, double reward) {
+      if (!stdout.hasSteps()) {
+        steps.measured(step, reward);
+      }
+    }
+  }
+}

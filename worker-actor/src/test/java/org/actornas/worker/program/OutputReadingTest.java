@@ -1,0 +1,163 @@
+package org.actornas.worker.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class OutputReadingTest {
+  private final List<String> steps = new ArrayList<>();
+  private TrialSettings.Score score = TrialSettings.Score.LAST;
+  private Objective main = new Objective("acc", Objective.Goal.MAX, -1);
+  private List<Constraint> constraints = List.of();
+
+  /** Lines that begin with {@code !} are on stderr. */
+  private Report read(String... lines) {
+    Objectives objectives = new Objectives(main, Objectives.Span.SEARCH, List.of(), constraints);
+    OutputReading reading =
+        OutputReading.of(
+            new Scoring(objectives, !main.measuresReward(), "epoch", score),
+            (step, result) -> steps.add(step + ":" + result.reward()));
+    for (String line : lines) {
+      (line.startsWith("!") ? reading.stderr() : reading.stdout()).accept(line);
+    }
+    return reading.result().get();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          epoch 3 acc=0.91                       | 0.91
+          Acc: 91.2%                             | 91.2
+          INFO:root:acc 0.5, train_acc 0.9       | 0.5
+          The acc is -1.5e-3.                    | -0.0015
+          acc = .5ms                             | 0.5
+          acc: 1,234,567                         | 1234567
+          acc: 1.1M                              | 1100000
+          acc=3 k=5                              | 3
+          acc: 12 MB                             | 12
+          acc: 98/100 (98%)                      | 0.98
+          {'acc': tensor(0.5, device='cuda:0')}  | 0.5
+          {'acc': '0.5'}                         | 0.5
+          {"acc": 0.5, "train": {"acc": 0.9}}    | 0.5
+          {"message": "acc=0.5"}                 | 0.5
+          """)
+  void a_named_number_is_read_as_people_print_it(String line, double value) {
+    assertThat(read("acc=7", line).number("acc")).isEqualTo(value);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "val_acc=1",
+        "train/acc: 1",
+        "acc5=1",
+        "saved m-acc=0.3.pt",
+        "acc:  45%|##",
+        "acc 10:30",
+        "acc=0,91",
+        "acc: [1, 2]",
+        "acc info",
+        "!acc=1"
+      })
+  void similar_text_replaces_no_number(String line) {
+    assertThat(read("acc=7", line).reward()).isEqualTo(7);
+  }
+
+  @Test
+  void a_name_may_have_blanks_or_be_a_path_in_an_object() {
+    main = new Objective("val loss", Objective.Goal.MIN, -1);
+    assertThat(read("val loss 2, train loss 1").reward()).isEqualTo(-2);
+    main = new Objective("val.loss", Objective.Goal.MIN, -1);
+    assertThat(read("{'val': {'loss': 2},", " 'epoch': 4}").reward()).isEqualTo(-2);
+    assertThat(steps).containsExactly("4:-2.0");
+  }
+
+  @Test
+  void numbers_come_from_different_lines_and_streams() {
+    constraints = List.of(new Constraint("params", 0, 9), new Constraint("ms", 0, 9));
+    assertThat(read("seed=1", "!params: 5", "acc=1 loss=2", "ms=3").numbersByName())
+        .isEqualTo(Map.of("params", 5.0, "acc", 1.0, "loss", 2.0, "ms", 3.0));
+    assertThat(read("acc=1 parameters=5").failure())
+        .isEqualTo("The program printed no number \"params\", but \"acc\", \"parameters\"");
+    assertThat(read("done").failure()).contains("no number \"acc\". Expected");
+  }
+
+  @Test
+  void a_step_is_in_the_line_or_in_a_heading() {
+    read("Namespace(epoch=9)", "acc=0", "Epoch 1/9", "acc=1", "Epoch [2/9] acc=2", "final acc=3");
+    assertThat(steps).containsExactly("1:1.0", "2:2.0");
+  }
+
+  @Test
+  void stderr_reports_steps_until_stdout_does() {
+    read("!epoch 1 acc=1", "epoch 2 acc=2", "!epoch 3 acc=3");
+    assertThat(steps).containsExactly("1:1.0", "2:2.0");
+  }
+
+  @Test
+  void a_line_of_json_wins_over_text_unless_the_training_diverges() {
+    String json = "{\"epoch\": 2, \"acc\": 1}";
+    assertThat(read(json, "train acc=2").reward()).isEqualTo(1);
+    assertThat(read(json, "acc=nan").failure()).contains("the acc NaN");
+    score = TrialSettings.Score.BEST;
+    assertThat(read("epoch 1 train acc=2", json).reward()).isEqualTo(1);
+  }
+
+  @Test
+  void the_best_step_counts_with_its_own_numbers_and_those_of_the_end() {
+    score = TrialSettings.Score.BEST;
+    constraints = List.of(new Constraint("gap", 0, 5), new Constraint("ms", 0, 1));
+    Report result =
+        read("epoch 1 acc=3", "gap=1", "epoch 2 acc=4 gap=9", "epoch 3 acc=nan gap=2", "ms=7");
+    assertThat(result.numbersByName())
+        .isEqualTo(Map.of("epoch", 1.0, "acc", 3.0, "gap", 1.0, "ms", 7.0));
+    assertThat(steps).containsExactly("1:3.0", "2:3.0", "3:3.0");
+    assertThat(read("epoch 1 acc=3", "epoch 2 acc=4", "ms=7 gap=9").reward()).isEqualTo(4);
+    assertThat(read("acc=3", "acc=2", "ms=7 gap=9").reward()).isEqualTo(3);
+  }
+
+  @Test
+  void without_a_named_objective_only_objects_are_results() {
+    main = Objective.REWARD;
+    String[] lines = {
+      "params=3", "{'epoch': 1, 'loss': 2}", "{'epoch': 2, 'loss': 3}", "epoch 3 loss=1"
+    };
+    assertThat(read(lines).numbersByName()).isEqualTo(Map.of("epoch", 2.0, "loss", 3.0));
+    assertThat(steps).containsExactly("1:-2.0", "2:-3.0");
+    score = TrialSettings.Score.BEST;
+    constraints = List.of(new Constraint("params", 0, 9));
+    assertThat(read(lines).reward()).isEqualTo(-2);
+    assertThat(read(lines).number("params")).isEqualTo(3);
+  }
+
+  @Test
+  void huge_lines_give_a_small_report() {
+    String many =
+        IntStream.range(0, 5000).mapToObj(i -> " n" + i + "=1").collect(Collectors.joining());
+    Report result =
+        read(
+            "acc=" + "1".repeat(200_000),
+            "acc" + " ".repeat(200_000) + "x",
+            "a.".repeat(100_000),
+            many + " acc=2");
+    assertThat(result.reward()).isEqualTo(2);
+    assertThat(result.numbers()).hasSize(100);
+  }
+}
