@@ -9,6 +9,7 @@ public enum RunFile {
   FACTS("run.json"),
   HISTORY("history.jsonl"),
   EPOCHS("epochs.csv"),
+  FRONT("pareto.csv"),
   CURVES("tensorboard"),
   LOGS("logs"),
   /** The working folders of the programs that evaluate architectures. */

@@ -7,7 +7,9 @@ import org.actornas.analysis.measure.Doubts;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SearchHealth;
+import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -43,7 +45,11 @@ public record Note(String kind, String text) {
 
   private static List<Note> notes(RunSnapshot record, Optional<Note> trend) {
     List<Note> notes = new ArrayList<>();
-    if (measured(record).size() > 1
+    record
+        .feasibility()
+        .ifPresent(text -> notes.add(new Note(record.missesConstraints() ? "bad" : "info", text)));
+    if (record.plan().strategy().hasPolicy()
+        && measured(record).size() > 1
         && SearchHealth.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
       notes.add(bad("The policy has collapsed: it samples almost only one architecture."));
     } else {
@@ -56,7 +62,11 @@ public record Note(String kind, String text) {
   private static List<Note> aboutTrials(RunSnapshot record) {
     List<Note> notes = new ArrayList<>();
     failures(record.history()).ifPresent(text -> notes.add(bad(text)));
-    record.ranking().best().flatMap(Note::incomplete).ifPresent(text -> notes.add(bad(text)));
+    record
+        .ranking()
+        .best()
+        .flatMap(best -> incomplete(best, record.shown().main()))
+        .ifPresent(text -> notes.add(bad(text)));
     if (record.state() == RunState.FINISHED && record.isExhausted()) {
       notes.add(new Note("info", EXHAUSTED));
     }
@@ -89,9 +99,10 @@ public record Note(String kind, String text) {
     return notes;
   }
 
-  private static Optional<String> incomplete(Ranking.Entry best) {
+  private static Optional<String> incomplete(Ranking.Entry best, Objective objective) {
     if (best.report().isPartial()) {
-      return Optional.of("No evaluation ran to its end. The best reward is an early one.");
+      return Optional.of(
+          "No evaluation ran to its end. The best %s is an early one.".formatted(objective.name()));
     }
     return best.counted() < best.evaluations()
         ? Optional.of(
@@ -123,6 +134,12 @@ public record Note(String kind, String text) {
 
   private static Optional<Note> trend(RunSnapshot record) {
     List<EpochsFile.Epoch> measured = measured(record);
+    int last = measured.size() - 1;
+    if (last > 0
+        && 2 * measured.get(last).value(Metric.EVALUATIONS)
+            < measured.get(0).value(Metric.EVALUATIONS)) {
+      measured = measured.subList(0, last); // it was cut too short for its mean to say much
+    }
     return measured.size() > 1
         ? Optional.of(learning(record, measured.get(0), measured.get(measured.size() - 1)))
         : Optional.empty();
@@ -130,9 +147,10 @@ public record Note(String kind, String text) {
 
   private static Note learning(RunSnapshot record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
     Metric mean = Metric.mean(record.objectives());
-    double first = from.value(mean);
-    double last = to.value(mean);
-    Objective objective = record.objectives().main();
+    Objectives shown = record.shown();
+    double first = ShownObjectives.value(record.objectives(), shown, from.value(mean));
+    double last = ShownObjectives.value(record.objectives(), shown, to.value(mean));
+    Objective objective = shown.main();
     return new Note(
         objective.cost(last) < objective.cost(first) ? "good" : "bad",
         "The mean %s%s went from %s in %s to %s in epoch %d."

@@ -103,8 +103,11 @@ public interface Presentation {
   /** Names the best architecture and its value in a sentence. */
   default String sentence(Summary summary, Trial best) {
     Objective objective = summary.objective();
-    return "the best architecture is %s, %s %s"
+    return "%s is %s, %s %s"
         .formatted(
+            summary.result().missesConstraints()
+                ? "no architecture meets the constraints; the closest"
+                : "the best architecture",
             summary.choices(best.architecture()),
             objective.name(),
             objective.text(summary.bestValue()));

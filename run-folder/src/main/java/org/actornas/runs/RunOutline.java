@@ -16,8 +16,6 @@ import org.actornas.protocol.trial.Trial;
  *
  * @param shown the {@linkplain RunSnapshot#shown objectives for people}
  * @param epochs the finished epochs
- * @param best the value of the best architecture; NaN until there is a {@linkplain
- *     Objectives#isResult result} that meets the constraints
  * @param remaining the estimated time until a running search ends
  */
 public record RunOutline(
@@ -26,7 +24,7 @@ public record RunOutline(
     Objectives objectives,
     Objectives shown,
     List<EpochsFile.Epoch> epochs,
-    double best,
+    Reached reached,
     Optional<Duration> remaining) {
 
   /**
@@ -35,6 +33,14 @@ public record RunOutline(
    * @param corpus the name of the text; empty if the problem has none
    */
   public record Asked(String strategy, long seed, String corpus, int epochs) {}
+
+  /**
+   * What the search has reached.
+   *
+   * @param trials the {@linkplain RunSnapshot#trials trials} of a program. With shared weights,
+   *     they are not all read
+   */
+  public record Reached(double best, long trials) {}
 
   public static RunOutline of(RunSnapshot record, Instant now) {
     Plan plan = record.plan();
@@ -45,7 +51,7 @@ public record RunOutline(
         record.objectives(),
         record.shown(),
         record.epochs(),
-        best(record.objectives(), record.ranking()),
+        new Reached(best(record.objectives(), record.ranking()), record.trials()),
         RemainingTime.of(record, now));
   }
 
@@ -63,8 +69,18 @@ public record RunOutline(
         objectives,
         ShownObjectives.of(objectives, results),
         epochs,
-        best(objectives, objectives.rank(objectives.deciding(results, epochs.size()))),
+        new Reached(
+            best(objectives, objectives.rank(objectives.deciding(results, epochs.size()))),
+            RunSnapshot.trials(results)),
         Optional.empty());
+  }
+
+  /**
+   * The value of the best architecture; NaN until a {@linkplain Objectives#isResult result} meets
+   * the constraints.
+   */
+  public double best() {
+    return reached.best();
   }
 
   private static double best(Objectives objectives, Ranking ranking) {

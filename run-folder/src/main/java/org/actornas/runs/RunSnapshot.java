@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.ShownObjectives;
@@ -106,6 +107,19 @@ public record RunSnapshot(
   /** Ranks the architectures that have all objectives and constraints measured alike. */
   public Ranking compared() {
     return ranksAllTrials() ? ranking() : objectives().rank(candidates().toList());
+  }
+
+  /** Whether even the best of the {@link #compared} architectures misses a constraint. */
+  public boolean missesConstraints() {
+    return compared()
+        .best()
+        .filter(best -> best.report().isComplete() && !objectives().accepts(best.report()))
+        .isPresent();
+  }
+
+  /** Says how many of the {@link #compared} architectures meet the constraints. */
+  public Optional<String> feasibility() {
+    return TradeOffs.feasibility(objectives(), compared(), presentation().noun());
   }
 
   public Presentation presentation() {
@@ -220,6 +234,19 @@ public record RunSnapshot(
       all.add(new EpochsFile.Epoch(epoch.epoch(), values, epoch.seconds()));
     }
     return all;
+  }
+
+  /** The number of trials of the controller's steps, as a budget counts them: without repeats. */
+  public long trials() {
+    return trials(history);
+  }
+
+  static long trials(List<Trial> history) {
+    return history.stream()
+        .filter(trial -> trial.stage() == Phase.CONTROLLER)
+        .map(trial -> Map.entry(trial.step(), trial.architecture()))
+        .distinct()
+        .count();
   }
 
   /** The number of evaluations that were stopped early. */

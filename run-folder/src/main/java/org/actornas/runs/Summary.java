@@ -62,7 +62,7 @@ public record Summary(
       int scored, int planned, int distinct, int failed, int averaged, Values values) {
 
     public static Samples of(RunSnapshot result) {
-      Objectives objectives = result.objectives();
+      Objectives objectives = result.shown();
       int planned = result.problem().schedule().candidates().count();
       List<Ranking.Entry> all =
           (planned == 0 ? result.ranking() : objectives.rank(result.candidates().toList())).all();
@@ -101,8 +101,9 @@ public record Summary(
     doubts = List.copyOf(doubts);
   }
 
+  /** The main objective {@linkplain RunSnapshot#shown for people}, to which all values refer. */
   public Objective objective() {
-    return result.objectives().main();
+    return result.shown().main();
   }
 
   public Presentation presentation() {
@@ -116,7 +117,7 @@ public record Summary(
 
   /** The value of the {@link #best}; NaN if there is none. */
   public double bestValue() {
-    return best().map(result.objectives()::of).orElse(Double.NaN);
+    return best().map(result.shown()::of).orElse(Double.NaN);
   }
 
   /** The choices of an architecture, keyed by decision name. */

@@ -3,6 +3,7 @@ package org.actornas.runs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Ranking;
 
@@ -31,7 +32,11 @@ public record ValueTable(String title, List<Row> rows, List<String> notes) {
               .filter(number -> !number.name().equals(name))
               .map(number -> number.name() + " " + NumberText.fourDigits(number.value()))
               .collect(Collectors.joining(", "));
-      rows.add(new Row("best", summary.bestValue(), numbers));
+      rows.add(
+          new Row(
+              summary.result().missesConstraints() ? "closest" : "best",
+              summary.bestValue(),
+              numbers));
       rows.addAll(averages(summary, "distinct"));
       if (best.counted() > 1) {
         notes.add("The best %s is the mean of %d evaluations.".formatted(name, best.counted()));
@@ -48,7 +53,7 @@ public record ValueTable(String title, List<Row> rows, List<String> notes) {
     }
     boolean isFinal = summary.result().candidates().findAny().isPresent();
     return new ValueTable(
-        Note.sentence(name) + (isFinal ? " of the final candidates" : ""), rows, notes);
+        SearchTerms.capitalized(name) + (isFinal ? " of the final candidates" : ""), rows, notes);
   }
 
   /**

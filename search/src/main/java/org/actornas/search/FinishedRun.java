@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
@@ -39,16 +40,32 @@ import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
+import org.actornas.runs.TrialsCsv;
 import org.actornas.search.config.Runs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tensorflow.TensorFlow;
 
-/** Writes a search's final output: the best/ folder and run.json. */
+/** Writes a search's final output: the best/ folder, pareto.csv and run.json. */
 public final class FinishedRun {
   private static final Logger LOG = LoggerFactory.getLogger(FinishedRun.class);
   private static final Map<String, RunFile> DRAWINGS =
       Map.of("svg", RunFile.BEST_SVG, "dot", RunFile.BEST_DOT);
+
+  /** The keys that the log line of a finished search has besides its objective. */
+  private static final Set<String> LOGGED =
+      Set.of(
+          "time",
+          "level",
+          "event",
+          "run",
+          "node",
+          "role",
+          "thread",
+          "logger",
+          "architecture",
+          "seconds",
+          "choices");
 
   private final String id;
   private final String code;
@@ -100,14 +117,18 @@ public final class FinishedRun {
   }
 
   private void logFinished(Summary summary, Architecture best) {
-    NamedNumber value = new NamedNumber(summary.objective().name(), summary.bestValue());
-    boolean isReward = summary.objective().equals(Objective.REWARD);
+    Objective objective = summary.objective();
+    String prefix = LOGGED.contains(objective.name()) ? "objective_" : "";
+    NamedNumber value =
+        new NamedNumber(prefix + objective.name().replaceAll("\\W", "_"), summary.bestValue());
+    NamedNumber reward = new NamedNumber(Objective.REWARD.name(), -objective.cost(value.value()));
+    boolean isReward = objective.measuresReward();
     LogEvent.SEARCH_FINISHED.log(
         LOG,
         isReward ? Optional.empty() : value,
         best.text(),
         summary.elapsed().toMillis() / 1000.0,
-        isReward ? value : Optional.empty(),
+        isReward || summary.result().ranksAllTrials() ? reward : Optional.empty(),
         Optional.of(problem.space().json(best)).filter(json -> presentation.notation().isEmpty()));
   }
 
@@ -171,6 +192,7 @@ public final class FinishedRun {
     if (best.isPresent()) {
       writeBest(best.get().architecture());
     }
+    writeFront(result);
     return new Summary(
         new Summary.Run(id, ended.epochs(), complete, fence.run(), files(best)),
         result,
@@ -209,6 +231,7 @@ public final class FinishedRun {
     if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       files.put("trained model", RunFile.BEST.in(run));
     }
+    files.put("Pareto front", RunFile.FRONT.in(run));
     files.put("epochs", RunFile.EPOCHS.in(run));
     files.put("history", RunFile.HISTORY.in(run));
     files.put("TensorBoard", RunFile.CURVES.in(run));
@@ -236,6 +259,18 @@ public final class FinishedRun {
           Reason.SEARCH,
           "the best architecture (%s) can't be written: %s".formatted(architecture, e),
           e);
+    }
+  }
+
+  private void writeFront(RunSnapshot result) throws SearchFailedException {
+    if (problem.objectives().others().isEmpty()) {
+      return;
+    }
+    try {
+      write(RunFile.FRONT.in(fence.run()), TrialsCsv.ofFront(result));
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          Reason.SEARCH, "%s can't be written: %s".formatted(RunFile.FRONT, e), e);
     }
   }
 

@@ -27,17 +27,21 @@ public record PairMeasure(
     return new PairMeasure(title, () -> function, Optional.empty());
   }
 
-  /** Counts the decisions that are active in both architectures and have the same choice. */
+  /**
+   * Counts the decisions that are active in both architectures and have the same choice. Two
+   * numbers count in part, by how close they are.
+   */
   static PairMeasure commonChoices(SearchSpace space) {
     return of(
         "common choices",
         (a, b) -> {
           boolean[] inA = space.active(a.decisions());
           boolean[] inB = space.active(b.decisions());
-          return (double)
-              IntStream.range(0, space.size())
-                  .filter(step -> inA[step] && inB[step] && a.decision(step) == b.decision(step))
-                  .count();
+          return IntStream.range(0, space.size())
+              .filter(step -> inA[step] && inB[step])
+              .mapToDouble(
+                  step -> 1 - space.levels(step).distance(a.decision(step), b.decision(step)))
+              .sum();
         });
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -104,6 +105,12 @@ public record RunEvidence(
     Search named =
         new Search(name, strategy(), search.reconstruction(), seed(), search.provenance());
     return new RunEvidence(named, terms, trials, epochs, decisions, traces, additions);
+  }
+
+  /** A copy with other objectives. */
+  public RunEvidence judgedBy(Objectives objectives) {
+    SearchTerms other = new SearchTerms(terms.space(), objectives, terms.noun());
+    return new RunEvidence(search, other, trials, epochs, decisions, traces, additions);
   }
 
   /** The problem's own words for a place, or else the general ones. */

@@ -40,9 +40,14 @@ public record SearchTerms(SearchSpace space, Objectives objectives, String noun)
     if (placeholder.group(1) != null) {
       word = (word.matches("[aeiou].*") ? "an " : "a ") + word;
     }
-    return Character.isUpperCase(placeholder.group().charAt(1))
-        ? Character.toUpperCase(word.charAt(0)) + word.substring(1)
-        : word;
+    return Character.isUpperCase(placeholder.group().charAt(1)) ? capitalized(word) : word;
+  }
+
+  /** Capitalizes the first word, unless it is a name such as {@code val/acc} or {@code mAP}. */
+  public static String capitalized(String text) {
+    return text.matches("(?s)[a-z]+( .*)?")
+        ? Character.toUpperCase(text.charAt(0)) + text.substring(1)
+        : text;
   }
 
   private String word(String name) {
@@ -51,7 +56,10 @@ public record SearchTerms(SearchSpace space, Objectives objectives, String noun)
       case "noun" -> noun;
       case "nouns" -> plural(noun);
       case "objective" -> objective().name();
-      case "objectives" -> plural(objective().name());
+      case "objectives" ->
+          objective().name().matches("[a-z]+([a-rt-z]|ss)")
+              ? plural(objective().name())
+              : "values of " + objective().name();
       case "good" -> isLowGood ? "low" : "high";
       case "better" -> isLowGood ? "lower" : "higher";
       case "worse" -> isLowGood ? "higher" : "lower";

@@ -104,7 +104,9 @@ public record BestSoFar(
         .orElse(
             reports(runs).allMatch(Report::hasFailed)
                 ? "The program failed in all evaluations."
-                : "No evaluation ran to its end.");
+                : reports(runs).anyMatch(Report::isComplete)
+                    ? "No architecture meets the constraints."
+                    : "No evaluation ran to its end.");
   }
 
   private static String found(RunEvidence run) {
@@ -115,7 +117,8 @@ public record BestSoFar(
             .count();
     return run.terms()
         .say(
-            "The best {noun} has {a objective} of %s. The strategy %s with seed %d found it after %d of %d evaluations.",
+            "The best {noun}%s has {a objective} of %s. The strategy %s with seed %d found it after %d of %d evaluations.",
+            run.terms().objectives().constraints().isEmpty() ? "" : " within the constraints",
             run.terms().objective().text(run.value(best)),
             run.label(),
             run.seed(),

@@ -3,8 +3,11 @@ package org.actornas.analysis.measure;
 import static java.util.stream.Collectors.averagingDouble;
 import static java.util.stream.Collectors.groupingBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +16,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.Levels;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
@@ -26,17 +30,27 @@ import org.hipparchus.stat.StatUtils;
  * effects of a decision are centred: weighted by their numbers of architectures, they cancel out.
  *
  * @param decision the index of the decision in sampling order
- * @param choice the index of the choice within the decision
+ * @param choice the index of the choice within the decision; of joined choices, the lowest one
  * @param cells the number of distinct architectures with the choice
  * @param effect how much the architectures with this choice differ from the mean score. If the
  *     difference is {@linkplain #areRelative relative}, -0.03 means 3 % lower
  * @param low the lower end of the 95 % confidence interval
  * @param high the upper end of the 95 % confidence interval
+ * @param values the choice for people. Neighbouring numbers may be joined, as in {@code 16 to 64}
  */
 public record ChoiceEffect(
-    int decision, int choice, int cells, double effect, double low, double high) {
+    int decision,
+    int choice,
+    int cells,
+    double effect,
+    double low,
+    double high,
+    @JsonIgnore String values) {
   /** The minimum number of architectures for a useful confidence interval. */
   private static final int ENOUGH = 5;
+
+  /** The most parts of a range. More would each have too few architectures to show anything. */
+  private static final int PARTS = 6;
 
   private static final double UPPER_QUANTILE = 0.975;
 
@@ -153,10 +167,10 @@ public record ChoiceEffect(
     List<Tested> tested = new ArrayList<>();
     for (int step = 0; step < space.size(); step++) {
       Tally all = tallies.get(step).values().stream().reduce(new Tally(0, 0, 0), Tally::plus);
-      for (Map.Entry<Integer, Tally> choice : tallies.get(step).entrySet()) {
-        Tally with = choice.getValue();
+      for (Part part : parts(space.decisions().get(step), tallies.get(step), all.count)) {
+        Tally with = part.tally;
         if (with.count >= ENOUGH && all.count - with.count >= 2) {
-          tested.add(test(step, choice.getKey(), with, all.minus(with), scale));
+          tested.add(test(space, step, part, all.minus(with), scale));
         }
       }
     }
@@ -174,15 +188,16 @@ public record ChoiceEffect(
    * the mean of both is a fixed share of their difference, and so is its interval.
    */
   private static Tested test(
-      int decision, int choice, Tally with, Tally without, DoubleUnaryOperator scale) {
+      SearchSpace space, int decision, Part part, Tally without, DoubleUnaryOperator scale) {
+    Tally with = part.tally;
     double share = (double) without.count / (with.count + without.count);
     double effect = share * (with.mean() - without.mean());
     double variance = with.varianceOfMean() + without.varianceOfMean();
     double margin = 0;
     if (variance > 0) {
-      double part = with.varianceOfMean() / variance;
+      double own = with.varianceOfMean() / variance;
       double freedom =
-          1 / (part * part / (with.count - 1) + (1 - part) * (1 - part) / (without.count - 1));
+          1 / (own * own / (with.count - 1) + (1 - own) * (1 - own) / (without.count - 1));
       margin =
           share
               * Math.sqrt(variance)
@@ -191,12 +206,54 @@ public record ChoiceEffect(
     return new Tested(
         new ChoiceEffect(
             decision,
-            choice,
+            part.first,
             with.count,
             scale.applyAsDouble(effect),
             scale.applyAsDouble(effect - margin),
-            scale.applyAsDouble(effect + margin)),
+            scale.applyAsDouble(effect + margin),
+            part.text(space, decision)),
         effect == 0 ? 0 : (float) (Math.abs(effect) / margin));
+  }
+
+  /** Joins rare numbers with their neighbours. A frequent listed choice stays alone. */
+  private static List<Part> parts(
+      SearchSpace.Decision decision, Map<Integer, Tally> tallies, int total) {
+    Levels levels = decision.levels();
+    boolean hasBins = levels.count() > decision.choices().size();
+    int least = hasBins ? Math.max(ENOUGH, total / PARTS) : ENOUGH;
+    List<Part> single = new ArrayList<>();
+    tallies.forEach((choice, tally) -> single.add(new Part(choice, choice, tally)));
+    if (!levels.isOrdered()) {
+      return single;
+    }
+    single.sort(
+        Comparator.comparingDouble(part -> hasBins ? part.first : levels.position(part.first)));
+    Deque<Part> parts = new ArrayDeque<>();
+    int left = total;
+    for (Part next : single) {
+      boolean isShort = !parts.isEmpty() && parts.getLast().tally.count < least;
+      boolean joins =
+          hasBins
+              ? isShort || (left < ENOUGH && !parts.isEmpty())
+              : isShort && next.tally.count < least;
+      parts.add(joins ? parts.removeLast().plus(next) : next);
+      left -= next.tally.count;
+    }
+    return List.copyOf(parts);
+  }
+
+  /** Some neighbouring choices and their scores. */
+  private record Part(int first, int last, Tally tally) {
+    Part plus(Part next) {
+      return new Part(first, next.last, tally.plus(next.tally));
+    }
+
+    String text(SearchSpace space, int step) {
+      return first == last
+          ? space.choice(step, first)
+          : (space.choice(step, first) + " to " + space.choice(step, last))
+              .replaceFirst(" to .* to ", " to ");
+    }
   }
 
   /** The totals of some scores. */

@@ -16,6 +16,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.ToIntFunction;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.report.Section.Absent;
@@ -69,7 +70,7 @@ final class Page {
         <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; \
         style-src 'unsafe-inline'; script-src %s %s; base-uri 'none'; form-action 'none'"/>
         <meta name="viewport" content="width=device-width, initial-scale=1"/>
-        <meta name="color-scheme" content="light"/>
+        <meta name="color-scheme" content="light dark"/>
         <title>Search report: %s</title>
         <link rel="icon" href="data:,"/>
         <style>
@@ -89,7 +90,9 @@ final class Page {
                 resource("report.css"),
                 name,
                 Markup.escape(runs.get(0).search().provenance().evaluation()),
-                epochs(runs)));
+                study.findings().bestSoFar().isPresent()
+                    ? count(runs, run -> run.trials().size(), "evaluation")
+                    : count(runs, run -> run.epochs().size(), "epoch")));
     study.strategies().forEach(strategy -> html.append(strategy(strategy)));
     html.append("</ul>\n<nav aria-label=\"Sections\"><ol>\n");
     for (Section section : sections) {
@@ -124,12 +127,14 @@ final class Page {
         .toString();
   }
 
-  /** The number of epochs of each search, such as "6 epochs" or "1 to 6 epochs". */
-  private static String epochs(List<RunEvidence> runs) {
-    IntSummaryStatistics epochs =
-        runs.stream().mapToInt(run -> run.epochs().size()).summaryStatistics();
-    return (epochs.getMin() == epochs.getMax() ? "" : epochs.getMin() + " to ")
-        + (epochs.getMax() == 1 ? "1 epoch" : epochs.getMax() + " epochs");
+  /** The length of each search, such as "6 epochs" or "1 to 6 epochs". */
+  private static String count(
+      List<RunEvidence> runs, ToIntFunction<RunEvidence> length, String unit) {
+    IntSummaryStatistics counts = runs.stream().mapToInt(length).summaryStatistics();
+    return (counts.getMin() == counts.getMax() ? "" : counts.getMin() + " to ")
+        + counts.getMax()
+        + " "
+        + (counts.getMax() == 1 ? unit : unit + "s");
   }
 
   private static String strategy(ReportedStrategy strategy) {
@@ -139,7 +144,7 @@ final class Page {
           case "enas-memory" -> "the paper’s supervised; ";
           default -> "";
         };
-    return "<li><span class=\"swatch\" style=\"background:%s\"></span>%s <span class=\"soft\">%s%s %s</span></li>\n"
+    return "<li><span class=\"swatch\" style=\"background-color:%s\"></span>%s <span class=\"soft\">%s%s %s</span></li>\n"
         .formatted(
             strategy.look().colour(),
             Markup.escape(strategy.label()),
@@ -188,7 +193,7 @@ final class Page {
   private static String row(List<String> row) {
     return "<tr%s>%s%s</tr>\n"
         .formatted(
-            row.get(0).startsWith("paper") ? " class=\"paper\"" : "",
+            row.get(0).startsWith("paper,") ? " class=\"paper\"" : "",
             elements("th scope=\"row\"", row.subList(0, 1)),
             elements("td", row.subList(1, row.size())));
   }

@@ -62,17 +62,28 @@ public final class ReportFiles {
       // The verdict compares runs, so it has little to say about a single one.
       sections.add(study.runs().count() == 1 ? 0 : 1, BestSection.of(study));
     }
+    if (study.terms().objectives().hasTradeOffs()) {
+      sections.add(FrontSection.of(study));
+    }
     if (study.findings().bestSoFar().isPresent()) {
       sections.addAll(TrialSections.of(study));
     }
     if (hasCandidates) {
-      sections.addAll(List.of(EpochSections.learning(study), CandidatesSection.of(study)));
+      sections.addAll(
+          List.of(
+              EpochSections.learning(study),
+              CandidatesSection.of(study),
+              ImportanceSection.of(study)));
     }
-    if (hasCandidates || study.traced().findAny().isPresent()) {
+    boolean hasController = !study.controllers().isEmpty();
+    if (hasController && (hasCandidates || study.traced().findAny().isPresent())) {
       sections.addAll(List.of(MemorySection.of(study), Table1Section.of(study)));
     }
+    if (hasCandidates && hasController) {
+      sections.add(EpochSections.health(study));
+    }
     if (hasCandidates) {
-      sections.addAll(List.of(EpochSections.health(study), RankingSection.of(study)));
+      sections.add(RankingSection.of(study));
     }
     sections.add(ProvenanceSection.of(study));
     return sections;

@@ -3,12 +3,16 @@ package org.actornas.analysis.report;
 import static java.util.Comparator.comparingDouble;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ReportAdditions.FullTraining;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchTerms;
+import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.measure.StudyFindings;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 
 /**
@@ -42,15 +46,43 @@ record Study(List<ReportedStrategy> strategies, StudyFindings findings) {
 
   /** Formats a value of the objective. */
   String text(double value) {
-    return Double.isNaN(value)
-        ? PageNumbers.NONE
-        : terms().objective().text(value).replace('-', '−');
+    return text(terms().objective(), value);
+  }
+
+  private static String text(Objective objective, double value) {
+    return Double.isNaN(value) ? PageNumbers.NONE : objective.text(value).replace('-', '−');
   }
 
   /** The trials of all runs. */
   List<Trial> trials() {
     return findings.runs().values().stream()
         .flatMap(run -> run.evidence().trials().stream())
+        .toList();
+  }
+
+  /** The trials that can be ranked together. Runs with shared weights each have their own scale. */
+  List<Trial> comparable() {
+    return findings.bestSoFar().isPresent() ? trials() : best().candidates();
+  }
+
+  /** Returns the caption text that names the {@link #comparable} trials. */
+  String comparableCaption() {
+    if (findings.bestSoFar().isEmpty()) {
+      return say(
+          " The {nouns} are the final candidates of the run %s, under its shared weights.",
+          best().id());
+    }
+    return runs().count() > 1 ? " All runs count together." : "";
+  }
+
+  /** Formats a result's {@link TradeOffs#numbers}, and then its choice for each decision's name. */
+  List<String> numbersAndChoices(Ranking.Entry entry) {
+    Map<String, Object> choices = terms().space().choicesOf(entry.architecture());
+    return Stream.concat(
+            TradeOffs.numbers(terms().objectives()).stream()
+                .map(number -> text(number, number.of(entry.report()))),
+            terms().space().names().stream()
+                .map(name -> choices.getOrDefault(name, PageNumbers.NONE).toString()))
         .toList();
   }
 

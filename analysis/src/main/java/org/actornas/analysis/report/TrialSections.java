@@ -2,12 +2,11 @@ package org.actornas.analysis.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.EpochPoint;
 import org.actornas.analysis.evidence.RunEvidence.EpochDecisions;
+import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.analysis.measure.ChoiceEffect;
 import org.actornas.analysis.report.Section.Absent;
 import org.actornas.analysis.report.Section.Gallery;
@@ -43,8 +42,17 @@ final class TrialSections {
 
   static List<Section> of(Study study) {
     TrialSections sections = new TrialSections(study);
-    return List.of(
-        sections.bestSoFar(), sections.best(), sections.effects(), sections.controller());
+    List<Section> all =
+        new ArrayList<>(
+            List.of(
+                sections.bestSoFar(),
+                sections.best(),
+                ImportanceSection.of(study),
+                sections.effects()));
+    if (!study.controllers().isEmpty()) {
+      all.add(sections.controller());
+    }
+    return all;
   }
 
   private Section bestSoFar() {
@@ -76,7 +84,9 @@ final class TrialSections {
                     "The {best} {objective} so far. The figure leaves out the first tenth of the evaluations, in which {objectives} differ most. With several seeds, lines are means. Bands reach from the lowest to the highest seed, if there are at most %d strategies.",
                     MOST_BANDS),
                 figures,
-                "No evaluation has succeeded.")));
+                hasConstraints()
+                    ? "No evaluation has succeeded within the constraints."
+                    : "No evaluation has succeeded.")));
   }
 
   private static Series bestSoFar(ReportedStrategy group) {
@@ -93,9 +103,15 @@ final class TrialSections {
 
   private Section best() {
     List<String> head = new ArrayList<>(List.of(study.say("{Objective}")));
+    TradeOffs.numbers(study.terms().objectives()).stream()
+        .skip(1)
+        .forEach(number -> head.add(number.name()));
     head.addAll(space.names());
     head.add("Evaluations");
     head.add("Stopped early");
+    if (hasConstraints()) {
+      head.add("Meets the constraints");
+    }
     List<Ranking.Entry> best = study.terms().objectives().rank(study.trials()).best(LISTED);
     List<Part> parts = new ArrayList<>();
     parts.add(
@@ -112,15 +128,18 @@ final class TrialSections {
     return new Section("best", study.say("The best {nouns}"), parts);
   }
 
+  private boolean hasConstraints() {
+    return !study.terms().objectives().constraints().isEmpty();
+  }
+
   private List<String> row(Ranking.Entry best) {
-    Map<String, Object> choices = space.choicesOf(best.architecture());
-    return Stream.of(
-            Stream.of(study.text(study.first().value(best.trial()))),
-            space.names().stream()
-                .map(name -> choices.getOrDefault(name, PageNumbers.NONE).toString()),
-            Stream.of(Integer.toString(best.evaluations()), best.report().stopped() ? "yes" : "no"))
-        .flatMap(cells -> cells)
-        .toList();
+    List<String> row = new ArrayList<>(study.numbersAndChoices(best));
+    row.add(Integer.toString(best.evaluations()));
+    row.add(best.report().stopped() ? "yes" : "no");
+    if (hasConstraints()) {
+      row.add(study.terms().objectives().violation(best.report()) == 0 ? "yes" : "no");
+    }
+    return row;
   }
 
   private Section effects() {
@@ -130,7 +149,7 @@ final class TrialSections {
                 effect ->
                     List.of(
                         space.label(effect.decision()),
-                        space.choice(effect.decision(), effect.choice()),
+                        effect.values(),
                         study.text(effect.effect()),
                         study.text(effect.low()),
                         study.text(effect.high()),
@@ -142,7 +161,7 @@ final class TrialSections {
             : new Table(
                 "effects",
                 study.say(
-                    "Mean {objective} of the {nouns} with this choice, minus the mean of all in which the decision is active, with a 95 %% interval. The strongest evidence comes first. {A noun} that was stopped early counts as the worst complete one. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones."),
+                    "Mean {objective} of the {nouns} with this choice, minus the mean of all in which the decision is active, with a 95 %% interval. The strongest evidence comes first. Neighbouring numbers are joined if they are rare. {A noun} that was stopped early counts as the worst complete one. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones."),
                 List.of("Decision", "Choice", "Effect", "Low", "High", study.say("{Nouns}")),
                 rows);
     return new Section(
@@ -155,19 +174,21 @@ final class TrialSections {
         Gallery.of(
             "",
             study.say(
-                "Entropy: how undecided the policy was. Random choices have %s nats. Reward: the mean over the {nouns} of an epoch.",
+                "Entropy: how undecided the policy was. Random choices have %s nats. {Objective}: the mean over the {nouns} of an epoch.",
                 PageNumbers.small(space.maxEntropy())),
             Stream.concat(
                     EpochSections.entropy(study),
                     EpochSections.figure(
                         "health-reward",
-                        "Reward",
-                        "Mean reward per epoch, a line for each strategy.",
-                        Axis.linear("mean reward"),
-                        EpochSections.lines(study.strategies(), EpochPoint::meanReward)))
+                        study.say("{Objective}"),
+                        study.say("Mean {objective} per epoch, a line for each strategy."),
+                        Axis.linear(study.say("mean {objective}")),
+                        EpochSections.lines(
+                            study.strategies(),
+                            epoch -> study.terms().objective().cost(-epoch.meanReward()))))
                 .toList(),
             "No run has a finished epoch."));
-    for (ReportedStrategy group : study.strategies()) {
+    for (ReportedStrategy group : study.controllers()) {
       List<Figure> figures =
           Stream.concat(
                   decisions(

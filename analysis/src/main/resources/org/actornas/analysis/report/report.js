@@ -2,8 +2,25 @@
 /* Draws an interactive chart in the place of each figure's picture. Without this script the
    pictures stay. */
 (function () {
-  const INK = '#222222';
-  const SOFT_INK = '#555555';
+  const style = getComputedStyle(document.body);
+
+  function theme(name) {
+    return style.getPropertyValue('--' + name).trim();
+  }
+
+  /* The colours of series are made for white paper, so a dark page lightens them. */
+  function colour(look) {
+    const tint = Number(theme('tint'));
+    if (tint > 0 && /^#([0-2].)\1\1$/.test(look.colour)) return theme('ink');
+    return tint > 0 ? echarts.color.lift(look.colour, tint) : look.colour;
+  }
+
+  /* A tick keeps all its digits, because its neighbours may differ only in the last one. */
+  function tick(value) {
+    const exact = Number(value.toPrecision(10));
+    const size = Math.abs(exact);
+    return size >= 1e6 || (size > 0 && size < 1e-3) ? exact.toExponential() : String(exact);
+  }
 
   function number(value) {
     if (typeof value !== 'number' || !isFinite(value)) return '–';
@@ -32,17 +49,17 @@
 
   function axis(figure, scale, horizontal) {
     const named = figure.categories.length > 0;
-    const kind = named ? { type: 'category', data: figure.categories, boundaryGap: false }
+    const kind = named ? { type: 'category', data: figure.categories, boundaryGap: true }
       : scale.logarithmic ? { type: 'log', logBase: 10, min: scale.min, max: scale.max }
       : { type: 'value', min: scale.min, max: scale.max, interval: scale.step };
     return Object.assign(kind, {
       name: figure.title,
       nameLocation: horizontal ? 'middle' : 'end',
       nameGap: horizontal ? 28 : 12,
-      nameTextStyle: { color: SOFT_INK, fontSize: 12, align: horizontal ? 'center' : 'left' },
-      axisLabel: { color: SOFT_INK, hideOverlap: true, formatter: named ? null : number },
-      axisLine: { show: horizontal, lineStyle: { color: '#9aa1a9' } },
-      splitLine: { show: !horizontal, lineStyle: { color: '#e3e6ea' } }
+      nameTextStyle: { color: theme('soft'), fontSize: 12, align: horizontal ? 'center' : 'left' },
+      axisLabel: { color: theme('soft'), hideOverlap: true, formatter: named ? null : tick },
+      axisLine: { show: horizontal, lineStyle: { color: theme('rule') } },
+      splitLine: { show: !horizontal, lineStyle: { color: theme('line') } }
     });
   }
 
@@ -54,9 +71,9 @@
       symbol: look.marker,
       symbolSize: 6,
       showSymbol: series.listed && series.form === 'LINE' && series.points.length <= 30,
-      color: look.colour,
+      color: colour(look),
       lineStyle: {
-        color: look.colour, width: look.width, opacity: look.opacity,
+        color: colour(look), width: look.width, opacity: look.opacity,
         type: look.dashed ? 'dashed' : 'solid'
       },
       silent: !series.listed,
@@ -74,7 +91,7 @@
       name: series.label,
       symbol: series.look.marker,
       symbolSize: 10,
-      color: series.look.colour,
+      color: colour(series.look),
       itemStyle: { opacity: 0.8 },
       data: series.points
     };
@@ -88,7 +105,7 @@
     return {
       type: 'custom',
       name: series.label,
-      color: series.look.colour,
+      color: colour(series.look),
       silent: true,
       clip: true,
       z: 1,
@@ -101,7 +118,7 @@
         return {
           type: 'polygon',
           shape: { points: upper.concat(lower.reverse()) },
-          style: { fill: series.look.colour, opacity: 0.16 },
+          style: { fill: colour(series.look), opacity: 0.16 },
           silent: true
         };
       }
@@ -163,10 +180,11 @@
       animation: false,
       legend: {
         show: listed.length > 0, type: 'scroll', top: 0, left: 0, itemGap: 16,
-        textStyle: { color: INK },
+        textStyle: { color: theme('ink') }, pageTextStyle: { color: theme('soft') },
+        inactiveColor: theme('rule'), pageIconColor: theme('ink'), pageIconInactiveColor: theme('rule'),
         data: listed.map(function (s) { return s.label; })
       },
-      grid: { left: 8, right: 20, top: listed.length > 0 ? 62 : 34, bottom: 34, containLabel: true },
+      grid: { left: 12, right: 32, top: listed.length > 0 ? 62 : 34, bottom: 34, containLabel: true },
       tooltip: {
         trigger: kind === 'POINTS' ? 'item' : 'axis',
         confine: true,
@@ -220,7 +238,7 @@
       visualMap: {
         min: -figure.limit, max: figure.limit, calculable: true, precision: 2,
         orient: 'horizontal', left: 'center', bottom: 0, itemWidth: 12, itemHeight: 180,
-        textStyle: { color: SOFT_INK },
+        textStyle: { color: theme('soft') },
         inRange: { color: figure.colours }
       },
       series: [{ type: 'heatmap', progressive: 0, data: data }]
@@ -236,7 +254,19 @@
     place.hidden = false;
     const large = figure.matrix || figure.series.every(function (s) { return !s.listed; });
     const chart = echarts.init(place, null, { renderer: large ? 'canvas' : 'svg' });
-    chart.setOption(figure.matrix ? heatMapOption(figure) : xyOption(figure));
+    function draw() {
+      const option = figure.matrix ? heatMapOption(figure) : xyOption(figure);
+      Object.assign(option.tooltip, { backgroundColor: theme('paper'), borderColor: theme('rule') });
+      if (!figure.matrix && figure.x.categories.some(function (name) { return name.length > 6; })) {
+        // upright names need no room beside the chart
+        Object.assign(option.xAxis.axisLabel, { rotate: 90, width: 120, overflow: 'truncate' });
+        option.xAxis.name = '';
+        option.grid.bottom = 8;
+      }
+      chart.setOption(option);
+    }
+    draw();
+    matchMedia('screen and (prefers-color-scheme: dark)').addEventListener('change', draw);
     picture.hidden = true;
     drawn++;
     if (window.ResizeObserver) {

@@ -133,7 +133,7 @@ public final class MadeUpRun {
                     new SearchSpace.Decision(
                         "d" + step,
                         IntStream.range(0, step % 2 == 0 ? 4 : (step + 1) / 2)
-                            .<Object>mapToObj(i -> i)
+                            .<Object>mapToObj(Integer::toString)
                             .toList()))
             .toList());
   }

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.NumberRange;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -66,5 +68,19 @@ class RunEvidenceTest {
   private static Trial trial(Phase stage, Architecture cell, double perplexity) {
     Trial.Position position = new Trial.Position(stage, 2, cell.equals(BAD) ? 0 : 1);
     return MadeUpRun.trial(Objective.PERPLEXITY, position, cell, perplexity);
+  }
+
+  @Test
+  void close_numbers_count_as_almost_the_same_choice() {
+    SearchSpace space =
+        new SearchSpace(
+            List.of(new SearchSpace.Decision("x", NumberRange.integer(0, 127, false), List.of())));
+
+    assertThat(
+            PairMeasure.commonChoices(space)
+                .function()
+                .get()
+                .applyAsDouble(Architecture.of(0), Architecture.of(32)))
+        .isEqualTo(0.75);
   }
 }

@@ -112,7 +112,8 @@ class ChoiceEffectTest {
             List.of(
                 new Decision("layers", List.of(0, 1)),
                 new Decision("units", List.of(8, 16), List.of(new Condition(0, Set.of(1)))),
-                new Decision("seed", IntStream.range(0, 10).<Object>mapToObj(i -> i).toList())));
+                new Decision(
+                    "seed", IntStream.range(0, 10).<Object>mapToObj(Integer::toString).toList())));
     Map<Architecture, Double> rewards = new HashMap<>();
     for (int seed = 0; seed < 10; seed++) {
       rewards.put(Architecture.of(0, 0, seed), 0.0);
@@ -136,7 +137,8 @@ class ChoiceEffectTest {
         new SearchSpace(
             List.of(
                 new Decision("layers", List.of(0, 1)),
-                new Decision("seed", IntStream.range(0, 20).<Object>mapToObj(i -> i).toList())));
+                new Decision(
+                    "seed", IntStream.range(0, 20).<Object>mapToObj(Integer::toString).toList())));
     Map<Architecture, Double> rewards = new HashMap<>();
     for (int seed = 0; seed < 20; seed++) {
       rewards.put(Architecture.of(0, seed), seed == 7 ? -1e100 : 0.5);
@@ -240,7 +242,9 @@ class ChoiceEffectTest {
                 step ->
                     new Decision(
                         "d" + step,
-                        IntStream.range(0, choices[step]).<Object>mapToObj(i -> i).toList()))
+                        IntStream.range(0, choices[step])
+                            .<Object>mapToObj(Integer::toString)
+                            .toList()))
             .toList());
   }
 
@@ -254,5 +258,17 @@ class ChoiceEffectTest {
 
     assertThat(ofEpochs(Objective.PERPLEXITY, List.of(cells))).isEmpty();
     assertThat(ofEpochs(Objective.PERPLEXITY, List.of())).isEmpty();
+  }
+
+  @Test
+  void rare_numbers_are_joined_in_their_order() {
+    List<Integer> sizes = List.of(9, 0, 8, 1, 7, 2, 6, 3, 5, 4);
+    SearchSpace space = new SearchSpace(List.of(new Decision("size", List.<Object>copyOf(sizes))));
+    Map<Architecture, Double> rewards = new HashMap<>();
+    sizes.forEach(size -> rewards.put(Architecture.of(sizes.indexOf(size)), size.doubleValue()));
+
+    assertThat(ChoiceEffect.of(space, Objectives.REWARD, complete(rewards)))
+        .extracting(effect -> effect.values() + ": " + effect.effect())
+        .containsExactly("5 to 9: 2.5", "0 to 4: -2.5");
   }
 }

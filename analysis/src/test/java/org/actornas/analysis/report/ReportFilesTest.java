@@ -51,6 +51,7 @@ class ReportFilesTest {
             "The best cell",
             "Learning curves",
             "The cells that the controller draws",
+            "Which decisions matter?",
             "What the controller remembers",
             "Table 1: do similar cells have similar states?",
             "Controller health",
@@ -152,7 +153,7 @@ class ReportFilesTest {
 
     Document document = document(Files.readString(ReportFiles.write(folder, findings(runs))));
 
-    assertThat(texts(document, "h2")).hasSize(9);
+    assertThat(texts(document, "h2")).hasSize(10);
     assertThat(texts(document, "main").get(0))
         .contains(
             "Architectures of enas are better than random ones.",
@@ -210,7 +211,7 @@ class ReportFilesTest {
     List<RunEvidence> none = List.of(new MadeUpRun("enas", 1).empty());
     String empty = Files.readString(ReportFiles.write(folder, findings(none)));
 
-    assertThat(texts(document(empty), "h2")).hasSize(9);
+    assertThat(texts(document(empty), "h2")).hasSize(10);
     assertThat(absent(empty))
         .anySatisfy(text -> assertThat(text).contains("Figure 1 cannot be drawn"))
         .anySatisfy(text -> assertThat(text).contains("Figure 2 cannot be drawn"))
@@ -282,5 +283,19 @@ class ReportFilesTest {
     return DocumentBuilderFactory.newInstance()
         .newDocumentBuilder()
         .parse(new InputSource(new StringReader(markup)));
+  }
+
+  @Test
+  void candidates_without_a_policy_have_no_sections_on_the_controller(@TempDir Path other)
+      throws IOException {
+    StudyFindings findings =
+        StudyFindings.of(
+            List.of(new MadeUpRun("evolution", 1).build()), new MeasureSettings(19, 1));
+
+    assertThat(ReportFiles.write(other, findings))
+        .content()
+        .contains("The final cells", "Figure 2")
+        .doesNotContain(
+            "Figure 1", "Table 1", "Controller health", "What the controller remembers");
   }
 }

@@ -39,11 +39,16 @@ class ReportInBrowserTest {
     List<RunEvidence> runs = MadeUpRun.study(1, 2);
     Path page = ReportFiles.write(folder, StudyFindings.of(runs, new MeasureSettings(19, 1)));
     figures = count(Files.readString(page), "id=\"chart-");
+    drawn = render(page, "light");
+    console = Files.readString(folder.resolve("console.txt"));
+  }
+
+  private static String render(Path page, String scheme) throws Exception {
     Path out = folder.resolve("dom.html");
     Path err = folder.resolve("console.txt");
     Process process =
         new ProcessBuilder(
-                browser.orElseThrow().toString(),
+                browser().orElseThrow().toString(),
                 "--headless",
                 "--no-sandbox",
                 "--disable-gpu",
@@ -51,6 +56,7 @@ class ReportInBrowserTest {
                 "--virtual-time-budget=10000",
                 "--disable-dev-shm-usage",
                 "--no-first-run",
+                "--blink-settings=preferredColorScheme=" + (scheme.equals("dark") ? 0 : 1),
                 "--user-data-dir=" + profile,
                 "--dump-dom",
                 page.toUri().toString())
@@ -63,8 +69,15 @@ class ReportInBrowserTest {
       process.destroyForcibly();
     }
     assertThat(process.exitValue()).as(Files.readString(err)).isZero();
-    drawn = Files.readString(out);
-    console = Files.readString(err);
+    return Files.readString(out);
+  }
+
+  @Test
+  void charts_have_light_text_on_a_dark_page() throws Exception {
+    String light = "<text [^>]*fill=\"#a5aeb9\"";
+
+    assertThat(count(render(folder.resolve("report.html"), "dark"), light)).isPositive();
+    assertThat(count(drawn, light)).isZero();
   }
 
   @Test

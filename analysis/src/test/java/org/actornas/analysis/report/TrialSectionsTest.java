@@ -20,9 +20,12 @@ import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -112,7 +115,7 @@ class TrialSectionsTest {
   void without_a_policy_the_report_has_no_measures_of_the_controller() throws IOException {
     assertThat(report(List.of(run("random", 1, 0.5))))
         .contains("The best architectures")
-        .doesNotContain("What the controller remembers", "Table 1");
+        .doesNotContain("What the controller remembers", "Table 1", "How the controller decides");
   }
 
   @Test
@@ -152,5 +155,57 @@ class TrialSectionsTest {
             "Strategy,Seeds,Best of 2,Best of 4,Best of 9,p against random,Effect size",
             "random,3,",
             "0.5000 ± 0");
+  }
+
+  @Test
+  void the_report_has_the_front_and_the_importance_for_each_objective() throws IOException {
+    SearchSpace space =
+        new SearchSpace(
+            List.of(
+                new Decision("x", NumberRange.integer(0, 99, false), List.of()),
+                new Decision("slow", List.of(false, true))));
+    Objectives objectives =
+        new Objectives(
+            new Objective("val<acc>", Objective.Goal.MAX, -1),
+            Objectives.Span.SEARCH,
+            List.of(new Objective("ms", Objective.Goal.MIN, -1)),
+            List.of(new Constraint("ms", 0, 10)));
+    List<Trial> trials = new ArrayList<>();
+    for (int x = 0; x < 100; x += 5) {
+      trials.add(
+          Trial.of(
+              x,
+              Architecture.of(x, x % 2),
+              Report.of(
+                  x, Report.NamedNumber.all(Map.of("val<acc>", x, "ms", x + 500 * (x % 2))))));
+    }
+    RunEvidence plain = run("predictor", 1, 1);
+
+    String page =
+        report(
+            List.of(
+                new RunEvidence(
+                    plain.search(),
+                    new SearchTerms(space, objectives, "architecture"),
+                    trials,
+                    List.of(),
+                    List.of(),
+                    plain.traces(),
+                    plain.additions())));
+
+    assertThat(page)
+        .contains("20 evaluations", "2 of 20 fully", "high values of val&lt;acc&gt;?")
+        .doesNotContain("<acc>");
+    assertThat(folder.resolve("figures/pareto.csv"))
+        .hasContent("val<acc>,ms,x,slow\n10,10,10,false\n0,0,0,false");
+    assertThat(folder.resolve("figures/pareto-1.csv"))
+        .content()
+        .contains("front,10,10,", "misses a constraint,505,5,");
+    assertThat(folder.resolve("figures/importance.csv"))
+        .content()
+        .contains("x,100.0,", "slow,0.0,9");
+    assertThat(folder.resolve("figures/effects.csv"))
+        .content()
+        .contains("x,0 to 29,-35,", "x,60 to 99,30,");
   }
 }

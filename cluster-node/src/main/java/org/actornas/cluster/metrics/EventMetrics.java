@@ -171,7 +171,8 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         (key, value) -> {
           if (value instanceof Number best && !key.equals("seconds")) {
             results
-                .computeIfAbsent(key, name -> result(name, "Best " + name))
+                .computeIfAbsent(
+                    PrometheusNaming.sanitizeMetricName(key), name -> result(name, "Best " + name))
                 .labelValues(String.valueOf(end.get("architecture")))
                 .set(best.doubleValue());
           }

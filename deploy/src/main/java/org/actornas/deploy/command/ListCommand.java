@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.UnreadableRunException;
@@ -41,7 +42,8 @@ final class ListCommand implements Callable<Integer> {
   public Integer call() throws CommandException {
     Path folder = given.folderOfRuns();
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE"));
+    rows.add(
+        List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE", "TRIALS"));
     try {
       Runs.below(folder).runs().forEach(run -> rows.add(row(run)));
     } catch (IOException e) {
@@ -70,14 +72,20 @@ final class ListCommand implements Callable<Integer> {
           outline.epochs().size() + "/" + outline.plan().epochs(),
           result(outline, outline.mean()),
           result(outline, outline.best()),
-          age);
+          age,
+          outline.objectives().span() == Objectives.Span.SEARCH
+              ? Long.toString(outline.reached().trials())
+              : "");
     } catch (UnreadableRunException e) {
-      return List.of(run.name(), "unreadable", UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, age);
+      return List.of(
+          run.name(), "unreadable", UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, age, "");
     }
   }
 
   private static String result(RunOutline outline, double value) {
-    Objective objective = outline.objectives().main();
-    return Double.isNaN(value) ? UNKNOWN : objective.name() + " " + objective.text(value);
+    Objective objective = outline.shown().main();
+    return Double.isNaN(value)
+        ? UNKNOWN
+        : objective.name() + " " + objective.text(outline.shownValue(value));
   }
 }

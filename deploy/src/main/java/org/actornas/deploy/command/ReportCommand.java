@@ -13,6 +13,7 @@ import org.actornas.runs.evidence.IncomparableRunsException;
 import org.actornas.runs.evidence.RunReport;
 import org.actornas.search.config.Runs;
 import org.actornas.search.text.FailureText;
+import org.actornas.search.text.Printable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -78,9 +79,9 @@ final class ReportCommand implements Callable<Integer> {
     }
     PrintWriter console = spec.commandLine().getOut();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
-    probe.wrapped(List.of(report.summary())).forEach(console::println);
+    probe.wrapped(List.of(Printable.of(report.summary()))).forEach(console::println);
     console.println();
-    probe.wrapped(report.verdict()).forEach(console::println);
+    probe.wrapped(report.verdict().stream().map(Printable::of).toList()).forEach(console::println);
     console.println();
     console.println("report  " + report.page());
     console.flush();

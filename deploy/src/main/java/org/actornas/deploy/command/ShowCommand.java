@@ -1,30 +1,26 @@
 package org.actornas.deploy.command;
 
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.terminal.Numbers;
+import org.actornas.deploy.terminal.ResultTables;
 import org.actornas.deploy.terminal.Sparkline;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
@@ -32,12 +28,15 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.config.Runs;
+import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -50,12 +49,24 @@ final class ShowCommand implements Callable<Integer> {
   @Parameters(paramLabel = "RUN", description = "Name or folder of the run.")
   private GivenRun given = GivenRun.NONE;
 
+  @Option(
+      names = "--csv",
+      description = "Print a row for each trial, with its state, duration, choices and numbers.")
+  private boolean csv;
+
   @Override
   public Integer call() throws SearchFailedException, UnreadableRunException, CommandException {
     Path run = RunDirectory.config(given.folder()).resolveSibling("");
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
-    if (Run.isTraining(run)) {
+    if (csv) {
+      if (Run.isTraining(run)) {
+        throw new CommandException(
+            ExitCode.USAGE,
+            "%s is a training run, which has no trials. --csv needs a search".formatted(run));
+      }
+      console.print(TrialsCsv.of(Runs.at(run).read()));
+    } else if (Run.isTraining(run)) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {
       showSearch(run, probe, console);
@@ -77,16 +88,24 @@ final class ShowCommand implements Callable<Integer> {
       console.println();
       TextTable.lines(epochs(record)).forEach(console::println);
     }
+    ResultTables tables = new ResultTables(record, run);
     if (record.presentation().notation().isEmpty() && !record.top().isEmpty()) {
       console.println();
-      TextTable.lines(architectures(record, run)).forEach(console::println);
+      tables.best().forEach(console::println);
+    }
+    List<String> front = tables.front();
+    if (!front.isEmpty()) {
+      console.println();
+      front.forEach(console::println);
     }
     console.println();
-    probe.wrapped(Note.about(record).stream().map(Note::text).toList()).forEach(console::println);
+    probe
+        .wrapped(Note.about(record).stream().map(Note::text).map(Printable::of).toList())
+        .forEach(console::println);
   }
 
   private static List<List<String>> facts(RunSnapshot record, Style style) {
-    Objective objective = record.objectives().main();
+    Objective objective = record.shown().main();
     RunOutline outline = RunOutline.of(record, Instant.now());
     List<List<String>> facts = new ArrayList<>();
     facts.add(List.of("state", record.state().label()));
@@ -107,7 +126,10 @@ final class ShowCommand implements Callable<Integer> {
                     Numbers.duration(outline.elapsed()),
                     left)));
     if (record.epochs().size() > 1) {
-      facts.add(List.of("mean " + objective.name(), Sparkline.of(outline.curve(), style)));
+      facts.add(
+          List.of(
+              "mean " + objective.name(),
+              Sparkline.of(outline.curve().stream().map(outline::shownValue).toList(), style)));
     }
     Presentation presentation = record.presentation();
     Optional<Function<Architecture, String>> notation = presentation.notation();
@@ -121,43 +143,16 @@ final class ShowCommand implements Callable<Integer> {
     return facts;
   }
 
-  /**
-   * Returns a row for each of the best architectures: its value, its choices and the folder of its
-   * output. A hyphen means that the decision does not apply, or that there is no output.
-   */
-  private static List<List<String>> architectures(RunSnapshot record, Path run) {
-    SearchSpace space = record.problem().space();
-    Objective objective = record.objectives().main();
-    List<String> names = space.names();
-    boolean hasOutput = Files.isDirectory(RunFile.EVALUATIONS.in(run));
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(row(names, "best " + objective.name(), name -> name, "output"));
-    for (Ranking.Entry entry : record.top()) {
-      Map<String, Object> choices = space.choicesOf(entry.architecture());
-      rows.add(
-          row(
-              names,
-              value(objective, entry),
-              name -> choices.getOrDefault(name, "-").toString(),
-              hasOutput ? RunFile.EVALUATIONS + "/" + entry.step() : "-"));
-    }
-    return rows;
-  }
-
-  private static String value(Objective objective, Ranking.Entry entry) {
-    return objective.text(objective.of(entry.report()))
-        + (entry.counted() > 1 ? " (mean of %d)".formatted(entry.counted()) : "")
-        + (entry.unstable() ? " (a repeat failed)" : "")
-        + (entry.report().stopped() ? " (stopped)" : "");
-  }
-
-  /** Returns a row for each epoch, with the columns that {@code nas run} shows. */
+  /** Returns a row for each epoch, with the columns of the controller only if there is one. */
   private static List<List<String>> epochs(RunSnapshot record) {
     List<List<String>> rows = new ArrayList<>();
-    Objectives objectives = record.objectives();
-    List<Metric> columns = Metric.ofStatus(objectives);
+    Objectives objectives = record.shown();
+    List<Metric> columns =
+        record.plan().strategy().hasPolicy()
+            ? Metric.ofStatus(objectives)
+            : List.of(Metric.mean(objectives), Metric.best(objectives));
     rows.add(row(columns, "epoch", metric -> metric.heading(objectives), "time"));
-    for (EpochsFile.Epoch epoch : record.rankedEpochs()) {
+    for (EpochsFile.Epoch epoch : record.shownEpochs()) {
       rows.add(
           row(
               columns,

@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Plan;
+import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.Progress;
@@ -32,17 +35,21 @@ final class JsonView {
       @JsonUnwrapped Load load,
       String bestMeasuredOn) {}
 
+  private record Wanted(String name, String goal) {}
+
   private record Load(
       int workers, int workersBusy, double tokensPerSecond, double elapsedSeconds) {}
 
   private record SummaryLine(
       String type,
       @JsonUnwrapped Search search,
-      @JsonUnwrapped Record found,
+      @JsonUnwrapped Results results,
       double elapsedSeconds,
       Map<String, Double> phaseSeconds,
       Map<String, String> files,
       List<String> doubts) {}
+
+  private record Results(@JsonUnwrapped Record found, @JsonUnwrapped Found tradeOffs) {}
 
   private record Search(String run, String strategy, long seed, int epochs, boolean complete) {}
 
@@ -81,7 +88,9 @@ final class JsonView {
             "summary",
             new Search(
                 run.id(), plan.strategy().label(), plan.seed(), run.epochs(), run.complete()),
-            summary.presentation().json(summary).orElseGet(() -> found(summary)),
+            new Results(
+                summary.presentation().json(summary).orElseGet(() -> found(summary)),
+                tradeOffs(summary)),
             seconds(summary.elapsed()),
             phases,
             files,
@@ -89,35 +98,79 @@ final class JsonView {
   }
 
   private static Found found(Summary summary) {
-    String name = summary.objective().name();
+    Objective objective = summary.objective();
+    String name = objective.name();
     Summary.Samples samples = summary.samples();
     Optional<Trial> best = summary.best();
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put("best_choices", best.map(Trial::architecture).map(summary::choices).orElse(Map.of()));
-    keys.put("best_" + name, summary.bestValue());
+    put(keys, "best_", summary, objective, summary.bestValue());
     keys.put("best_numbers", best.map(trial -> trial.result().numbersByName()).orElse(Map.of()));
     keys.put("evaluations", samples.scored());
     keys.put("distinct", samples.distinct());
     keys.put("failed", samples.failed());
-    keys.put("mean_" + name, samples.values().mean());
+    put(keys, "mean_", summary, objective, samples.values().mean());
     if (samples.planned() > 0) {
       keys.put("median_" + name, samples.values().median());
     }
     keys.put(
         "best_architectures",
-        summary.result().top().stream().map(entry -> ranked(summary, entry)).toList());
+        summary.result().top().stream().map(entry -> ranked(summary, objective, entry)).toList());
     keys.put("stopped", summary.result().stopped());
     keys.put("exhausted", summary.result().isExhausted());
     return new Found(keys);
   }
 
-  private static Map<String, Object> ranked(Summary summary, Ranking.Entry entry) {
+  private static Found tradeOffs(Summary summary) {
+    RunSnapshot result = summary.result();
+    Objectives objectives = result.shown();
+    Map<String, Object> keys = new LinkedHashMap<>();
+    if (!objectives.constraints().isEmpty()) {
+      keys.put("constraints", objectives.constraints());
+      keys.put("feasible", Double.isFinite(result.compared().bestValue()));
+    }
+    if (!objectives.others().isEmpty()) {
+      keys.put(
+          "objectives",
+          objectives.all().stream()
+              .map(one -> new Wanted(one.name(), one.goal().label()))
+              .toList());
+      keys.put(
+          "front",
+          result.front().stream().map(entry -> ranked(summary, objectives.main(), entry)).toList());
+    }
+    return new Found(keys);
+  }
+
+  /**
+   * Adds a value under its name, unless a fixed key has that name. A program's is also a reward.
+   */
+  private static void put(
+      Map<String, Object> keys, String prefix, Summary summary, Objective objective, double value) {
+    if (summary.result().ranksAllTrials()) {
+      keys.put(prefix + Objective.REWARD.name(), -objective.cost(value));
+    }
+    keys.putIfAbsent(prefix + objective.name(), value);
+  }
+
+  private static Map<String, Object> ranked(
+      Summary summary, Objective objective, Ranking.Entry entry) {
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put("choices", summary.choices(entry.architecture()));
-    keys.put(summary.objective().name(), summary.objective().of(entry.report()));
+    put(keys, "", summary, objective, objective.of(entry.report()));
     keys.put("numbers", entry.report().numbersByName());
     keys.put("evaluations", entry.evaluations());
     keys.put("stopped", entry.report().stopped());
+    Objectives objectives = summary.result().objectives();
+    if (!objectives.constraints().isEmpty()) {
+      keys.put("feasible", objectives.accepts(entry.report()));
+    }
+    summary
+        .presentation()
+        .notation()
+        .ifPresent(
+            notation ->
+                keys.put(summary.presentation().noun(), notation.apply(entry.architecture())));
     return keys;
   }
 

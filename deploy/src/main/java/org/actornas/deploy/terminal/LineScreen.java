@@ -17,7 +17,7 @@ public final class LineScreen implements Screen {
   private final Form form;
   private final boolean showsEpochs;
   private final SerialWriter writer = new SerialWriter();
-  private boolean hasHeading; // used only by the writer's thread
+  private String heading = ""; // used only by the writer's thread
 
   public enum Form {
     /** A table for people. */
@@ -44,18 +44,21 @@ public final class LineScreen implements Screen {
   @Override
   public void epochFinished(Progress end) {
     if (showsEpochs) {
-      writer.run(() -> print(form == Form.JSON ? List.of(JsonView.epoch(end)) : rows(end)));
+      writer.run(
+          () ->
+              print(
+                  form == Form.JSON ? List.of(JsonView.epoch(end)) : rows(ShownProgress.of(end))));
     }
   }
 
   private List<String> rows(Progress end) {
     List<Metric> columns = Metric.ofStatus(end.standing().objectives());
     String row = ProgressView.row(end, columns);
+    String wanted =
+        ProgressView.heading(end, columns); // the first result may turn out to be a loss
     List<String> rows =
-        hasHeading
-            ? List.of(row)
-            : List.of(ProgressView.caption(end), ProgressView.heading(end, columns), row);
-    hasHeading = true;
+        wanted.equals(heading) ? List.of(row) : List.of(ProgressView.caption(end), wanted, row);
+    heading = wanted;
     return rows;
   }
 

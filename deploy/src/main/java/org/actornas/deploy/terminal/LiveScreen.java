@@ -59,15 +59,18 @@ public final class LiveScreen implements Screen {
 
   @Override
   public void progress(Progress now) {
-    latest.set(now);
+    latest.set(ShownProgress.of(now));
   }
 
   @Override
-  public void epochFinished(Progress end) {
+  public void epochFinished(Progress ended) {
+    Progress end = ShownProgress.of(ended);
     latest.set(end);
     writer.run(
         () -> {
-          if (lastEpoch == null) {
+          if (lastEpoch == null
+              || !lastEpoch.standing().objectives().equals(end.standing().objectives())) {
+            needsHeading = true;
             columns = ProgressView.columns(end, style.width());
             terminal.print(
                 WordWrap.lines(ProgressView.caption(end), style.width(), 0).stream()

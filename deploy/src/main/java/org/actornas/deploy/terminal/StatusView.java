@@ -9,6 +9,7 @@ import org.actornas.cluster.client.ClusterStatus.Details;
 import org.actornas.cluster.client.ClusterStatus.Leased;
 import org.actornas.cluster.client.ClusterStatus.NodeRow;
 import org.actornas.cluster.client.ClusterStatus.WorkerRow;
+import org.actornas.controller.search.ShownObjectives;
 import org.actornas.search.Progress;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Style;
@@ -102,7 +103,7 @@ public final class StatusView {
   static Progress progress(ClusterStatus status, Details now) {
     double remaining = now.remainingSeconds();
     return new Progress(
-        now.standing(),
+        ShownObjectives.of(now.standing()),
         Duration.ofSeconds((long) now.elapsedSeconds()),
         Double.isNaN(remaining) ? null : Duration.ofSeconds((long) remaining),
         (int) status.allWorkers().count(),

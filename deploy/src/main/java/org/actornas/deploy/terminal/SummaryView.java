@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
@@ -40,6 +41,7 @@ final class SummaryView {
     view.headline();
     summary.presentation().notation().ifPresentOrElse(view::inOneLine, view::choices);
     view.values(summary.presentation().table(summary));
+    view.tradeOffs();
     view.doubts();
     view.time();
     view.files();
@@ -49,6 +51,8 @@ final class SummaryView {
 
   private void headline() {
     Summary.Run run = summary.run();
+    boolean countsTrials = summary.result().ranksAllTrials();
+    long length = countsTrials ? summary.result().trials() : run.epochs();
     String end = run.complete() ? "finished in " : "stopped after ";
     lines.add("");
     lines.addAll(
@@ -57,15 +61,18 @@ final class SummaryView {
                 + "   %s, %d %s, seed %d"
                     .formatted(
                         summary.result().plan().strategy().label(),
-                        run.epochs(),
-                        run.epochs() == 1 ? "epoch" : "epochs",
+                        length,
+                        (countsTrials ? "trial" : "epoch") + (length == 1 ? "" : "s"),
                         summary.result().plan().seed()),
             style.width(),
             2));
   }
 
   private void choices() {
-    title("Best architecture");
+    title(
+        summary.result().missesConstraints()
+            ? "Closest architecture (none meets the constraints)"
+            : "Best architecture");
     if (summary.best().isEmpty()) {
       lines.add(
           summary.samples().scored() == 0
@@ -103,7 +110,9 @@ final class SummaryView {
       lines.add(
           (value + "  " + bar(row.value(), largest) + Printable.of(row.remark())).stripTrailing());
     }
-    table.notes().forEach(note -> lines.addAll(WordWrap.lines("  " + note, style.width(), 2)));
+    table
+        .notes()
+        .forEach(note -> lines.addAll(WordWrap.lines("  " + Printable.of(note), style.width(), 2)));
   }
 
   /** Bars compare the values with a yardstick, so there are none without one. */
@@ -114,6 +123,18 @@ final class SummaryView {
     int room = Math.min(MAX_BAR, style.width() - 2 - NAME - VALUE - 2 - NOTE);
     int length = (int) Math.max(1, Math.min(room, Math.round(room * value / largest)));
     return (room < MIN_BAR ? "" : style.bar(1, length)) + "  ";
+  }
+
+  private void tradeOffs() {
+    RunSnapshot result = summary.result();
+    if (!result.missesConstraints()) { // otherwise it is a doubt
+      result.feasibility().ifPresent(text -> paragraphs("Constraints", List.of(text)));
+    }
+    List<String> front = new ResultTables(result, summary.run().folder()).front();
+    if (!front.isEmpty()) {
+      title(front.get(0));
+      front.stream().skip(1).forEach(line -> lines.add("  " + line));
+    }
   }
 
   private void doubts() {
@@ -186,7 +207,7 @@ final class SummaryView {
 
   private void title(String title) {
     lines.add("");
-    lines.add("  " + style.bold(title));
+    lines.add("  " + style.bold(Printable.of(title)));
   }
 
   private String value(String name, String value) {

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -127,5 +129,17 @@ class ClusterStatusTest {
 
     assertThat(read.standing().objectives()).isEqualTo(Objectives.REWARD);
     assertThat(read.remainingSeconds()).isNaN();
+  }
+
+  @Test
+  void a_command_finds_the_loss_beside_the_reward() throws IOException {
+    Standing read =
+        JsonText.read("{\"best_reward\": -2, \"best_loss\": 2}", ClusterStatus.Details.class)
+            .standing();
+
+    assertThat(ShownObjectives.of(read).objectives().main().name()).isEqualTo("loss");
+    assertThat(Metric.byKey(read))
+        .containsEntry("best_loss", 2.0)
+        .containsEntry("best_reward", -2.0);
   }
 }

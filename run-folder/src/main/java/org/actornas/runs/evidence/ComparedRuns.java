@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.search.ShownObjectives;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Plan;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunFacts;
@@ -59,8 +61,12 @@ final class ComparedRuns {
       requireSame(what, runs, conditions.stream().map(run -> run.getOrDefault(what, "")).toList());
     }
     List<String> names = names(runs, evidence.stream().map(RunEvidence::id).toList());
+    Objectives shown =
+        ShownObjectives.of(
+            evidence.get(0).terms().objectives(),
+            evidence.stream().flatMap(run -> run.trials().stream()).toList());
     return IntStream.range(0, runs.size())
-        .mapToObj(i -> evidence.get(i).named(names.get(i)))
+        .mapToObj(i -> evidence.get(i).named(names.get(i)).judgedBy(shown))
         .toList();
   }
 

@@ -32,6 +32,7 @@ import org.actornas.controller.search.SampledDecisions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Plan;
@@ -157,15 +158,22 @@ public final class EvidenceReader {
     try (PolicyNetwork policy =
         PolicyNetwork.open(
             plan.policy(),
-            space,
+            space.binned(),
             new CounterRandom(plan.seed()),
             SessionSettings.singleThreaded(),
             plan.strategy().auxiliaryTask())) {
-      ControllerTrace untrained = trace(space, policy.sample(0, samples));
+      ControllerTrace untrained = trace(space.binned(), policy.sample(0, samples));
       if (plan.strategy().hasPolicy()) {
         policy.restore(run.policy());
       }
-      return new Traces(untrained, trace(space, policy.trace(architectures)));
+      // the network sees only the bins of ranges, so one architecture stands for all with its bins
+      Map<Architecture, Architecture> byBins = new LinkedHashMap<>();
+      architectures.forEach(one -> byBins.putIfAbsent(space.binned(one), one));
+      ControllerTrace bins = trace(space.binned(), policy.trace(List.copyOf(byBins.keySet())));
+      return new Traces(
+          untrained,
+          new ControllerTrace(
+              List.copyOf(byBins.values()), bins.finalHidden(), bins.argmaxProbabilities()));
     }
   }
 
@@ -236,7 +244,9 @@ public final class EvidenceReader {
     Map<String, String> conditions = new LinkedHashMap<>();
     conditions.put("evaluations", program.isPresent() ? "a program" : "shared weights");
     program.ifPresent(name -> conditions.put("programs", evaluation));
-    conditions.put("objectives", problem.objectives().main().name());
+    conditions.put(
+        "objectives",
+        problem.objectives().all().stream().map(Objective::name).collect(Collectors.joining(", ")));
     conditions.putAll(additions.conditions());
     conditions.put("search spaces", problem.space().decisions().toString());
     problem.identity().forEach((key, value) -> conditions.put("values of " + key, value));

@@ -128,8 +128,8 @@ public record XyFigure(
   }
 
   /**
-   * Formats a tick's label: four significant digits without trailing zeros, and scientific notation
-   * for a million or more. Returns an empty string if the tick has no label.
+   * Formats a tick's label: eight significant digits without trailing zeros, and scientific
+   * notation for a million or more. Returns an empty string if the tick has no label.
    */
   private static String tick(Scale scale, double value) {
     if (scale.decadesPerLabel() > 1
@@ -137,7 +137,7 @@ public record XyFigure(
       return "";
     }
     return Math.abs(value) < 1e6
-        ? new BigDecimal(value).round(new MathContext(4)).stripTrailingZeros().toPlainString()
+        ? new BigDecimal(value).round(new MathContext(8)).stripTrailingZeros().toPlainString()
         : String.format(Locale.ROOT, "%.2e", value).replaceFirst("\\.?0*e\\+0?", "e+");
   }
 

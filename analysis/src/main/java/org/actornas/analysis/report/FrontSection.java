@@ -1,0 +1,164 @@
+package org.actornas.analysis.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.analysis.evidence.TradeOffs;
+import org.actornas.analysis.report.Section.Absent;
+import org.actornas.analysis.report.Section.Gallery;
+import org.actornas.analysis.report.Section.Paragraph;
+import org.actornas.analysis.report.Section.Part;
+import org.actornas.analysis.report.Section.Table;
+import org.actornas.analysis.report.figure.Axis;
+import org.actornas.analysis.report.figure.Figure;
+import org.actornas.analysis.report.figure.Look;
+import org.actornas.analysis.report.figure.Series;
+import org.actornas.analysis.report.figure.Series.Point;
+import org.actornas.analysis.report.figure.XyFigure;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+
+/** Shows the Pareto front, and which architectures meet the constraints. */
+final class FrontSection {
+  /** More points of a series would only slow the page. */
+  private static final int MOST_POINTS = 1000;
+
+  private static final int MOST_ROWS = 50;
+
+  private final Study study;
+  private final Objectives objectives;
+  private final Ranking ranking;
+  private final List<Ranking.Entry> front;
+  private final boolean hasFront;
+
+  private FrontSection(Study study) {
+    this.study = study;
+    objectives = study.terms().objectives();
+    ranking = objectives.rank(study.comparable());
+    front = ranking.front();
+    hasFront = !objectives.others().isEmpty();
+  }
+
+  static Section of(Study study) {
+    return new FrontSection(study).section();
+  }
+
+  private Section section() {
+    List<Part> parts = new ArrayList<>();
+    TradeOffs.feasibility(objectives, ranking, study.terms().noun())
+        .map(Paragraph::new)
+        .ifPresent(parts::add);
+    List<Objective> numbers = TradeOffs.numbers(objectives);
+    List<Figure> figures =
+        IntStream.range(1, numbers.size())
+            .boxed()
+            .flatMap(i -> figure("pareto-" + i, numbers.get(i)).stream())
+            .toList();
+    if (!figures.isEmpty()) {
+      parts.add(
+          new Gallery(
+              "",
+              study.say(
+                  "Each point is a fully evaluated {noun}, with at most %,d of each kind. Wanted: %s.%s",
+                  MOST_POINTS, TradeOffs.goals(objectives), study.comparableCaption()),
+              figures));
+    }
+    if (hasFront && !front.isEmpty()) {
+      parts.add(table(numbers));
+    }
+    if (parts.isEmpty()) {
+      parts.add(new Absent("No evaluation ran to its end."));
+    }
+    return new Section("front", hasFront ? "The Pareto front" : "Constraints", parts);
+  }
+
+  private Optional<Figure> figure(String name, Objective across) {
+    Set<Ranking.Entry> best = Set.copyOf(front);
+    List<Series> series =
+        Stream.of(
+                points(
+                    "misses a constraint",
+                    Look.solid("#d55e00", Look.Marker.TRIANGLE),
+                    across,
+                    one -> !objectives.accepts(one.report())),
+                points(
+                    "others",
+                    Look.solid("#8a9099", Look.Marker.DIAMOND),
+                    across,
+                    one -> objectives.accepts(one.report()) && !best.contains(one)),
+                points(
+                    hasFront ? "front" : "best",
+                    Look.solid("#0072b2", Look.Marker.CIRCLE),
+                    across,
+                    best::contains))
+            .filter(one -> !one.points().isEmpty())
+            .toList();
+    String main = objectives.main().name();
+    String title = main + " against " + across.name();
+    return series.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new XyFigure(
+                name,
+                title,
+                study.say("Scatter plot of %s, a point for each {noun}.", title),
+                axis(across),
+                axis(objectives.main()),
+                series));
+  }
+
+  /**
+   * A logarithmic axis gives the room to low values, so it suits only a number that should be low.
+   */
+  private static Axis axis(Objective number) {
+    return number.goal() == Objective.Goal.MIN
+        ? Axis.logarithmic(number.name())
+        : Axis.linear(number.name());
+  }
+
+  private Series points(
+      String label, Look look, Objective across, Predicate<Ranking.Entry> wanted) {
+    List<Ranking.Entry> entries =
+        ranking.all().stream().filter(one -> one.report().isComplete()).filter(wanted).toList();
+    return new Series(
+        label,
+        look,
+        Series.Form.POINTS,
+        true,
+        TradeOffs.spread(entries, MOST_POINTS).stream()
+            .map(
+                one ->
+                    Point.at(
+                        across.of(one.report()),
+                        objectives.of(one.trial()),
+                        note(one.architecture())))
+            .filter(point -> Double.isFinite(point.x()) && Double.isFinite(point.y()))
+            .toList());
+  }
+
+  private String note(Architecture architecture) {
+    return study.terms().space().choicesOf(architecture).entrySet().stream()
+        .map(Object::toString)
+        .collect(Collectors.joining(", "));
+  }
+
+  private Table table(List<Objective> numbers) {
+    return new Table(
+        "pareto",
+        study.say("The front: no other {noun} is as good in all objectives and better in one.")
+            + (front.size() > MOST_ROWS
+                ? " These are %d of %d. The pareto.csv of a run has its whole front."
+                    .formatted(MOST_ROWS, front.size())
+                : ""),
+        Stream.concat(numbers.stream().map(Objective::name), study.terms().space().names().stream())
+            .toList(),
+        TradeOffs.spread(front, MOST_ROWS).stream().map(study::numbersAndChoices).toList());
+  }
+}

@@ -1,0 +1,95 @@
+package org.actornas.deploy.terminal;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.actornas.analysis.evidence.TradeOffs;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.runs.RunSnapshot;
+import org.actornas.search.text.Printable;
+
+/** Shows ranked architectures with their objectives, constrained numbers and choices. */
+public final class ResultTables {
+  private static final int MOST_OF_FRONT = 20;
+
+  private final RunSnapshot run;
+  private final List<Objective> numbers;
+  private final boolean hasOutput;
+
+  public ResultTables(RunSnapshot run, Path folder) {
+    this.run = run;
+    numbers = TradeOffs.numbers(run.shown());
+    hasOutput = run.ranksAllTrials() && Files.isDirectory(RunFile.EVALUATIONS.in(folder));
+  }
+
+  /** Returns the table of the best architectures. */
+  public List<String> best() {
+    return table("best ", run.top());
+  }
+
+  /** Returns a title and the table of the Pareto front; empty if there is no front. */
+  public List<String> front() {
+    List<Ranking.Entry> front = run.front();
+    if (front.isEmpty()) {
+      return List.of();
+    }
+    String title =
+        "Pareto front%s%s: %s"
+            .formatted(
+                run.ranksAllTrials() ? "" : " of the final candidates",
+                front.size() > MOST_OF_FRONT
+                    ? " (%d of %d shown)".formatted(MOST_OF_FRONT, front.size())
+                    : "",
+                Printable.of(TradeOffs.goals(run.objectives())));
+    return Stream.concat(
+            Stream.of(title), table("", TradeOffs.spread(front, MOST_OF_FRONT)).stream())
+        .toList();
+  }
+
+  private List<String> table(String prefix, List<Ranking.Entry> entries) {
+    List<String> head = new ArrayList<>(numbers.stream().map(Objective::name).toList());
+    head.set(0, prefix + head.get(0));
+    if (run.presentation().notation().isPresent()) {
+      head.add(run.presentation().noun());
+    } else {
+      head.addAll(run.problem().space().names());
+      head.add("output");
+    }
+    return TextTable.lines(
+        Stream.concat(Stream.of(head), entries.stream().map(this::row)).toList());
+  }
+
+  /** A hyphen means that the decision does not apply, or that there is no output. */
+  private List<String> row(Ranking.Entry entry) {
+    List<String> row = new ArrayList<>();
+    numbers.forEach(number -> row.add(number.text(number.of(entry.report()))));
+    row.set(0, row.get(0) + remarks(entry));
+    Optional<Function<Architecture, String>> notation = run.presentation().notation();
+    if (notation.isPresent()) {
+      row.add(notation.get().apply(entry.architecture()));
+    } else {
+      SearchSpace space = run.problem().space();
+      Map<String, Object> choices = space.choicesOf(entry.architecture());
+      space.names().forEach(name -> row.add(choices.getOrDefault(name, "-").toString()));
+      row.add(hasOutput ? RunFile.EVALUATIONS + "/" + entry.step() : "-");
+    }
+    return row;
+  }
+
+  private String remarks(Ranking.Entry entry) {
+    return (entry.counted() > 1 ? " (mean of %d)".formatted(entry.counted()) : "")
+        + (entry.unstable() ? " (a repeat failed)" : "")
+        + (entry.report().stopped()
+            ? " (stopped)"
+            : run.objectives().accepts(entry.report()) ? "" : " (misses a constraint)");
+  }
+}

@@ -1,0 +1,19 @@
+package org.actornas.deploy.terminal;
+
+import org.actornas.controller.search.ShownObjectives;
+import org.actornas.search.Progress;
+
+/** Gives progress the {@linkplain ShownObjectives objectives for people}. */
+final class ShownProgress {
+  private ShownProgress() {}
+
+  static Progress of(Progress now) {
+    return new Progress(
+        ShownObjectives.of(now.standing()),
+        now.elapsed(),
+        now.remaining(),
+        now.workers(),
+        now.busyWorkers(),
+        now.tokensPerSecond());
+  }
+}
