@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.Metric;
+import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -241,7 +242,8 @@ public record RunSnapshot(
     return trials(history);
   }
 
-  static long trials(List<Trial> history) {
+  /** Counts the {@link #trials()} in a part of a history. */
+  public static long trials(List<Trial> history) {
     return history.stream()
         .filter(trial -> trial.stage() == Phase.CONTROLLER)
         .map(trial -> Map.entry(trial.step(), trial.architecture()))
@@ -256,7 +258,10 @@ public record RunSnapshot(
 
   /** The number of epochs in all. A search whose space is exhausted has ended sooner. */
   public int epochsPlanned() {
-    return state == RunState.FINISHED ? epochs.size() : problem().schedule().epochs();
+    SearchSettings schedule = problem().schedule();
+    // a budget of time or a target does not say how many epochs will follow
+    int least = schedule.budget().replacesEpochs() ? epochs.size() + 1 : 0;
+    return state == RunState.FINISHED ? epochs.size() : Math.max(least, schedule.epochs());
   }
 
   /** The fraction of the candidates that are not scored yet. */

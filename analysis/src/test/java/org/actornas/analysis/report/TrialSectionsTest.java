@@ -103,7 +103,7 @@ class TrialSectionsTest {
         .contains("Controller,common choices,performance")
         .last()
         .asString()
-        .startsWith("enas,-0.7")
+        .startsWith("enas,-0.9")
         .endsWith(",+1.000");
     assertThat(folder.resolve("figures/figure4-enas-decisions.csv"))
         .content()

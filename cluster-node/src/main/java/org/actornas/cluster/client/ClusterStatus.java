@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.ControllerProtocol.Status;
@@ -70,6 +71,9 @@ public record ClusterStatus(
 
     static Details of(Status status, SearchStatus search) {
       Standing now = status.standing();
+      Map<String, Object> metrics = new LinkedHashMap<>(Metric.byKey(now));
+      BudgetUse.in(now)
+          .ifPresent(use -> use.metrics().forEach(one -> metrics.put(one.name(), one.value())));
       return new Details(
           now.epoch(),
           now.epochs(),
@@ -77,7 +81,7 @@ public record ClusterStatus(
           now.done(),
           now.total(),
           now.trainLoss(),
-          new LinkedHashMap<>(Metric.byKey(now)),
+          metrics,
           now.bufferCapacity(),
           status.lastFailure(),
           status.failureSeconds(),
@@ -106,6 +110,12 @@ public record ClusterStatus(
           values.add(new NamedNumber(metric.column(named), value));
         }
       }
+      metrics.forEach(
+          (key, value) -> {
+            if (key.startsWith("budget_") && value instanceof Number known) {
+              values.add(new NamedNumber(key, known.doubleValue()));
+            }
+          });
       return new Standing(
           epoch, epochs, phase, done, total, trainLoss, bufferCapacity, objectives, values);
     }

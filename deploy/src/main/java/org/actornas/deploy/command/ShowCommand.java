@@ -6,11 +6,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.Budget;
 import org.actornas.controller.search.Metric;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.ResultTables;
@@ -116,15 +119,22 @@ final class ShowCommand implements Callable<Integer> {
     record.presentation().mainFacts(record).forEach((name, fact) -> facts.add(List.of(name, fact)));
     String left =
         outline.remaining().map(time -> ", about " + Numbers.duration(time) + " left").orElse("");
-    facts.add(
-        List.of(
-            "epochs",
-            "%d of %d in %s%s"
-                .formatted(
-                    record.epochs().size(),
-                    record.epochsPlanned(),
-                    Numbers.duration(outline.elapsed()),
-                    left)));
+    String time = " in " + Numbers.duration(outline.elapsed()) + left;
+    Budget budget = record.problem().schedule().budget();
+    if (record.ranksAllTrials()) {
+      facts.add(List.of("trials", record.trials() + (budget.replacesEpochs() ? time : "")));
+    }
+    if (!budget.replacesEpochs()) {
+      facts.add(List.of("epochs", record.epochs().size() + " of " + record.epochsPlanned() + time));
+    }
+    if (!budget.parts().isEmpty()) {
+      facts.add(
+          List.of(
+              "budget",
+              budget.parts().stream()
+                  .map(part -> part.label() + " " + budget.text(part))
+                  .collect(Collectors.joining(", "))));
+    }
     if (record.epochs().size() > 1) {
       facts.add(
           List.of(
@@ -151,12 +161,22 @@ final class ShowCommand implements Callable<Integer> {
         record.plan().strategy().hasPolicy()
             ? Metric.ofStatus(objectives)
             : List.of(Metric.mean(objectives), Metric.best(objectives));
-    rows.add(row(columns, "epoch", metric -> metric.heading(objectives), "time"));
+    boolean countsTrials = record.problem().schedule().budget().replacesEpochs();
+    Map<Integer, List<Trial>> byEpoch =
+        record.history().stream().collect(Collectors.groupingBy(Trial::epoch));
+    long trials = 0;
+    rows.add(
+        row(
+            columns,
+            countsTrials ? "trials" : "epoch",
+            metric -> metric.heading(objectives),
+            "time"));
     for (EpochsFile.Epoch epoch : record.shownEpochs()) {
+      trials += RunSnapshot.trials(byEpoch.getOrDefault(epoch.epoch(), List.of()));
       rows.add(
           row(
               columns,
-              Integer.toString(epoch.epoch()),
+              Long.toString(countsTrials ? trials : epoch.epoch()),
               metric -> metric.text(objectives, epoch.value(metric)),
               Numbers.duration(Duration.ofSeconds((long) epoch.seconds()))));
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.ControllerProtocol.Status;
@@ -141,5 +142,25 @@ class ClusterStatusTest {
     assertThat(Metric.byKey(read))
         .containsEntry("best_loss", 2.0)
         .containsEntry("best_reward", -2.0);
+  }
+
+  @Test
+  void a_command_gets_the_use_of_the_budget() throws IOException {
+    BudgetUse use = new BudgetUse(7, 20, 0.5);
+    Status status =
+        new Status(
+            new Standing(1, 1, "controller", 7, 10, 0, 0, Objectives.REWARD, use.metrics()),
+            List.of(),
+            "",
+            0,
+            0,
+            false);
+    SearchStatus search =
+        new SearchStatus("r", SearchStage.RUNNING, 0, 1, "", Optional.of(status), 20, 20);
+
+    String json = JsonText.write(ClusterStatus.Details.of(status, search));
+
+    assertThat(BudgetUse.in(JsonText.read(json, ClusterStatus.Details.class).standing()))
+        .contains(use);
   }
 }

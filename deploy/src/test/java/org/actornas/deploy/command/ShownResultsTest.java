@@ -160,4 +160,15 @@ class ShownResultsTest {
         .content()
         .contains("architecture 1,size,");
   }
+
+  @Test
+  void a_search_with_a_budget_is_told_in_trials() throws IOException {
+    assertThat(run(SIZES + "search.epochs = auto", "{\"loss\": $n}", "--evaluations=4").out())
+        .contains("random, 4 trials");
+    assertThat(nas("show"))
+        .containsPattern("trials +4 in .*\nbudget +evaluations 4\n")
+        .containsPattern("trials +mean loss.*\n3 .*\n4 ")
+        .doesNotContain("epoch");
+    assertThat(nas("ls")).endsWith(" 4\n");
+  }
 }
