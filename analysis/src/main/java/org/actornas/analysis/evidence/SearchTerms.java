@@ -45,7 +45,7 @@ public record SearchTerms(SearchSpace space, Objectives objectives, String noun)
 
   /** Capitalizes the first word, unless it is a name such as {@code val/acc} or {@code mAP}. */
   public static String capitalized(String text) {
-    return text.matches("(?s)[a-z]+( .*)?")
+    return text.matches("(?s)[a-z0-9]+( .*)?")
         ? Character.toUpperCase(text.charAt(0)) + text.substring(1)
         : text;
   }

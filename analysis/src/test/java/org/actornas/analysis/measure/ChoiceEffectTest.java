@@ -231,6 +231,7 @@ class ChoiceEffectTest {
     }
 
     assertThat(ChoiceEffect.of(space(3, 6), Objectives.REWARD, trials))
+        .filteredOn(effect -> effect.decision() == 0)
         .extracting(ChoiceEffect::choice, effect -> Math.round(1000 * effect.effect()))
         .containsExactly(tuple(0, 100L), tuple(1, -100L));
   }

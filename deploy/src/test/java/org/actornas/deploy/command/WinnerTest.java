@@ -89,8 +89,8 @@ class WinnerTest {
     assertThat(summary.path("mean_reward").asDouble()).isEqualTo(-0.6);
     assertThat(summary.path("stopped").asInt()).isEqualTo(1);
     String stopped = "1 of 2 evaluations were stopped early.";
-    assertThat(output("show")).containsPattern("-0.6000 .* -0.3000 ").contains(stopped);
-    assertThat(output("report")).contains("a reward of -0.6000.", stopped);
+    assertThat(output("show")).containsPattern(" 0.6000 other .* 0.3000 ").contains(stopped);
+    assertThat(output("report")).contains("a loss of 0.6000.", stopped);
   }
 
   @Test
