@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -196,10 +197,21 @@ public final class HistoryFile {
 
   /**
    * Reads the last lines, back to the first one that is not wanted. This needs no search space, so
-   * the decisions are not checked.
+   * the decisions are not checked. A line with choices gets a number that stands for them as its
+   * architecture, because equal decisions may be of different spaces.
    */
   public static List<Trial> end(Path file, Predicate<Trial> wanted) throws IOException {
-    return new GrowingLines<>(file, line -> parse(line, null)).readEnd(wanted);
+    Map<JsonNode, Integer> numbers = new HashMap<>();
+    Function<String, Trial> parser =
+        text -> {
+          JsonNode choices = NamedResult.parse(text).path(CHOICES);
+          return choices.isObject()
+              ? trial(
+                  read(text),
+                  Architecture.of(numbers.computeIfAbsent(choices, any -> numbers.size())))
+              : parse(text, null);
+        };
+    return new GrowingLines<>(file, parser).readEnd(wanted);
   }
 
   private static Function<String, Trial> parser(SearchSpace space) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -101,7 +102,10 @@ class HistoryFileTest {
     assertThat(read(text.replace("null", "0"), CONDITIONAL).lines())
         .as("as earlier versions wrote it")
         .containsExactly(failed, succeeded);
-    assertThatThrownBy(() -> read(text.replace("[1,0,1]", "[1,null,1]"), CONDITIONAL))
+    assertThatThrownBy(
+            () ->
+                read(
+                    text.replace("[1,0,1]", "[1,null,1]").replace("choices", "other"), CONDITIONAL))
         .hasMessageContaining("line 2: lacks the decision units");
   }
 
@@ -159,5 +163,23 @@ class HistoryFileTest {
   private static String line(Trial line, SearchSpace space, Objectives objectives) {
     return new String(
         HistoryFile.line(line, space, objectives, RecorderLines.TIME), StandardCharsets.UTF_8);
+  }
+
+  private static SearchSpace from(int min) {
+    return new SearchSpace(
+        List.of(
+            new SearchSpace.Decision("x", NumberRange.integer(min, 9, false), List.of()),
+            new SearchSpace.Decision("y", min < 5 ? List.of("a", "b") : List.of("b"))));
+  }
+
+  @Test
+  void a_line_keeps_its_choices_in_a_wider_space(@TempDir Path run) throws IOException {
+    Trial first = byProgram(Architecture.of(0, 0), Report.of(1, List.of()));
+    Path file = Files.writeString(run.resolve("h"), line(first, from(5)) + line(first, from(2)));
+
+    assertThat(HistoryFile.read(file, from(2)).lines())
+        .map(Trial::architecture)
+        .containsExactly(Architecture.of(3, 1), Architecture.of(0, 0));
+    assertThat(HistoryFile.end(file, any -> true)).map(Trial::architecture).doesNotHaveDuplicates();
   }
 }

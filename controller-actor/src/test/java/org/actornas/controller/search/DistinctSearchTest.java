@@ -229,4 +229,14 @@ class DistinctSearchTest {
           .doesNotHaveDuplicates();
     }
   }
+
+  @Test
+  void a_translated_checkpoint_runs_its_open_trials_with_their_new_levels() {
+    TableSearch search = random(DistinctSearchTest::sum);
+    search.startWith = List.of(point(0, 0, 0));
+    search.saved = search.play(0).saved.map(old -> old.translated(any -> Architecture.of(2, 1, 1)));
+
+    assertThat(search.saved.orElseThrow().awaitsUpdate(0)).isTrue();
+    assertThat(search.play(1).architectures()).containsExactly(Architecture.of(2, 1, 1));
+  }
 }

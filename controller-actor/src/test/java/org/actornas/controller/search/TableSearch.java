@@ -52,7 +52,7 @@ final class TableSearch {
   private final SearchStrategy strategy;
   private final Function<Architecture, List<Double>> rewards;
   private final Deque<Running> running = new ArrayDeque<>();
-  private Optional<SearchSnapshot> saved = Optional.empty();
+  Optional<SearchSnapshot> saved = Optional.empty();
   private ControllerCore<Integer> core;
   private boolean isStopped;
   private long now;

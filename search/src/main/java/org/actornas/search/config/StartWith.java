@@ -96,7 +96,16 @@ final class StartWith {
             .filter(step -> space.name(step).equals(name))
             .boxed()
             .toList();
-    if (steps.isEmpty() && value instanceof ConfigObject group && !group.isEmpty()) {
+    JsonNode json = NamedResult.value(WrittenValue.choice(value));
+    List<Place> found =
+        steps.stream()
+            .map(step -> new Place(step, names.level(step, json)))
+            .filter(place -> place.level >= 0)
+            .toList();
+    if (found.isEmpty()
+        && value instanceof ConfigObject group
+        && !group.isEmpty()
+        && space.names().stream().anyMatch(other -> other.startsWith(name + "."))) {
       // HOCON reads optimizer.lr = 0.1 as a group
       group.forEach((inner, each) -> add(name + "." + inner, each));
       return;
@@ -104,12 +113,7 @@ final class StartWith {
       throw new IllegalArgumentException(
           "there is no decision '%s'%s".formatted(name, Spelling.suggestion(name, space.names())));
     }
-    JsonNode json = NamedResult.value(WrittenValue.choice(value));
-    List<Place> found =
-        steps.stream()
-            .map(step -> new Place(step, names.level(step, json)))
-            .filter(place -> place.level >= 0)
-            .toList();
+
     if (found.isEmpty()) {
       throw new IllegalArgumentException(
           "%s = %s is outside the search space: expected %s"

@@ -142,7 +142,7 @@ class ConfigSourcesTest {
     assertThat(problems)
         .extracting(ConfigProblem::expected)
         .contains(
-            "expected a whole number from 1 to 1,000,000,000",
+            "expected a whole number from 1 to 1,000,000,000, or auto",
             "unknown key; did you mean nas.search?",
             "unknown key; did you mean nas.model.hidden-size?",
             "expected a number of at least 0 and below 1",
@@ -160,8 +160,8 @@ class ConfigSourcesTest {
           memory-buffer.samples-per-epoch=20000     | expected at most nas.memory-buffer.capacity, which is 10000
           memory-buffer.replacements-per-epoch=20000| expected at most nas.memory-buffer.capacity, which is 10000
           memory-buffer.reconstruct-from-epoch=1    | expected an epoch after nas.memory-buffer.first-epoch, which is 1: the buffer is empty until its end
-          search.epochs=2.5                         | expected a whole number from 1 to 1,000,000,000
-          search.epochs=99999999999999999999        | expected a whole number from 1 to 1,000,000,000
+          search.epochs=2.5                         | expected a whole number from 1 to 1,000,000,000, or auto
+          search.epochs=99999999999999999999        | expected a whole number from 1 to 1,000,000,000, or auto
           search.learning-rate.decay=1.1            | expected a number above 0 and at most 1
           search.learning-rate.initial=0            | expected a number above 0
           policy.learning-rate=NaN                  | expected a number above 0
@@ -223,7 +223,7 @@ class ConfigSourcesTest {
       delimiter = '|',
       textBlock =
           """
-          nas {; search {; epochs = null; } } | 3 | expected a whole number from 1 to 1,000,000,000
+          nas {; search {; epochs = null; } } | 3 | expected a whole number from 1 to 1,000,000,000, or auto
           nas {; search {; epochs = = 3       | 3 | =
           nas { }; nas.run.id = ${no.such}    | 2 | no.such
           akka { loglevel = OFF }; epochs = 3 | 2 | unknown key; the keys of a search are inside nas { ... }
