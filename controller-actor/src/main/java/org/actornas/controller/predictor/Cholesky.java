@@ -10,7 +10,8 @@ final class Cholesky {
   private final double[][] upper;
 
   /**
-   * @param matrix a positive definite matrix, which this object overwrites and keeps
+   * @param matrix the upper triangle of a positive definite matrix, which this object overwrites
+   *     and keeps
    */
   Cholesky(double[][] matrix) {
     this.upper = matrix;

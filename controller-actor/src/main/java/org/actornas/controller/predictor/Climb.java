@@ -15,7 +15,9 @@ import org.actornas.protocol.architecture.SearchSpace;
 
 /** Looks for the new architecture with the highest rating, by varying the best ones in rounds. */
 public record Climb(
-    SearchSpace space, Function<Points, double[]> rating, Predicate<Architecture> isNew) {
+    SearchSpace space,
+    Function<List<Architecture>, double[]> rating,
+    Predicate<Architecture> isNew) {
 
   private static final int LEADERS = 6;
 
@@ -41,7 +43,7 @@ public record Climb(
         }
       }
       candidates.removeIf(one -> !seen.add(one) || !isNew.test(one));
-      double[] ratings = rating.apply(Points.of(space, candidates));
+      double[] ratings = rating.apply(candidates);
       for (int i = 0; i < ratings.length; i++) {
         rated.add(new Rated(candidates.get(i), ratings[i]));
       }

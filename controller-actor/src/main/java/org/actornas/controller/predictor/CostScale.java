@@ -15,6 +15,9 @@ public final class CostScale {
 
   private static final NormalDistribution NORMAL = new NormalDistribution();
 
+  /** A bad cost has diverged if it is this many times as far from the best as the one before. */
+  private static final double LEAP = 20;
+
   private CostScale() {}
 
   /** The standard normal quantile of each element's rank. Equal elements have equal scores. */
@@ -32,25 +35,26 @@ public final class CostScale {
 
   /**
    * Keeps the shape of good costs and compresses bad ones, so that a diverged training hides
-   * nothing. A cost that is not finite counts as worse than all others.
+   * nothing. A cost that is not finite or beyond a leap counts as slightly worse than all others.
    */
   public static double[] compressed(double[] costs) {
     double[] finite = Arrays.stream(costs).filter(Double::isFinite).distinct().sorted().toArray();
-    if (finite.length < 2 || K.p("rank", 0) == 1) {
+    if (finite.length < 2) {
       return normalScores(Arrays.stream(costs).boxed().toList(), Double::compare);
     }
-    double unit =
-        K.p("c", 1) * (finite[Math.max(1, (int) (finite.length * K.p("q", .5)))] - finite[0]);
-    double pw = K.p("pw", 0);
-    DoubleUnaryOperator scale =
-        cost ->
-            pw == 0
-                ? StrictMath.log1p((cost - finite[0]) / unit)
-                : 1 - Math.pow(1 + (cost - finite[0]) / unit, -pw);
-    double failed = 1.1 * scale.applyAsDouble(finite[finite.length - 1]);
+    double unit = finite[finite.length / 2] - finite[0];
+    DoubleUnaryOperator scale = cost -> StrictMath.log1p((cost - finite[0]) / unit);
+    int last = finite.length / 2;
+    while (last + 1 < finite.length
+        && finite[last + 1] - finite[0] < LEAP * (finite[last] - finite[0])) {
+      last++;
+    }
+    double worst = finite[last];
+    double failed = 1.1 * scale.applyAsDouble(worst);
     return StatUtils.normalize(
         Arrays.stream(costs)
-            .map(cost -> Double.isFinite(cost) ? scale.applyAsDouble(cost) : failed)
+            .map(
+                cost -> Double.isFinite(cost) && cost <= worst ? scale.applyAsDouble(cost) : failed)
             .toArray());
   }
 

@@ -9,6 +9,8 @@ import org.actornas.protocol.architecture.SearchSpace;
 /** Spreads the first architectures of a search over each decision, as a Latin hypercube does. */
 public final class FirstDesign {
 
+  private static final int ATTEMPTS = 8;
+
   private FirstDesign() {}
 
   /** For each decision, takes the least crowded of a few random levels. */
@@ -19,7 +21,7 @@ public final class FirstDesign {
     for (int step = 0; step < values.length; step++) {
       Levels levels = space.levels(step);
       double least = Double.POSITIVE_INFINITY;
-      for (int attempt = 0; attempt < K.p("lhs", 8); attempt++) {
+      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         int level = levels.draw(random);
         double crowd = 0;
         for (int i = 0; i < taken.size(); i++) {
@@ -31,7 +33,7 @@ public final class FirstDesign {
           values[step] = level;
         }
       }
-      if (taken.isEmpty() && levels.isOrdered() && K.p("centre", 1) == 1) {
+      if (taken.isEmpty() && levels.isOrdered()) { // people put their best guess in the middle
         values[step] = levels.level(0.4 + 0.2 * random.nextFloat());
       }
     }

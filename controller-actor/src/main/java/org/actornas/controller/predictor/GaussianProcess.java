@@ -32,10 +32,13 @@ public final class GaussianProcess {
   public GaussianProcess(Kernel kernel, Points points, double[] costs) {
     this.kernel = kernel;
     this.points = points;
-    double[][] covariance = correlations(points);
+    double[][] covariance = new double[points.size()][points.size()];
     for (int i = 0; i < covariance.length; i++) {
-      covariance[i][i] +=
-          i < costs.length ? kernel.noise() : Math.max(1e-8, kernel.noise() * K.p("pn", 1));
+      double[] row = kernel.row(points, i, points, i);
+      for (int j = 0; j < i; j++) {
+        covariance[j][i] = row[j];
+      }
+      covariance[i][i] = 1 + kernel.noise();
     }
     this.factor = new Cholesky(covariance);
     double[] ones = new double[points.size()];
@@ -43,21 +46,15 @@ public final class GaussianProcess {
     ones = Arrays.copyOf(factor.whitened(ones), costs.length);
     this.residuals =
         Arrays.copyOf(factor.whitened(Arrays.copyOf(costs, points.size())), costs.length);
-    this.mean =
-        K.p("gls", 1) * MathArrays.linearCombination(ones, residuals) / StatUtils.sumSq(ones)
-            + K.p("mean", 0);
+    this.mean = MathArrays.linearCombination(ones, residuals) / StatUtils.sumSq(ones);
     Cholesky.add(residuals, -mean, ones, 0, costs.length);
+    // as if there were one more residual of 1, so that equal costs leave some doubt
     this.variance = (StatUtils.sumSq(residuals) + 1) / (costs.length + 1);
   }
 
-  private double[][] correlations(Points others) {
+  public Prediction predict(Points others) {
     double[][] rows = new double[points.size()][];
     Arrays.setAll(rows, i -> kernel.row(points, i, others, others.size()));
-    return rows;
-  }
-
-  public Prediction predict(Points others) {
-    double[][] rows = correlations(others);
     factor.whiten(rows);
     double[] means = new double[others.size()];
     Arrays.fill(means, mean);
@@ -70,11 +67,11 @@ public final class GaussianProcess {
         explained[j] += row[j] * row[j];
       }
     }
-    double extra = K.p("addn", 0) * kernel.noise(), sd = K.p("sd", 1);
+
     return new Prediction(
         means,
         Arrays.stream(explained)
-            .map(share -> sd * Math.sqrt(variance * Math.max(1e-12, 1 - share + extra)))
+            .map(share -> Math.sqrt(variance * Math.max(1e-12, 1 - share)))
             .toArray());
   }
 

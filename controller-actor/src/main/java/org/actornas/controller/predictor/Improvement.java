@@ -30,10 +30,11 @@ public final class Improvement {
     if (reached.get(0).length > 1) {
       return ofHypervolume(reached, random);
     }
-    double best =
-        reached.stream().mapToDouble(costs -> costs[0]).min().orElseThrow() - K.p("xi", 0);
+    double best = reached.stream().mapToDouble(costs -> costs[0]).min().orElseThrow();
+    // A fitted model is too sure of itself. Doubting it half of the time leads out of local optima.
+    double doubt = 1 + random.nextInt(2);
     return (objectives, index) -> {
-      double deviation = objectives.get(0).deviations()[index];
+      double deviation = doubt * objectives.get(0).deviations()[index];
       return StrictMath.log(deviation)
           + logExcess((best - objectives.get(0).means()[index]) / deviation);
     };
@@ -50,8 +51,7 @@ public final class Improvement {
   private static Measure ofHypervolume(List<double[]> reached, RandomGenerator random) {
     double[] worst = new double[reached.get(0).length];
     Arrays.setAll(
-        worst,
-        i -> K.p("ref", 0.5) + reached.stream().mapToDouble(costs -> costs[i]).max().orElseThrow());
+        worst, i -> 0.5 + reached.stream().mapToDouble(costs -> costs[i]).max().orElseThrow());
     List<Probe> probes =
         Stream.generate(() -> probe(reached, worst, random)).limit(PROBES).toList();
     return (objectives, index) -> {

@@ -1,48 +1,43 @@
 package org.actornas.controller.predictor;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
-import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * Finds the most probable kernel for some costs, by Rprop (Riedmiller &amp; Braun, 1993) on the
- * logarithms of its values. Their prior is normal, and expects less of each decision if there are
- * many (Hvarfner et al., 2024).
+ * logarithms of its values. These have a normal prior.
  */
 public final class KernelFit {
 
   private static final int STEPS = 16;
+  private static final double USUAL_NOISE = 0.01;
+
+  // the standard deviations of the priors
+  private static final double WEIGHT_SPREAD = 1.2;
+  private static final double NOISE_SPREAD = 2.5;
+
+  /** Keeps the covariance positive definite in spite of rounding. */
+  private static final double LEAST_LOG_NOISE = -20;
 
   private KernelFit() {}
 
-  public static Kernel of(SearchSpace space, Points points, double[] costs) {
-    int size = space.size();
+  public static Kernel of(double[] usualWeights, Points points, double[] costs) {
+    int size = usualWeights.length;
     double[] prior = new double[size + 1];
-    Arrays.setAll(
-        prior,
-        i ->
-            StrictMath.log(
-                i == size
-                    ? K.p("noise", 0.01)
-                    : (space.levels(i).isOrdered() ? K.p("wo", 6) : K.p("wc", 1)) / size));
+    Arrays.setAll(prior, i -> StrictMath.log(i == size ? USUAL_NOISE : usualWeights[i]));
     double[] logs = prior.clone();
     double[] moves = new double[size + 1];
-    double sw = K.p("sw", 1.2), sn = K.p("sn", 2.5), h = K.p("h", 0);
+
     for (int step = 0; step < STEPS; step++) {
       double[] gradient = new GaussianProcess(kernel(logs), points, costs).gradient();
-      double common =
-          h * IntStream.range(0, size).mapToDouble(i -> logs[i] - prior[i]).sum() / (size + 1);
+
       for (int i = 0; i <= size; i++) {
-        double slope =
-            gradient[i]
-                - (i == size
-                    ? (logs[i] - prior[i]) / (sn * sn)
-                    : (logs[i] - prior[i] - common) / (sw * sw));
+        double spread = i == size ? NOISE_SPREAD : WEIGHT_SPREAD;
+        double slope = gradient[i] - (logs[i] - prior[i]) / (spread * spread);
         double length = step == 0 ? 0.5 : Math.abs(moves[i]) * (slope * moves[i] > 0 ? 1.2 : 0.5);
         moves[i] = Math.copySign(length, slope);
         logs[i] += moves[i];
       }
-      logs[size] = Math.max(logs[size], K.p("minn", -20));
+      logs[size] = Math.max(logs[size], LEAST_LOG_NOISE);
     }
     return kernel(logs);
   }

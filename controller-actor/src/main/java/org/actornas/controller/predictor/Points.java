@@ -1,35 +1,13 @@
 package org.actornas.controller.predictor;
 
-import java.util.List;
-import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.Levels;
-import org.actornas.protocol.architecture.SearchSpace;
-
 /**
- * Architectures as coordinates. An ordered decision gives its position, and any other its level. So
- * the squared difference of two coordinates, cut off at 1, is a distance for both kinds.
+ * Architectures as {@link Coordinates}. A difference counts as at most 1, so all choices without an
+ * order are equally far apart.
  *
- * @param columns the coordinates of n architectures for D decisions, [D, n]
+ * @param columns D coordinates of n architectures, [D, n]
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Points(double[][] columns) {
-
-  public static Points of(SearchSpace space, List<Architecture> architectures) {
-    double[][] columns = new double[space.size()][architectures.size()];
-    for (int i = 0; i < architectures.size(); i++) {
-      int[] values = architectures.get(i).decisions();
-      boolean[] active = space.active(values);
-      for (int step = 0; step < values.length; step++) {
-        Levels levels = space.levels(step);
-        if (levels.isOrdered()) {
-          columns[step][i] = active[step] ? levels.position(values[step]) : 0.5;
-        } else {
-          columns[step][i] = active[step] ? values[step] : -1;
-        }
-      }
-    }
-    return new Points(columns);
-  }
 
   public int size() {
     return columns[0].length;

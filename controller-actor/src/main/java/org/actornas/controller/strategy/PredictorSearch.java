@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.controller.predictor.Climb;
 import org.actornas.controller.predictor.FirstDesign;
-import org.actornas.controller.predictor.K;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
@@ -27,6 +26,9 @@ final class PredictorSearch implements Explorer {
 
   /** A population of this size is thinned out, which bounds the cost of a proposal. */
   private static final int FULL = 200;
+
+  /** The number of trials before the predictor is used. Half of them may still run. */
+  private static final int FIRST = 6;
 
   private static final int MOST_RUNNING = 100;
   private static final int PARENTS = 10;
@@ -102,7 +104,7 @@ final class PredictorSearch implements Explorer {
         context.running().stream()
             .skip(Math.max(0, context.running().size() - MOST_RUNNING))
             .toList();
-    if (population.size() < K.p("first", 6)) {
+    if (population.size() + Math.min(running.size(), FIRST / 2) < FIRST) {
       return FirstDesign.next(
           space,
           Stream.concat(population.stream().map(Member::architecture), running.stream()).toList(),
@@ -112,9 +114,7 @@ final class PredictorSearch implements Explorer {
     List<Architecture> good = Member.best(population, PARENTS * objectives.all().size());
     // shared weights are trained on the proposals, which must therefore differ
     Architecture best =
-        (sharesWeights()
-                ? climb.from(good, 1, 16, random)
-                : climb.from(good, (int) K.p("rounds", 6), (int) K.p("width", 64), random))
+        (sharesWeights() ? climb.from(good, 1, 16, random) : climb.from(good, 6, 64, random))
             .orElseGet(() -> space.draw(random));
     return isProgressive
         ? partly(best, space.size() * population.size() / GROWTH + 1, random)

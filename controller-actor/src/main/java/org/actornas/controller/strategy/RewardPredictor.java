@@ -8,11 +8,11 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.actornas.controller.predictor.Coordinates;
 import org.actornas.controller.predictor.CostScale;
 import org.actornas.controller.predictor.GaussianProcess;
 import org.actornas.controller.predictor.GaussianProcess.Prediction;
 import org.actornas.controller.predictor.Improvement;
-import org.actornas.controller.predictor.K;
 import org.actornas.controller.predictor.Kernel;
 import org.actornas.controller.predictor.KernelFit;
 import org.actornas.controller.predictor.Points;
@@ -31,17 +31,17 @@ final class RewardPredictor {
   /** The largest number of results that the kernels are fitted to. */
   private static final int FITTED = 100;
 
-  private final SearchSpace space;
+  private final Coordinates coordinates;
   private final Objectives objectives;
   private List<Member> fitted = List.of();
   private List<Kernel> kernels = List.of();
 
   RewardPredictor(SearchSpace space, Objectives objectives) {
-    this.space = space;
+    this.coordinates = new Coordinates(space);
     this.objectives = objectives;
   }
 
-  Function<Points, double[]> rating(
+  Function<List<Architecture>, double[]> rating(
       List<Member> results, List<Architecture> running, RandomGenerator random) {
     fit(results);
     Points points = points(results, running);
@@ -51,18 +51,14 @@ final class RewardPredictor {
             .mapToObj(i -> new GaussianProcess(kernels.get(i), points, targets.get(i)))
             .toList();
     int goals = objectives.all().size();
-    List<double[]> reached =
-        new ArrayList<>(
-            accepted(
-                K.p("plug", 0) == 1
-                    ? models.stream().map(m -> m.predict(points).means()).toList()
-                    : targets));
+    List<double[]> reached = new ArrayList<>(accepted(targets));
     if (!running.isEmpty()) {
-      Points busy = Points.of(space, running);
+      Points busy = coordinates.of(running);
       reached.addAll(accepted(models.stream().map(model -> model.predict(busy).means()).toList()));
     }
     Improvement.Measure improvement = Improvement.over(reached, random);
-    return candidates -> {
+    return architectures -> {
+      Points candidates = coordinates.of(architectures);
       List<Prediction> predicted = models.stream().map(model -> model.predict(candidates)).toList();
       double[] ratings = new double[candidates.size()];
       Arrays.setAll(ratings, i -> improvement.of(predicted, i));
@@ -87,14 +83,16 @@ final class RewardPredictor {
             objectives);
     if (!sample.equals(fitted)) {
       Points points = points(sample, List.of());
-      kernels = targets(sample).stream().map(costs -> KernelFit.of(space, points, costs)).toList();
+      kernels =
+          targets(sample).stream()
+              .map(costs -> KernelFit.of(coordinates.usualWeights(), points, costs))
+              .toList();
       fitted = sample;
     }
   }
 
   private Points points(List<Member> results, List<Architecture> running) {
-    return Points.of(
-        space,
+    return coordinates.of(
         Stream.concat(results.stream().map(Member::architecture), running.stream()).toList());
   }
 

@@ -160,15 +160,21 @@ class DecisionListTest {
           """
           { name = x, choices = [0.001, 1e-3] } => has the choice 1e-3 twice
           { name = x, choices = [[1], [1]] } => has the choice [1] twice
-          { name = x, min = 1, max = 8 } => it has max, min, but a decision can't be a range
-          { name = x, choices { low = 1, high = 8 } } => a decision can't be a range
+          { name = x, min = 1 } => its max is missing: expected a number
+          { name = x, min = 9, max = 8 } => a min that is not above max
+          { name = x, min = 0, max = 8, log = true } => needs a min above 0
+          { name = x, min = 1, max = 8, log = 10 } => its log is 10
+          { name = x, min = 1, max = 8, step = 0 } => its step is 0
+          { name = x, min = 0, max = 4294967295 } => at most 2,000,000,000 values
+          { name = x, min = 1, max = 8, choices = [1] } => has choices and a range
+          { name = x, choices { low = 1, high = 8 } } => a range is written as
           { name = x, choices = null } => has 0 choices
           { name = x, choice = [1] } => did you mean choices
           { name = 'x', choices = [1] } => straight double quotes, "x"
           { name = a, choices = [3] } => both can be active at once
           { name = x, choices = [1], when { x = 1 } } => 'x' depends on itself
           { name = x, choices = [1], when { y = 1 } }, { name = y, choices = [1], when { x = 1 } } => 'y' depends on itself through 'x'
-          { name = x, choices = [1], when { a { min = 2 } } } => A condition can't be a range
+          { name = x, choices = [1], when { a { low = 2 } } } => Name a part of a range as
           { name = x, choices = [1], when = "a > 1" } => its 'when' should be like
           """)
   void a_wrong_decision_is_rejected_with_its_line(String decision, String mistake) {

@@ -1,0 +1,205 @@
+package org.actornas.controller.strategy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.actornas.controller.policy.EntropyUse;
+import org.actornas.controller.policy.PolicySettings;
+import org.actornas.controller.policy.ReconstructionForm;
+import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.NumberRange;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.SearchSpace.Condition;
+import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.architecture.Untried;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Searches of ranges, asked as the controller asks them. */
+class RangeSearchTest {
+
+  private static final NumberRange UNIT = NumberRange.real(0, 1, false);
+  private static final SearchSpace SPACE =
+      new SearchSpace(
+          List.of(
+              new Decision("x", UNIT, List.of()),
+              new Decision("y", UNIT, List.of()),
+              new Decision(
+                  "unused",
+                  NumberRange.integer(1, 999, true),
+                  List.of(new Condition(0, Set.of(8, 9))))));
+  private static final Objective SIZE = new Objective("size", Objective.Goal.MIN, -1);
+  private static final Objectives BOTH =
+      new Objectives(Objective.REWARD, Objectives.Span.SEARCH, List.of(SIZE), List.of());
+  private static final Objectives BOUNDED =
+      new Objectives(
+          Objective.REWARD,
+          Objectives.Span.SEARCH,
+          List.of(),
+          List.of(new Constraint("size", 0, 0.3)));
+
+  private final CounterRandom random = new CounterRandom(1);
+  private final Untried untried = new Untried(SPACE);
+
+  private static double x(Architecture one) {
+    return UNIT.position(one.decision(0));
+  }
+
+  /** The best reward is at x = 0.7 and y = 0.2, and the size is x. */
+  private static Report bowl(Architecture one) {
+    return SIZE.report(
+        x(one), -Math.pow(x(one) - 0.7, 2) - Math.pow(UNIT.position(one.decision(1)) - 0.2, 2));
+  }
+
+  private SearchStrategy open(StrategyName name, Objectives objectives) {
+    return SearchStrategy.open(
+        name,
+        new PolicySettings(
+            8,
+            1,
+            10,
+            0.1f,
+            0.03f,
+            new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
+            new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0.1f)),
+        SPACE,
+        objectives,
+        random,
+        SessionSettings.singleThreaded());
+  }
+
+  private List<Architecture> ask(SearchStrategy strategy, int count) {
+    return new UntriedProposals(untried, List.of(), random)
+        .from(strategy, untried.tried(), count).stream()
+            .map(SampledArchitecture::architecture)
+            .toList();
+  }
+
+  private Trial tell(
+      SearchStrategy strategy, Architecture one, Function<Architecture, Report> program) {
+    SPACE.require(one);
+    untried.remove(one);
+    Report report = program.apply(one);
+    var unused =
+        strategy.learn(
+            new Results(
+                List.of(one),
+                List.of(report),
+                List.of(report.reward() + 0.15),
+                Optional.empty(),
+                List.of()),
+            List.of(one));
+    return Trial.of(untried.tried(), one, report);
+  }
+
+  private List<Trial> run(
+      SearchStrategy strategy, int trials, Function<Architecture, Report> program) {
+    return IntStream.range(0, trials)
+        .mapToObj(i -> tell(strategy, ask(strategy, 1).get(0), program))
+        .toList();
+  }
+
+  private Ranking predicted(Objectives objectives, Function<Architecture, Report> program) {
+    try (SearchStrategy strategy = open(StrategyName.PREDICTOR, objectives)) {
+      return objectives.rank(run(strategy, 40, program));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {"DARTS", "JAVA"},
+      mode = EnumSource.Mode.EXCLUDE)
+  void each_strategy_searches_ranges_with_trade_offs_and_is_restored_exactly(StrategyName name) {
+    try (SearchStrategy whole = open(name, BOTH);
+        SearchStrategy resumed = open(name, BOTH)) {
+      List<Trial> trials = run(whole, 35, RangeSearchTest::bowl);
+      resumed.restore(whole.snapshot());
+
+      assertThat(trials.stream().map(one -> x(one.architecture())).distinct())
+          .hasSizeGreaterThan(15);
+      assertThat(ask(resumed, 3)).isEqualTo(ask(whole, 3));
+    }
+  }
+
+  @Test
+  void the_predictor_finds_an_optimum_beside_diverged_trainings() {
+    assertThat(
+            predicted(
+                    Objectives.REWARD, one -> x(one) < 0.2 ? bowl(one).rewarded(-1e30) : bowl(one))
+                .bestValue())
+        .isGreaterThan(-3e-4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_predictor_avoids_where_trials_fail_or_are_stopped(boolean fails) {
+    Report bad = fails ? Report.failed("no memory") : SIZE.report(0, 99).asLast();
+    Ranking ranking = predicted(Objectives.REWARD, one -> x(one) < 0.55 ? bad : bowl(one));
+
+    assertThat(ranking.all().stream().filter(one -> !one.report().isComplete()))
+        .hasSizeLessThan(14);
+    assertThat(ranking.bestValue()).isGreaterThan(-1e-3);
+  }
+
+  @Test
+  void the_predictor_goes_to_the_bound_of_a_constraint() {
+    assertThat(predicted(BOUNDED, RangeSearchTest::bowl).bestValue()).isBetween(-0.165, -0.1599);
+  }
+
+  @Test
+  void evolution_keeps_to_a_constraint() {
+    try (SearchStrategy strategy = open(StrategyName.EVOLUTION, BOUNDED)) {
+      assertThat(
+              run(strategy, 100, RangeSearchTest::bowl).stream()
+                  .skip(50)
+                  .filter(one -> BOUNDED.accepts(one.result())))
+          .hasSizeGreaterThan(30);
+    }
+  }
+
+  @Test
+  void the_predictor_spreads_over_the_front() {
+    List<Ranking.Entry> front = predicted(BOTH, RangeSearchTest::bowl).front();
+
+    assertThat(front).hasSizeGreaterThan(20);
+    assertThat(front.stream().map(one -> (int) (10 * x(one.architecture()))))
+        .contains(0, 1, 2, 3, 4, 5, 6);
+  }
+
+  @Test
+  void the_predictor_keeps_few_results_and_among_them_the_best() {
+    try (SearchStrategy whole = open(StrategyName.PREDICTOR, Objectives.REWARD);
+        SearchStrategy resumed = open(StrategyName.PREDICTOR, Objectives.REWARD)) {
+      Random draws = new Random(1);
+      List<Trial> trials =
+          IntStream.range(0, 2000)
+              .mapToObj(i -> tell(whole, SPACE.draw(draws), RangeSearchTest::bowl))
+              .toList();
+      resumed.restore(whole.snapshot());
+
+      assertThat(whole.snapshot().variables().get("rewards")).hasSizeBetween(150, 200);
+      assertThat(whole.best(0, 20).stream().map(SampledArchitecture::architecture))
+          .containsExactlyElementsOf(
+              Objectives.REWARD.rank(trials).best(20).stream()
+                  .map(Ranking.Entry::architecture)
+                  .toList());
+      assertThat(ask(resumed, 2)).isEqualTo(ask(whole, 2));
+    }
+  }
+}
