@@ -35,8 +35,16 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
               + " scaling, nodes, ranking, worth, race, search; pytorch, which needs PyTorch; release, which needs"
-              + " --against. Default: all but pytorch and release.")
-  private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.PYTORCH, Part.RELEASE));
+              + " --against; optuna, which needs Optuna. Default: all but the last three.")
+  private Set<Part> parts =
+      EnumSet.complementOf(EnumSet.of(Part.PYTORCH, Part.RELEASE, Part.OPTUNA));
+
+  @Option(
+      names = "--tables",
+      arity = "1..*",
+      paramLabel = "CSV",
+      description = "Tables of results for optuna, which may be compressed by gzip.")
+  private List<Path> tables = new ArrayList<>();
 
   @Option(
       names = "--against",
@@ -107,6 +115,11 @@ public final class Benchmarks implements Callable<Integer> {
       err.println("benchmarks: release needs --against with the start script of another build.");
       return 2;
     }
+    if (parts.contains(Part.OPTUNA) && !Optuna.isInstalled()) {
+      err.println(
+          "benchmarks: Optuna was not found. Install optuna, pytorch-cpu, scipy and greenlet from conda-forge, and set NAS_OPTUNA to their Python.");
+      return 1;
+    }
     Files.createDirectories(directory);
     Map<String, String> conditions =
         BenchmarkMachine.conditions(System.getProperty("benchmarks.commit", "unknown"));
@@ -116,6 +129,10 @@ public final class Benchmarks implements Callable<Integer> {
         say(part, variant);
         results.addAll(part.run(variant, rounds, threads, directory));
       }
+    }
+    if (parts.contains(Part.OPTUNA)) {
+      say(Part.OPTUNA, tables.isEmpty() ? "without tables; name them with --tables" : "");
+      results.addAll(OptunaProcess.measure(tables, directory));
     }
     if (parts.contains(Part.SEARCH)) {
       say(Part.SEARCH, "");

@@ -26,6 +26,7 @@ enum Part {
   WORTH,
   RACE,
   SEARCH,
+  OPTUNA,
   RELEASE;
 
   /** Searches and recoveries take up to a minute each, so they have fewer rounds. */
@@ -55,7 +56,7 @@ enum Part {
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH -> List.of("1", "2", "3", "4", "5");
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
-      case SEARCH, RELEASE -> List.of();
+      case SEARCH, OPTUNA, RELEASE -> List.of();
     };
   }
 
@@ -113,7 +114,7 @@ enum Part {
         String[] words = variant.split(" ");
         yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));
       }
-      case SEARCH, RELEASE -> throw new IllegalArgumentException("nas runs the search itself");
+      case SEARCH, OPTUNA, RELEASE -> throw new IllegalArgumentException(this + " has no variants");
     };
   }
 

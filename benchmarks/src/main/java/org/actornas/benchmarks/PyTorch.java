@@ -68,8 +68,12 @@ final class PyTorch implements AutoCloseable {
 
   /** Whether Python is installed and can import PyTorch. */
   static boolean isInstalled() throws InterruptedException {
+    return imports(python(), "torch");
+  }
+
+  static boolean imports(String python, String modules) throws InterruptedException {
     try {
-      return new ProcessBuilder(python(), "-c", "import torch")
+      return new ProcessBuilder(python, "-c", "import " + modules)
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start()
               .waitFor()

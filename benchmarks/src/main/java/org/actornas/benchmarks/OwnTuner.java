@@ -1,0 +1,72 @@
+package org.actornas.benchmarks;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.actornas.controller.policy.PolicySettings;
+import org.actornas.controller.strategy.Results;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.StrategyName;
+import org.actornas.controller.strategy.UntriedProposals;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.Untried;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
+import org.actornas.tensorflow.SessionSettings;
+
+/** Asks one of our strategies as the controller does, but without actors and their timing. */
+final class OwnTuner implements Tuner {
+
+  private static final Objective SECOND = new Objective("second", Objective.Goal.MIN, -1);
+  private static final PolicySettings POLICY = ProductSettings.preset("demo").resolve().policy();
+
+  private final SearchStrategy strategy;
+  private final CounterRandom random;
+  private final Untried untried;
+  private final Map<Integer, Architecture> running = new LinkedHashMap<>();
+
+  /**
+   * @param name a strategy without a network
+   */
+  OwnTuner(TuningTask task, StrategyName name, int seed) {
+    Objectives objectives =
+        new Objectives(
+            Objective.REWARD,
+            Objectives.Span.SEARCH,
+            task.objectives() == 1 ? List.of() : List.of(SECOND),
+            List.of());
+    this.random = new CounterRandom(seed);
+    this.untried = new Untried(task.space());
+    this.strategy =
+        SearchStrategy.open(
+            name, POLICY, task.space(), objectives, random, SessionSettings.singleThreaded());
+  }
+
+  @Override
+  public Map<String, Object> ask() {
+    UntriedProposals proposals =
+        new UntriedProposals(untried, List.copyOf(running.values()), random);
+    return start(proposals.from(strategy, untried.tried(), 1).get(0).architecture());
+  }
+
+  /** Starts a trial of an untried architecture. */
+  Map<String, Object> start(Architecture architecture) {
+    running.put(untried.tried(), architecture);
+    untried.remove(architecture);
+    return untried.space().choicesOf(architecture);
+  }
+
+  @Override
+  public void tell(int trial, double[] costs) {
+    Report report = SECOND.report(costs[costs.length - 1], -costs[0]);
+    List<Architecture> done = List.of(Objects.requireNonNull(running.remove(trial)));
+    var unused =
+        strategy.learn(
+            new Results(done, List.of(report), List.of(0.0), Optional.empty(), List.of()),
+            List.of());
+  }
+}
