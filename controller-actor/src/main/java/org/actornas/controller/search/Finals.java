@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
@@ -74,10 +76,15 @@ public final class Finals {
     snapshot.open().forEach(task -> open.put(task.id(), task));
   }
 
-  /** Chooses the finalists. Returns nothing if no candidate has a value. */
+  /**
+   * Chooses the finalists. Returns nothing if no candidate has a value and meets the constraints.
+   */
   static Optional<Finals> among(List<Trial> scored, Objectives objectives, FinalsPlan plan) {
     List<Trial> ranked =
-        objectives.rank(scored).best(Integer.MAX_VALUE).stream().map(Ranking.Entry::trial).toList();
+        objectives.rank(scored).best(Integer.MAX_VALUE).stream()
+            .map(Ranking.Entry::trial)
+            .filter(trial -> objectives.violation(trial.result()) == 0)
+            .toList();
     if (ranked.isEmpty()) {
       return Optional.empty();
     }
@@ -169,7 +176,7 @@ public final class Finals {
         new Trial(
             new Trial.Position(Phase.FINALS, earlier.epoch(), earlier.step()),
             earlier.architecture(),
-            event.report(),
+            before.yardstick() ? event.report() : completed(event.report(), earlier.result()),
             new Trial.Origin(
                 earlier.origin().entropy(), event.worker(), earlier.origin().policyVersion(), 0));
     Finalist after =
@@ -194,11 +201,39 @@ public final class Finals {
     return new Effects(tasks, lines, List.of());
   }
 
-  /** The history has only the objective, as for the other stages. */
+  /** Adds the further objectives and constraints that training does not measure again. */
+  private Report completed(Report report, Report earlier) {
+    List<Report.NamedNumber> numbers = new ArrayList<>(report.numbers());
+    tradeOffs(earlier)
+        .filter(one -> !report.numbersByName().containsKey(one.name()))
+        .forEach(numbers::add);
+    return new Report(
+        report.reward(),
+        numbers,
+        report.failure(),
+        report.stopped(),
+        report.promotions(),
+        report.course());
+  }
+
+  /** The numbers of a report that count besides the main objective. */
+  private Stream<Report.NamedNumber> tradeOffs(Report report) {
+    List<String> names =
+        Stream.concat(
+                objectives.others().stream().map(Objective::name),
+                objectives.constraints().stream().map(Constraint::name))
+            .filter(name -> !name.equals(objectives.main().name()))
+            .toList();
+    return report.numbers().stream().filter(one -> names.contains(one.name()));
+  }
+
+  /** The history has only the objectives and constraints, as for the other stages. */
   private Trial line(Trial trial) {
     Report all = trial.result();
     Report only = objectives.main().report(objectives.of(trial), all.reward());
-    return trial.with(new Report(all.reward(), only.numbers(), all.failure(), false, round));
+    List<Report.NamedNumber> numbers =
+        Stream.concat(only.numbers().stream(), tradeOffs(all)).toList();
+    return trial.with(new Report(all.reward(), numbers, all.failure(), false, round));
   }
 
   /** Empty until the finals are over, and if all candidates have given up. */

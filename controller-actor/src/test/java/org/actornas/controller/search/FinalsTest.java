@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -180,5 +181,44 @@ class FinalsTest {
     assertThat(effects.history())
         .extracting(trial -> trial.result().failure())
         .containsExactly("no memory");
+  }
+
+  @Test
+  void finalists_meet_the_constraints_and_keep_their_numbers() {
+    Objectives bounded =
+        new Objectives(
+            Objective.PERPLEXITY,
+            Objectives.Span.STAGE,
+            List.of(),
+            List.of(new Constraint("time", 0, 40)));
+    Trial slow = candidate(0, 0).with(timed(50, 41));
+    Trial fast = candidate(1, 1).with(timed(60, 40));
+    assertThat(Finals.among(List.of(slow), bounded, PLAN)).isEmpty();
+
+    Finals finals = Finals.among(List.of(slow, fast), bounded, PLAN).orElseThrow();
+    long next = finals.plan(0).size();
+    while (!finals.openTasks().isEmpty()) {
+      Effects effects =
+          finals.finish(
+              new SearchEvent.FinalistTrained(
+                  finals.openTasks().get(0), "w", Objective.PERPLEXITY.report(30, 0)),
+              next);
+      next += effects.tasks().size();
+      history.addAll(effects.history());
+    }
+
+    assertThat(history).extracting(Trial::step).containsOnly(1L);
+    assertThat(history).allMatch(trial -> trial.result().numbers().equals(timed(30, 40).numbers()));
+    assertThat(
+            finals.result().orElseThrow().yardstick().orElseThrow().trial().result().number("time"))
+        .isNaN();
+  }
+
+  private static Report timed(double perplexity, double time) {
+    return Report.of(
+        0,
+        List.of(
+            new Report.NamedNumber("perplexity", perplexity),
+            new Report.NamedNumber("time", time)));
   }
 }
