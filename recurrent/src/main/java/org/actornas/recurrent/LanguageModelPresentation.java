@@ -168,6 +168,12 @@ final class LanguageModelPresentation extends CellPresentation {
           Note.bad(
               "The search has no finals, because the text is too short for from-scratch.batch-size or from-scratch.score-streams."));
     }
+    if (run.best().filter(best -> run.objectives().violation(best.result()) > 0).isPresent()) {
+      return Optional.of(
+              Note.bad(
+                  "The search has no finals, because no candidate meets the constraints. nas train trains the closest one."))
+          .filter(note -> run.state() == RunState.FINISHED);
+    }
     return run.state() == RunState.FINISHED
         ? Optional.of(
             Note.bad(

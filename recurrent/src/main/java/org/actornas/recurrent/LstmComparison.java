@@ -3,6 +3,7 @@ package org.actornas.recurrent;
 import java.util.Locale;
 import java.util.Objects;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -33,7 +34,7 @@ record LstmComparison(FinalsResult finals) {
     }
     return String.format(
         Locale.ROOT,
-        "In the finals, the found cell is %s an LSTM of the same width after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.",
+        "In the finals, the found cell is %s an LSTM of the same width after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s",
         gain() >= NOISE
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
@@ -46,7 +47,17 @@ record LstmComparison(FinalsResult finals) {
         cell(FinalistTraining.PARAMETERS),
         lstm(FinalistTraining.PARAMETERS),
         1e6 * cell(FinalistTraining.SECONDS_PER_TOKEN),
-        1e6 * cell(FinalistTraining.LSTM_SECONDS_PER_TOKEN));
+        1e6 * cell(FinalistTraining.LSTM_SECONDS_PER_TOKEN),
+        estimate());
+  }
+
+  /** Explains why the time in the comparison differs from the time that the search used. */
+  private String estimate() {
+    double time = cell(TimeGoal.TIME.name());
+    return Double.isNaN(time)
+        ? ""
+        : " These times come from one short test. The search judged the cell by %s = %s."
+            .formatted(TimeGoal.TIME.name(), TimeGoal.TIME.text(time));
   }
 
   private String slowed() {

@@ -1,5 +1,6 @@
 package org.actornas.recurrent;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchSettings;
@@ -18,12 +19,17 @@ import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.speed.TimeCost;
+import org.actornas.recurrent.speed.TimeGoal;
+import org.actornas.recurrent.speed.TokenTimes;
+import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Problem;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.Workload;
 import org.actornas.worker.engine.Engine;
 
 /**
@@ -48,7 +54,7 @@ public record RecurrentProblem(
    * @param splitStreams the number of parallel streams used to score a whole split
    * @param gradients whether the strategy needs a gradient for each choice
    */
-  public record Validation(int batch, int splitStreams, boolean gradients) {}
+  public record Validation(int batch, int splitStreams, boolean gradients, TimeGoal time) {}
 
   @Override
   public SearchSpace space() {
@@ -57,7 +63,7 @@ public record RecurrentProblem(
 
   @Override
   public Objectives objectives() {
-    return Objectives.PERPLEXITY;
+    return validation.time().objectives();
   }
 
   @Override
@@ -127,7 +133,13 @@ public record RecurrentProblem(
         FinalistTraining finals =
             new FinalistTraining(recipe, model.cells(), text, seat, System::nanoTime);
         return new WorkerEngine(
-            settings, text, seat.session(), random, seat.progress(), finals::run);
+            settings,
+            text,
+            seat.session(),
+            random,
+            seat.progress(),
+            finals::run,
+            timeCost(text, seat));
       }
 
       @Override
@@ -140,6 +152,22 @@ public record RecurrentProblem(
         return progress;
       }
     };
+  }
+
+  private Optional<TimeCost> timeCost(Corpus text, Workload.Seat seat) {
+    if (!validation.time().counts()) {
+      return Optional.empty();
+    }
+    Path runs = seat.run().toAbsolutePath().normalize().resolveSibling("");
+    TokenTimes times =
+        TokenTimesFile.load(
+            runs,
+            model.cells(),
+            recipe.settings(),
+            text,
+            seat.session(),
+            seat.progress()::incrementAndGet);
+    return Optional.of(new TimeCost(validation.time(), times));
   }
 
   @Override

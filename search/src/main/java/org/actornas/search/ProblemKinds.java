@@ -1,10 +1,13 @@
 package org.actornas.search;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.Problem;
 import org.actornas.runs.SearchFailedException;
@@ -19,6 +22,13 @@ import org.actornas.worker.program.ProgramSettings;
 /** The values of {@code evaluation.kind} that every installation has. */
 public final class ProblemKinds {
   private ProblemKinds() {}
+
+  private static TimeGoal timeGoal(SearchConfig config) {
+    return TimeGoal.of(
+        config.goals().objectives(),
+        config.goals().constraints(),
+        config.run().strategy().hasPolicy());
+  }
 
   /** Cells are evaluated in a language model with shared weights. */
   public static final class Shared extends ProblemKind {
@@ -36,7 +46,8 @@ public final class ProblemKinds {
           new RecurrentProblem.Validation(
               config.evaluation().batch(),
               config.evaluation().splitStreams(),
-              config.run().strategy().learnsFromGradients()),
+              config.run().strategy().learnsFromGradients(),
+              timeGoal(config)),
           config.retraining(),
           new FinalistTraining.Recipe(config.finals(), config.scratch(), config::trainingOf));
     }
@@ -51,11 +62,11 @@ public final class ProblemKinds {
     @Override
     public ProgramSettings program(SearchConfig config, Device device) {
       ProgramSettings limits = config.evaluation().program();
-      return new ProgramSettings(
-          SearchProgram.training(config, device),
-          limits.timeout(),
-          limits.attempts(),
-          limits.maxOutput());
+      List<String> command = new ArrayList<>(SearchProgram.training(config, device));
+      if (timeGoal(config).counts()) {
+        command.add("--token-times=" + config.run().directory().toAbsolutePath());
+      }
+      return new ProgramSettings(command, limits.timeout(), limits.attempts(), limits.maxOutput());
     }
 
     @Override

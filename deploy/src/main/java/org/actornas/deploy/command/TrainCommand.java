@@ -22,9 +22,11 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.CellTraining;
 import org.actornas.recurrent.training.TrainingPlan;
 import org.actornas.runs.Run;
@@ -90,6 +92,13 @@ final class TrainCommand implements Callable<Integer> {
           "Print a JSON object after each epoch and at the end, as a program of a search.")
   private boolean json;
 
+  @Option(
+      names = "--token-times",
+      paramLabel = "FOLDER",
+      description =
+          "With --json and --architecture, also print microseconds_per_token, from the measurement in this folder of runs. Measures first if there is none.")
+  private @Nullable Path tokenTimes;
+
   /** An option of {@code nas run}, accepted so that existing scripts keep working. */
   @Option(names = "--workers", hidden = true)
   private @Nullable String workers;
@@ -118,6 +127,10 @@ final class TrainCommand implements Callable<Integer> {
     }
     if (strategy != null) {
       err.println("note: --strategy has no effect, because nas train does not search");
+    }
+    if (tokenTimes != null && (!json || isBest())) {
+      throw new CommandException(
+          ExitCode.USAGE, "--token-times needs --json, and --architecture with a file or text");
     }
     Path run = run();
     if (isBest() && run != null && showsEarlierResult(run)) {
@@ -172,7 +185,7 @@ final class TrainCommand implements Callable<Integer> {
         "note: the cell is already trained, so this command only shows the result. To continue,"
             + " pass a higher limit, such as --epochs. To start again in a new folder, add --architecture %s.%n",
         RunFile.BEST_ARCHITECTURE.in(folder));
-    print(earlier.get());
+    print(earlier.get(), null);
     return true;
   }
 
@@ -312,10 +325,11 @@ final class TrainCommand implements Callable<Integer> {
             config.scratch().limits().maxEpochs(),
             System::nanoTime);
     try {
+      Double time = time(plan);
       Optional<TrainedCell> trained;
       try {
         screen = rows;
-        trained = new CellTraining(plan, listener(rows), stopRequested).run();
+        trained = new CellTraining(plan, listener(rows, time), stopRequested).run();
       } finally {
         rows.end();
       }
@@ -325,7 +339,8 @@ final class TrainCommand implements Callable<Integer> {
                 plan.cell(),
                 TrainingResult.of(trained.get()),
                 Optional.of(config.scratch().limits()),
-                plan.directory()));
+                plan.directory()),
+            time);
       } else if (!json) {
         out.println(
             "stopped; %s continues, with the same options"
@@ -346,16 +361,28 @@ final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  private TrainingListener listener(TrainingScreen rows) {
+  /** The microseconds per token of the cell; null unless they are asked for. */
+  private @Nullable Double time(TrainingPlan plan) {
+    Path runs = tokenTimes;
+    if (runs == null) {
+      return null;
+    }
+    Cells cells = new Cells(plan.cell().nodes(), plan.nodeForm(), plan.cell().output());
+    return TokenTimesFile.load(
+            runs, cells, plan.settings(), plan.corpus(), plan.session(), () -> {})
+        .of(plan.cell());
+  }
+
+  private TrainingListener listener(TrainingScreen rows, @Nullable Double time) {
     if (quiet) {
       return TrainingListener.NONE;
     }
-    return json ? new TrainingJson(out) : rows;
+    return json ? new TrainingJson(out, time) : rows;
   }
 
-  private void print(TrainingSummary summary) {
+  private void print(TrainingSummary summary, @Nullable Double time) {
     if (json) {
-      out.println(TrainingJson.summary(summary.result()));
+      out.println(TrainingJson.summary(summary.result(), time));
     } else {
       out.println();
       summary.lines(probe).forEach(out::println);

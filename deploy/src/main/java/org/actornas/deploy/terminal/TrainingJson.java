@@ -1,5 +1,6 @@
 package org.actornas.deploy.terminal;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,19 +16,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrainingJson implements TrainingListener {
   private final PrintStream out;
+  private final @Nullable Double time;
   private Optional<Epoch> unsaved = Optional.empty();
 
   private record EpochLine(
-      int step, double loss, double perplexity, double trainPerplexity, double seconds) {}
+      int step,
+      double loss,
+      double perplexity,
+      double trainPerplexity,
+      double seconds,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double microsecondsPerToken) {}
 
   private record LastLine(
       double loss,
       double perplexity,
       double testPerplexity,
       int epochs,
-      @Nullable Long parameters) {}
+      @Nullable Long parameters,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double microsecondsPerToken) {}
 
-  public TrainingJson(PrintStream out) {
+  /**
+   * @param time the microseconds per token of the cell; null to print none
+   */
+  public TrainingJson(PrintStream out, @Nullable Double time) {
+    this.time = time;
     this.out = out;
   }
 
@@ -55,15 +67,21 @@ public final class TrainingJson implements TrainingListener {
                 Math.log(best),
                 best,
                 epoch.perplexity().train(),
-                epoch.secondsSpent())));
+                epoch.secondsSpent(),
+                time)));
     out.flush();
   }
 
   /** Returns the last line, which has the result of the training. */
-  public static String summary(TrainingResult result) {
+  public static String summary(TrainingResult result, @Nullable Double time) {
     double valid = result.validPerplexity();
     return JsonText.write(
         new LastLine(
-            Math.log(valid), valid, result.testPerplexity(), result.epochs(), result.parameters()));
+            Math.log(valid),
+            valid,
+            result.testPerplexity(),
+            result.epochs(),
+            result.parameters(),
+            time));
   }
 }

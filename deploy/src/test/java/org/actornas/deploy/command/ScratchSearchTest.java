@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,18 @@ class ScratchSearchTest {
     assertThat(line.at("/numbers/epochs").asInt()).isEqualTo(3);
     assertThat(Math.exp(-line.path("reward").asDouble()))
         .isCloseTo(line.at("/numbers/perplexity").asDouble(), Offset.offset(1e-9));
+  }
+
+  @Test
+  @Tag("slow")
+  void the_time_per_token_can_be_a_constraint() throws Exception {
+    output(
+        ExitCode.OK,
+        arguments("--run-id=timed", "--set=constraints=[{name=microseconds_per_token,max=1e6}]"));
+
+    JsonNode line = new ObjectMapper().readTree(folder.resolve("timed/history.jsonl").toFile());
+    assertThat(line.at("/numbers/microseconds_per_token").asDouble()).isPositive();
+    assertThat(run.resolve("history.jsonl")).content().doesNotContain("microseconds");
   }
 
   @Test

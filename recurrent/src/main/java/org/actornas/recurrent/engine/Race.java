@@ -16,6 +16,9 @@ import org.actornas.protocol.work.Work;
  *
  * <p>A cell is dropped only after a comparison on the same minibatches, because the loss varies
  * more between minibatches than between cells.
+ *
+ * <p>Cells can have handicaps, such as their times. A cell then races only against those whose
+ * handicap is no higher, so a slower cell never drops a faster one.
  */
 public final class Race {
   private static final double ERRORS = 4;
@@ -30,6 +33,7 @@ public final class Race {
 
   private final int[] tokens; // indexed by minibatch
   private final int minibatches;
+  private final double[] handicaps; // indexed by cell
   private final double[][] losses; // indexed by cell and minibatch
   private final int[] scored; // number of minibatches on which each cell was scored
 
@@ -37,6 +41,12 @@ public final class Race {
    * @param tokens the number of tokens in each minibatch of the text
    */
   public Race(int cells, int[] tokens) {
+    this(new double[cells], tokens);
+  }
+
+  Race(double[] handicaps, int[] tokens) {
+    int cells = handicaps.length;
+    this.handicaps = handicaps.clone();
     this.tokens = tokens.clone();
     this.minibatches = tokens.length;
     this.losses = new double[cells][minibatches];
@@ -45,10 +55,14 @@ public final class Race {
 
   /** Returns the cells to score in the next round, or an empty list if the race is over. */
   public List<Integer> round() {
-    List<Integer> best = best(Work.Score.FINALISTS);
+    List<Integer> order = bestFirst();
     return IntStream.range(0, scored.length)
         .filter(cell -> scored[cell] < minibatches && !hasDiverged(cell))
-        .filter(cell -> best.contains(cell) || !isBeaten(cell, best.get(0)))
+        .filter(
+            cell -> {
+              List<Integer> best = leaders(cell, order);
+              return best.contains(cell) || !isBeaten(cell, best.get(0));
+            })
         .boxed()
         .toList();
   }
@@ -72,23 +86,30 @@ public final class Race {
     if (seen == minibatches || hasDiverged(cell)) {
       return sum(cell, seen);
     }
-    int winner = best(1).get(0);
+    int winner = leaders(cell, bestFirst()).get(0);
     double behindPerToken = (sum(cell, seen) - sum(winner, seen)) / tokens(seen);
     return sum(winner, minibatches) + behindPerToken * tokens(minibatches);
   }
 
   /**
-   * Returns the best cells that have not diverged. Cells are ordered by their progress, then by
-   * their loss.
+   * Returns the cells that have not diverged. Cells are ordered by their progress, then by their
+   * loss.
    */
-  private List<Integer> best(int count) {
+  private List<Integer> bestFirst() {
     return IntStream.range(0, scored.length)
         .filter(cell -> !hasDiverged(cell))
         .boxed()
         .sorted(
             Comparator.<Integer>comparingInt(cell -> -scored[cell])
                 .thenComparingDouble(cell -> sum(cell, scored[cell])))
-        .limit(count)
+        .toList();
+  }
+
+  /** Returns the best among a cell and the cells against which it races. */
+  private List<Integer> leaders(int cell, List<Integer> bestFirst) {
+    return bestFirst.stream()
+        .filter(other -> handicaps[other] <= handicaps[cell])
+        .limit(Work.Score.FINALISTS)
         .toList();
   }
 

@@ -3,6 +3,7 @@ package org.actornas.recurrent.engine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -29,6 +30,7 @@ import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
 
@@ -55,6 +57,7 @@ public final class WorkerEngine implements Engine {
   private final Streams scoring;
   private final AtomicLong progress;
   private final Function<Work.TrainFinalist, Outcome.Evaluated> finals;
+  private final Optional<TimeCost> time;
 
   /**
    * Builds the model.
@@ -63,6 +66,7 @@ public final class WorkerEngine implements Engine {
    * @param random a generator with the run's seed
    * @param progress a counter of processed tokens, which shows that a long task is advancing
    * @param finals does the leases of the finals
+   * @param time empty if the time per token does not count
    */
   public WorkerEngine(
       EngineSettings settings,
@@ -70,7 +74,9 @@ public final class WorkerEngine implements Engine {
       SessionSettings session,
       CounterRandom random,
       AtomicLong progress,
-      Function<Work.TrainFinalist, Outcome.Evaluated> finals) {
+      Function<Work.TrainFinalist, Outcome.Evaluated> finals,
+      Optional<TimeCost> time) {
+    this.time = time;
     this.finals = finals;
     this.settings = settings;
     this.corpus = corpus;
@@ -145,27 +151,26 @@ public final class WorkerEngine implements Engine {
     // Use only full minibatches, because the shorter last one would give noisier rewards.
     int index = (int) (work.minibatch() % (validation.length() / steps));
     Minibatch minibatch = validation.at(index * steps, steps);
-    List<Double> perplexities = new ArrayList<>();
+    List<Report> reports = new ArrayList<>();
     List<Double> gradients = new ArrayList<>();
     for (Architecture architecture : work.architectures()) {
-      if (perplexities.size() == work.architectures().size() - 1) {
+      if (reports.size() == work.architectures().size() - 1) {
         listener.nearlyDone();
       }
       RecurrentCell cell = new RecurrentCell(architecture, settings.output());
       if (settings.evaluatesChoices()) {
         ChoiceGraph.Scored scored = model.evaluateChoices(cell, minibatch);
-        perplexities.add(Math.exp(scored.loss()));
-        gradients.addAll(scored.gradients());
+        reports.add(charged(cell, rewarded(Math.exp(scored.loss()))));
+        gradients.addAll(
+            time.map(cost -> cost.chargedGradients(cell, scored.gradients()))
+                .orElse(scored.gradients()));
       } else {
-        perplexities.add(model.evaluate(cell, minibatch, zeroState(validation)).perplexity());
+        double perplexity = model.evaluate(cell, minibatch, zeroState(validation)).perplexity();
+        reports.add(charged(cell, rewarded(perplexity)));
       }
       progress.addAndGet(minibatch.targets().length);
     }
-    return new Outcome.Evaluated(
-        perplexities.stream().map(this::rewarded).toList(),
-        minibatch.targets().length,
-        weightsVersion,
-        gradients);
+    return new Outcome.Evaluated(reports, minibatch.targets().length, weightsVersion, gradients);
   }
 
   /** The report on a cell of a controller step. A perplexity of NaN counts as infinite. */
@@ -175,8 +180,12 @@ public final class WorkerEngine implements Engine {
   }
 
   /** The report on a final candidate, from which no policy learns. */
-  private static Report unrewarded(double perplexity) {
-    return Objective.PERPLEXITY.report(perplexity, 0);
+  private Report unrewarded(RecurrentCell cell, double perplexity) {
+    return charged(cell, Objective.PERPLEXITY.report(perplexity, 0));
+  }
+
+  private Report charged(RecurrentCell cell, Report report) {
+    return time.map(cost -> cost.charged(cell, report)).orElse(report);
   }
 
   @Override
@@ -197,7 +206,9 @@ public final class WorkerEngine implements Engine {
     List<Minibatch> text = scoring.pass(steps);
     Race race =
         new Race(
-            cells.size(),
+            cells.stream()
+                .mapToDouble(cell -> time.map(cost -> cost.handicap(cell)).orElse(0.0))
+                .toArray(),
             text.stream().mapToInt(minibatch -> minibatch.targets().length).toArray());
     long tokens = 0;
     boolean isNearlyDone = false;
@@ -218,7 +229,8 @@ public final class WorkerEngine implements Engine {
     }
     return new Outcome.Evaluated(
         IntStream.range(0, cells.size())
-            .mapToObj(cell -> unrewarded(Math.exp(race.loss(cell) / scoring.targets())))
+            .mapToObj(
+                cell -> unrewarded(cells.get(cell), Math.exp(race.loss(cell) / scoring.targets())))
             .toList(),
         tokens / cells.size(),
         weightsVersion);
@@ -261,6 +273,7 @@ public final class WorkerEngine implements Engine {
       return new Outcome.Evaluated(
           List.of(
               unrewarded(
+                  trainer.shape().cell(),
                   perplexity > corpus.vocabulary().size() ? Double.POSITIVE_INFINITY : perplexity)),
           trainer.progress().steps().taken() * minibatch,
           0);

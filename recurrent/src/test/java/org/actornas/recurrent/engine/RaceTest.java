@@ -86,6 +86,26 @@ final class RaceTest {
     assertThat(race.loss(2)).isEqualTo(66 + 19);
   }
 
+  @Test
+  void only_a_cell_with_no_higher_handicap_drops_another() {
+    double[] fast = text(3, 3);
+    fast[9] += 5;
+    int[] tokens = IntStream.generate(() -> 1).limit(TEXT.length).toArray();
+
+    Race race =
+        run(
+            new Race(new double[] {9, 9, 9, 1, 1, 2}, tokens),
+            text(0, 0),
+            text(1, 1),
+            text(2, 2),
+            fast,
+            text(4, 4),
+            text(5, 5));
+
+    assertThat(IntStream.range(0, 6).map(race::next)).containsExactly(10, 10, 4, 10, 10, 4);
+    assertThat(race.loss(5)).isEqualTo(race.loss(3) + 20);
+  }
+
   /** Returns {@link #TEXT} with one offset added at even indices and another at odd indices. */
   private static double[] text(double even, double odd) {
     double[] losses = TEXT.clone();
@@ -100,7 +120,10 @@ final class RaceTest {
   }
 
   private static Race run(int[] tokens, double[]... losses) {
-    Race race = new Race(losses.length, tokens);
+    return run(new Race(losses.length, tokens), losses);
+  }
+
+  private static Race run(Race race, double[]... losses) {
     for (List<Integer> round = race.round(); !round.isEmpty(); round = race.round()) {
       round.forEach(cell -> race.add(cell, losses[cell][race.next(cell)]));
     }

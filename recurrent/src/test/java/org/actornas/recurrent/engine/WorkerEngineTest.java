@@ -24,6 +24,7 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.cell.CellBlocks;
@@ -44,6 +45,9 @@ import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.speed.TimeCost;
+import org.actornas.recurrent.speed.TimeGoal;
+import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
@@ -360,7 +364,8 @@ class WorkerEngineTest {
             SessionSettings.singleThreaded(),
             RANDOM,
             progress,
-            any -> fail("no finals"))) {
+            any -> fail("no finals"),
+            Optional.empty())) {
       Outcome.Evaluated before = engine.trainFromScratch(work, nearlyDone::incrementAndGet);
       engine.install(initial(CHAIN));
       Outcome.Evaluated after = engine.trainFromScratch(work, () -> {});
@@ -393,6 +398,35 @@ class WorkerEngineTest {
           .isInstanceOf(CancellationException.class);
     } finally {
       Thread.interrupted(); // clears the interrupt flag for later tests
+    }
+  }
+
+  @Test
+  void each_stage_reports_the_time_of_a_cell_if_it_counts() {
+    TimeCost cost =
+        new TimeCost(
+            new TimeGoal(true, 100, true), new TokenTimes(20, List.of(0.0, -10.0), 0, 0, 0));
+    String time = TimeGoal.TIME.name();
+    try (WorkerEngine engine =
+        new WorkerEngine(
+            SETTINGS,
+            CORPUS,
+            SessionSettings.singleThreaded(),
+            RANDOM,
+            progress,
+            any -> fail("no finals"),
+            Optional.of(cost))) {
+      engine.install(initial(CHAIN, STAR));
+
+      Report step = evaluate(engine, 0).reports().get(0);
+      assertThat(step.reward()).isCloseTo(40 / step.number("perplexity"), within(1e-9));
+      assertThat(engine.score(new Work.Score(List.of(CHAIN, STAR)), 0, () -> {}).numbers(time))
+          .containsExactly(20.0, 10.0);
+      assertThat(
+              engine
+                  .trainFromScratch(new Work.TrainFromScratch(List.of(CHAIN)), () -> {})
+                  .numbers(time))
+          .containsExactly(20.0);
     }
   }
 
@@ -433,7 +467,8 @@ class WorkerEngineTest {
         new SessionSettings(device, 1, 1),
         RANDOM,
         progress,
-        any -> fail("no finals"));
+        any -> fail("no finals"),
+        Optional.empty());
   }
 
   private static Outcome.Evaluated evaluate(WorkerEngine engine, long minibatch) {

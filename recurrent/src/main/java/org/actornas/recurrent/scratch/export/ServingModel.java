@@ -13,12 +13,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
+import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.FixedArchitecture;
 import org.actornas.recurrent.cell.GraphScope;
 import org.actornas.recurrent.cell.LanguageModel;
 import org.actornas.recurrent.cell.Prediction;
 import org.actornas.recurrent.cell.TextInput;
 import org.actornas.recurrent.scratch.TrainedCell;
+import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.WeightSet;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.SavedModelBundle;
@@ -41,7 +45,7 @@ import org.tensorflow.types.TInt32;
  * size and V is the vocabulary size. The weights are constants, so the model is one file, {@code
  * saved_model.pb}.
  */
-final class ServingModel {
+public final class ServingModel {
   private ServingModel() {}
 
   /**
@@ -51,7 +55,13 @@ final class ServingModel {
     MetaGraphDef.Builder metaGraph = MetaGraphDef.newBuilder();
     metaGraph.getMetaInfoDefBuilder().addTags(SavedModelBundle.DEFAULT_TAG);
     try (Graph graph = new Graph()) {
-      Signature signature = build(graph, trained);
+      GraphScope scope = GraphScope.portable(graph);
+      Signature signature =
+          build(
+              scope,
+              trained.shape(),
+              () -> constants(scope.tf(), trained.shape(), trained.weights()),
+              trained.maxHiddenNorm());
       metaGraph.setGraphDef(graph.toGraphDef());
       metaGraph.putSignatureDef(signature.key(), definition(signature));
     }
@@ -66,10 +76,25 @@ final class ServingModel {
             .toByteArray());
   }
 
-  private static Signature build(Graph graph, TrainedCell trained) {
-    GraphScope scope = GraphScope.portable(graph);
+  /** Adds the weights of a model to a graph. */
+  public static CellWeights constants(Ops tf, CellShape shape, WeightSet weights) {
+    Map<String, Operand<TFloat32>> constants = new HashMap<>();
+    weights
+        .arrays()
+        .forEach(
+            (name, array) ->
+                constants.put(
+                    name,
+                    tf.withName(name)
+                        .constant(array.tensorShape(), DataBuffers.of(array.values()))));
+    return shape.tensors(name -> Objects.requireNonNull(constants.get(name), name));
+  }
+
+  /** Adds a model to a graph. Models of the same sizes can share their weights. */
+  public static Signature build(
+      GraphScope scope, CellShape shape, Supplier<CellWeights> weights, float maxHiddenNorm) {
     Ops tf = scope.tf();
-    int hidden = trained.shape().sizes().hidden();
+    int hidden = shape.sizes().hidden();
     Shape anyBatchAndSteps = Shape.of(Shape.UNKNOWN_SIZE, Shape.UNKNOWN_SIZE);
     Placeholder<TInt32> tokens =
         tf.withName(TOKENS).placeholder(TInt32.class, Placeholder.shape(anyBatchAndSteps));
@@ -83,26 +108,16 @@ final class ServingModel {
         tf.reshape(tf.dtypes.cast(transposed, TInt32.class), tf.constant(new int[] {-1}));
     Operand<TInt32> steps = tf.gather(tf.shape(tokens), tf.constant(1), tf.constant(0));
 
-    Map<String, Operand<TFloat32>> constants = new HashMap<>();
-    trained
-        .weights()
-        .arrays()
-        .forEach(
-            (name, array) ->
-                constants.put(
-                    name,
-                    tf.withName(name)
-                        .constant(array.tensorShape(), DataBuffers.of(array.values()))));
     Prediction prediction =
         new LanguageModel(
                 scope,
-                trained.shape().sizes(),
-                trained.maxHiddenNorm(),
-                trained.shape().tensors(name -> Objects.requireNonNull(constants.get(name), name)),
-                new FixedArchitecture(trained.shape().cell()))
+                shape.sizes(),
+                maxHiddenNorm,
+                weights.get(),
+                new FixedArchitecture(shape.cell()))
             .predict(new TextInput(hidden, steps, timeMajor, timeMajor, state));
 
-    Operand<TInt32> vocabulary = tf.constant(trained.shape().sizes().vocabulary());
+    Operand<TInt32> vocabulary = tf.constant(shape.sizes().vocabulary());
     Operand<TFloat32> byStep = // [T, B, V]
         tf.reshape(
             tf.nn.logSoftmax(prediction.softmax().logits()),
