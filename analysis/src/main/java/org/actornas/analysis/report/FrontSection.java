@@ -90,7 +90,7 @@ final class FrontSection {
                     one -> !objectives.accepts(one.report())),
                 points(
                     "others",
-                    Look.solid("#8a9099", Look.Marker.DIAMOND),
+                    Look.solid("#6b6b6b", Look.Marker.DIAMOND),
                     across,
                     one -> objectives.accepts(one.report()) && !best.contains(one)),
                 points(

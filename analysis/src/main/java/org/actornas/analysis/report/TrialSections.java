@@ -161,7 +161,7 @@ final class TrialSections {
             : new Table(
                 "effects",
                 study.say(
-                    "Mean {objective} of the {nouns} with this choice, minus the mean of all in which the decision is active, with a 95 %% interval. The strongest evidence comes first. Neighbouring numbers are joined if they are rare. {A noun} that was stopped early counts as the worst complete one. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones."),
+                    "Mean {objective} of the {nouns} with this choice, minus the mean of all in which the decision is active, with a 95 %% interval. The strongest evidence comes first. Neighbouring numbers are joined if they are rare. {A noun} that was stopped early counts as the worst complete one. An interval that contains 0 shows no effect, and about one interval in twenty misses 0 by chance. A choice can also look good because it often occurs with good ones, so disregard the decisions that have no share in the section above."),
                 List.of("Decision", "Choice", "Effect", "Low", "High", study.say("{Nouns}")),
                 rows);
     return new Section(

@@ -30,6 +30,7 @@ import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.UnreadableRunException;
@@ -122,7 +123,9 @@ final class ShowCommand implements Callable<Integer> {
     String time = " in " + Numbers.duration(outline.elapsed()) + left;
     Budget budget = record.problem().schedule().budget();
     if (record.ranksAllTrials()) {
-      facts.add(List.of("trials", record.trials() + (budget.replacesEpochs() ? time : "")));
+      // only finished epochs have a duration
+      String span = record.state() == RunState.FINISHED ? time : left;
+      facts.add(List.of("trials", record.trials() + (budget.replacesEpochs() ? span : "")));
     }
     if (!budget.replacesEpochs()) {
       facts.add(List.of("epochs", record.epochs().size() + " of " + record.epochsPlanned() + time));

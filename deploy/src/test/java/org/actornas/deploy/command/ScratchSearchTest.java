@@ -83,7 +83,7 @@ class ScratchSearchTest {
   void the_best_cell_can_be_exported_and_reported() {
     assertThat(run.resolve("best/cell.svg")).exists();
     assertThat(SmallSearch.plain("export", run.toString(), "--format=ints").code()).isZero();
-    assertThat(SmallSearch.plain("report", run.toString()).out()).contains("has a reward of");
+    assertThat(SmallSearch.plain("report", run.toString()).out()).contains("has a loss of");
   }
 
   @Test

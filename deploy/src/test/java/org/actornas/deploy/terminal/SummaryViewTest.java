@@ -24,6 +24,7 @@ import org.actornas.runs.RunState;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Snapshots;
 import org.actornas.runs.Summary;
+import org.actornas.runs.TrialsCsv;
 import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,10 +146,10 @@ class SummaryViewTest {
         .startsWith("  compare all results   nas web ");
     assertThat(JsonView.summary(summary).replace('"', '\''))
         .contains(
-            "'best_choices':{'layers':2,'units':16},'best_reward':-0.25,"
+            "'best_choices':{'layers':2,'units':16},'best_reward':-0.25,'best_loss':0.25,"
                 + "'best_numbers':{'loss':0.25},'evaluations':2,'distinct':2,'failed':1,"
-                + "'mean_reward':-0.25,'best_architectures':[{'choices':{'layers':2,'units':16},"
-                + "'reward':-0.25,'numbers':{'loss':0.25},'evaluations':1,'stopped':false}],"
+                + "'mean_reward':-0.25,'mean_loss':0.25,'best_architectures':[{'choices':{'layers':2,'units':16},"
+                + "'reward':-0.25,'loss':0.25,'numbers':{'loss':0.25},'evaluations':1,'stopped':false}],"
                 + "'stopped':0,'exhausted':false")
         .doesNotContain("perplexity");
   }
@@ -330,5 +331,39 @@ class SummaryViewTest {
 
     assertThat(lines(cells, true)).contains(note);
     assertThat(lines(cells, false)).doesNotContain(note);
+  }
+
+  @Test
+  void the_front_of_cells_is_that_of_the_candidates_although_the_finals_have_a_winner() {
+    RunSnapshot result =
+        Snapshots.of(
+            RunState.FINISHED,
+            15,
+            List.of(
+                timed(DERIVATION, 0, 50, 9),
+                timed(DERIVATION, 1, 60, 5),
+                timed(DERIVATION, 2, 70, 6),
+                timed(Phase.FINALS, 0, 30, 9)),
+            CELLS,
+            "objectives=[{name=perplexity,goal=min},{name=microseconds_per_token,goal=min}]");
+    Summary summary = summary(new Summary.Run("a", 15, true, RUN, Map.of()), result, COST);
+
+    assertThat(String.join("\n", SummaryView.lines(summary, Style.PLAIN)) + "\n")
+        .containsPattern(
+            "front of the final candidates.*\n.* cell\n +50.00 +9\\S* +0 0 0\n +60.00 +5\\S* +1 0 0\n(?! +70)");
+    assertThat(JsonView.summary(summary)).contains("\"best_cell\":\"0 0 0\"", "\"cell\":\"1 0 0\"");
+    assertThat(TrialsCsv.of(result))
+        .contains("0,derivation,15,0 0 0,complete,true,", "0,finals,15,0 0 0,complete,false,");
+  }
+
+  private static Trial timed(Phase stage, int candidate, double perplexity, double microseconds) {
+    return new Trial(
+        new Trial.Position(stage, 15, candidate),
+        Architecture.of(candidate, 0, 0),
+        Report.of(
+            0,
+            Report.NamedNumber.all(
+                Map.of("perplexity", perplexity, "microseconds_per_token", microseconds))),
+        new Trial.Origin(0, "w", 0, 0));
   }
 }
