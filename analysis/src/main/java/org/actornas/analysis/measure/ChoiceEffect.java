@@ -128,7 +128,7 @@ public record ChoiceEffect(
    * The bound for clamping costs: the upper quartile plus three times the interquartile range.
    * There is no bound if the quartiles are equal.
    */
-  static double highestUsual(double[] costs) {
+  private static double highestUsual(double[] costs) {
     double upper = StatUtils.percentile(costs, 75);
     double distance = upper - StatUtils.percentile(costs, 25);
     return distance > 0 ? upper + 3 * distance : Double.POSITIVE_INFINITY;

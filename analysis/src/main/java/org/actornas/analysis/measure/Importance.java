@@ -33,6 +33,9 @@ public record Importance(int decision, double share) {
   private static final int MOST = 500;
   private static final int DRAWS = 500;
 
+  /** A diverged trial is this many times further from the typical early one than the best is. */
+  private static final int DIVERGED = 100;
+
   /** The number of first trials, which still spread over the whole space. */
   private static final int EARLY = 20;
 
@@ -93,10 +96,7 @@ public record Importance(int decision, double share) {
                         ? Math.max(worst, cost.applyAsDouble(entry))
                         : cost.applyAsDouble(entry))
             .toArray();
-    double limit =
-        Math.max(
-            ChoiceEffect.highestUsual(costs),
-            ChoiceEffect.highestUsual(Arrays.stream(costs).limit(EARLY).toArray()));
+    double limit = highestUsual(costs);
     double[] standard =
         StatUtils.normalize(Arrays.stream(costs).map(one -> Math.min(one, limit)).toArray());
     Map<Architecture, Double> scores = new LinkedHashMap<>();
@@ -106,6 +106,19 @@ public record Importance(int decision, double share) {
       }
     }
     return scores;
+  }
+
+  /**
+   * The highest cost that has not diverged. A higher bound would leave a cliff, which a smooth
+   * surface explains with the help of idle decisions.
+   */
+  private static double highestUsual(double[] costs) {
+    double typical = StatUtils.percentile(Arrays.stream(costs).limit(EARLY).toArray(), 50);
+    double gain = typical - StatUtils.min(costs);
+    return Arrays.stream(costs)
+        .filter(cost -> gain == 0 || cost <= typical + DIVERGED * gain)
+        .max()
+        .orElse(0);
   }
 
   /** Keeps fewer of the late trials, which resemble each other. */

@@ -111,4 +111,12 @@ class ImportanceTest {
         .startsWith(new Importance(3, 1));
     assertThat(of(history)).isEqualTo(of(climb(50, 1, ImportanceTest::reward)));
   }
+
+  @Test
+  void diverged_trials_do_not_hide_the_other_decisions() {
+    double[] shares = shares(climb(60, 1, one -> at(one, 0) > 0.8 ? -1e6 : reward(one)));
+
+    assertThat(shares[0]).isGreaterThan(0.5);
+    assertThat(shares[1] + shares[2]).isGreaterThan(0.05);
+  }
 }
