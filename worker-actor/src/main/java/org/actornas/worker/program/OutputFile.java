@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * Appends the output of one attempt to a file, up to a size limit. Of a longer output, the file
@@ -15,16 +16,17 @@ final class OutputFile implements AutoCloseable {
   private final RandomAccessFile file;
   private final long maxBytes;
   private final long start;
+  private final int endLength;
 
-  /** The last bytes of the output, in a ring. */
-  private final byte[] end;
+  /** The last bytes of the output, in a ring that grows up to {@link #endLength}. */
+  private byte[] end = new byte[0];
 
   private long written;
 
   OutputFile(Path path, long maxBytes) throws IOException {
     this.file = new RandomAccessFile(path.toFile(), "rw");
     this.maxBytes = maxBytes;
-    this.end = new byte[(int) Math.max(1, Math.min(maxBytes / 2, LONGEST_END))];
+    this.endLength = (int) Math.max(1, Math.min(maxBytes / 2, LONGEST_END));
     file.seek(file.length());
     if (file.length() > 0) {
       note("The program starts again.");
@@ -34,9 +36,12 @@ final class OutputFile implements AutoCloseable {
 
   void write(byte[] bytes, int count) {
     long before = written;
+    if (end.length < Math.min(written + count, endLength)) {
+      end = Arrays.copyOf(end, (int) Math.min(2 * (written + count), endLength));
+    }
     for (int from = 0; from < count; ) {
-      int at = (int) (written % end.length);
-      int length = Math.min(count - from, end.length - at);
+      int at = (int) (written % endLength);
+      int length = Math.min(count - from, endLength - at);
       System.arraycopy(bytes, from, end, at, length);
       from += length;
       written += length;
@@ -45,7 +50,7 @@ final class OutputFile implements AutoCloseable {
       if (before <= maxBytes) {
         file.write(bytes, 0, (int) Math.min(count, maxBytes - before));
         if (written > maxBytes) {
-          file.setLength(start + maxBytes - end.length);
+          file.setLength(start + maxBytes - endLength);
           note("The middle is missing. Only %d bytes are kept.".formatted(maxBytes));
         }
       }
@@ -62,8 +67,8 @@ final class OutputFile implements AutoCloseable {
   public void close() throws IOException {
     try (file) {
       if (written > maxBytes) {
-        int oldest = (int) (written % end.length);
-        file.write(end, oldest, end.length - oldest);
+        int oldest = (int) (written % endLength);
+        file.write(end, oldest, endLength - oldest);
         file.write(end, 0, oldest);
       }
     }

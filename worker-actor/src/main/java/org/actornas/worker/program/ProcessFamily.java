@@ -1,5 +1,6 @@
 package org.actornas.worker.program;
 
+import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -31,6 +32,10 @@ final class ProcessFamily {
   /** How long a program may clean up between SIGTERM and SIGKILL. */
   static final Duration GRACE = Duration.ofSeconds(5);
 
+  /** A time in which no machine uses up all process ids and starts again with low ones. */
+  static final Duration BRIEF = Duration.ofMillis(50);
+
+  private static final int FEW_IDS = 64;
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int MAX_ROUNDS = 100;
 
@@ -128,6 +133,37 @@ final class ProcessFamily {
     }
     running.forEach(ProcessHandle::destroyForcibly);
     killAll(() -> members(program));
+  }
+
+  /**
+   * Whether a program that has ended within {@link #BRIEF} has certainly left no process. Linux
+   * assigns ids in order, so this method reads only those since the program's. Reading all
+   * processes takes longer than such a program.
+   */
+  boolean hasEndedWith(Process program) {
+    long checked = program.pid();
+    // a process can start another one and end before it is read
+    for (long last = lastId(); last != checked; last = lastId()) {
+      if (last < checked || last > program.pid() + FEW_IDS) {
+        return false;
+      }
+      while (checked < last) {
+        checked++;
+        if (Stat.of(checked)
+            .filter(
+                stat -> stat.session() == program.pid() || environment(stat.pid()).contains(mark))
+            .isPresent()) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** The process id that was assigned last; 0 if the system does not tell. */
+  private static long lastId() {
+    String id = read("/proc/sys/kernel/ns_last_pid").strip();
+    return id.isEmpty() ? 0 : Long.parseLong(id);
   }
 
   /** Looks for more after each kill, because a process can start another one just before it. */
@@ -235,8 +271,12 @@ final class ProcessFamily {
 
   /** Reads a file about a process; empty if the process has ended or belongs to another user. */
   private static String read(long pid, String name) {
+    return read("/proc/" + pid + "/" + name);
+  }
+
+  private static String read(String path) {
     // unlike a channel, this stream also works on an interrupted thread
-    try (InputStream file = new FileInputStream("/proc/" + pid + "/" + name)) {
+    try (InputStream file = new BufferedInputStream(new FileInputStream(path))) {
       return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       return "";

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class ProgramOutput implements Runnable {
   static final int LONGEST_LINE = 1 << 20;
-  private static final int CHUNK = 64 * 1024;
+  private static final int CHUNK = 8 * 1024;
 
   private final InputStream stream;
   private final OutputFile file;
