@@ -3,10 +3,12 @@ package org.actornas.search;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Devices;
 import org.actornas.tensorflow.GpuException;
@@ -60,8 +62,15 @@ public final class FoundDevices {
     }
   }
 
-  /** Checks that CUDA_VISIBLE_DEVICES, if it is set, has an entry for each configured GPU. */
+  /**
+   * Checks that the trials fit on this machine, and that CUDA_VISIBLE_DEVICES, if it is set, has an
+   * entry for each configured GPU.
+   */
   static void requireAllotted(SearchConfig config) throws SearchFailedException {
+    Optional<String> shortage = TrialResources.of(config).shortage();
+    if (shortage.isPresent()) {
+      throw new SearchFailedException(Reason.CONFIGURATION, shortage.get());
+    }
     String visible = System.getenv("CUDA_VISIBLE_DEVICES");
     if (visible != null) {
       requireAllotted(config.workers().devices(), visible);

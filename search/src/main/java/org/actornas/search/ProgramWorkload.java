@@ -14,6 +14,7 @@ import org.actornas.runs.Problem;
 import org.actornas.runs.Run;
 import org.actornas.runs.Workload;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.program.CheckedProgram;
@@ -70,17 +71,23 @@ public final class ProgramWorkload implements Workload {
 
   private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
     Device device = seat.session().device();
+    TrialResources resources = TrialResources.of(config);
+    int cores = config.evaluation().trial().cores();
     Map<String, String> environment =
         new HashMap<>(
             SearchProgram.environment(
-                device, System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")));
+                resources.devices(device),
+                System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")));
     environment.putAll(
-        SearchProgram.threads(
-            Runtime.getRuntime().availableProcessors(), config.workers().count(), System.getenv()));
+        cores > 0
+            ? SearchProgram.threadsFor(cores)
+            : SearchProgram.threads(
+                Runtime.getRuntime().availableProcessors(), resources.count(), System.getenv()));
     Runnable progress = seat.progress()::incrementAndGet;
     Program program =
         new Program(
             SearchProgram.settings(config, device),
+            SearchProgram.placeholders(config),
             scoring(config),
             RunFile.EVALUATIONS.in(seat.run()),
             environment,

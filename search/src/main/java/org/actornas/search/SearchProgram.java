@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -42,22 +45,27 @@ public final class SearchProgram {
     keys.putAll(config.readingSettings());
     // CUDA hides all other GPUs, so this one has the number 0
     keys.put("nas.workers.devices", device.isGpu() ? "gpu:0" : device.text());
-    keys.put("nas.tensorflow.intra-op-threads", Integer.toString(config.threads().intraOp()));
-    keys.put("nas.tensorflow.inter-op-threads", Integer.toString(config.threads().interOp()));
+    int cores = config.evaluation().trial().cores();
+    int most = cores == 0 ? Integer.MAX_VALUE : cores;
+    keys.put(
+        "nas.tensorflow.intra-op-threads",
+        Integer.toString(Math.min(most, config.threads().intraOp())));
+    keys.put(
+        "nas.tensorflow.inter-op-threads",
+        Integer.toString(Math.min(most, config.threads().interOp())));
     keys.put("nas.tensorflow.gpu-math", Labelled.labelOf(config.gpuMath()));
     keys.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
     return command;
   }
 
   /**
-   * Returns environment variables that tell a program which device to use. CUDA hides all other
+   * Returns environment variables that tell a program which devices to use. CUDA hides all other
    * GPUs from the program. The {@code PATH} includes {@code nas}, so that the program can call it.
    *
    * @param visible the GPUs that this process may use, as in {@code CUDA_VISIBLE_DEVICES}; empty
    *     for all
    */
-  static Map<String, String> environment(Device device, String visible) {
-    String gpu = device.isGpu() ? device.text().replaceFirst("gpu:", "") : "";
+  static Map<String, String> environment(List<Device> devices, String visible) {
     String[] ids = visible.split(",", -1);
     String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
     String bin = System.getProperty("nas.bin"); // set by the start script
@@ -65,9 +73,13 @@ public final class SearchProgram {
         "PATH",
         bin == null ? path : bin + File.pathSeparator + path,
         "NAS_DEVICE",
-        device.text(),
+        devices.get(0).text(),
         "CUDA_VISIBLE_DEVICES",
-        gpu.isEmpty() || visible.isEmpty() ? gpu : ids[Integer.parseInt(gpu)].strip());
+        devices.stream()
+            .filter(Device::isGpu)
+            .map(
+                gpu -> visible.isEmpty() ? Integer.toString(gpu.index()) : ids[gpu.index()].strip())
+            .collect(Collectors.joining(",")));
   }
 
   /**
@@ -80,6 +92,21 @@ public final class SearchProgram {
     return workers == 1 || inherited.containsKey(THREADS)
         ? Map.of()
         : Map.of(THREADS, Integer.toString(Math.max(1, cores / workers)));
+  }
+
+  /** Returns the variables that make numerical libraries use the cores that a trial asks for. */
+  static Map<String, String> threadsFor(int cores) {
+    return Stream.of(THREADS, "MKL_NUM_THREADS", "OPENBLAS_NUM_THREADS", "TF_NUM_INTRAOP_THREADS")
+        .collect(Collectors.toMap(name -> name, name -> Integer.toString(cores)));
+  }
+
+  /** Returns the decisions that the user's command may name in braces. */
+  static List<SearchSpace.Decision> placeholders(SearchConfig config) {
+    return config.hasCommand()
+            && config.evaluation().trial().placeholders()
+            && !config.searchesCells()
+        ? config.space().decisions()
+        : List.of();
   }
 
   /**
@@ -95,7 +122,7 @@ public final class SearchProgram {
     FoundDevices.requireAllotted(config);
     try {
       ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
-      new Program(there, Path.of(""), environment(Device.CPU, ""), () -> {}).close();
+      new Program(there, Path.of(""), environment(List.of(Device.CPU), ""), () -> {}).close();
     } catch (ProgramMissingException e) {
       String key = config.hasCommand() ? "nas.evaluation.command" : "nas.evaluation.kind = scratch";
       throw new SearchFailedException(Reason.CONFIGURATION, key + ": " + e.getMessage(), e);

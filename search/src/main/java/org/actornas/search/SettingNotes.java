@@ -18,10 +18,12 @@ import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.program.CommandPaths;
 import org.actornas.worker.program.ProgramSettings;
 import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
+import org.actornas.worker.program.TrialSettings;
 
 /**
  * Finds the settings of a search that have no effect, or one that is easy to overlook. It needs the
@@ -43,7 +45,7 @@ public final class SettingNotes {
   private static final String PROGRAM =
       """
       evaluation.timeout evaluation.attempts evaluation.max-output evaluation.compare-from-step
-      evaluation.repeats\
+      evaluation.score evaluation.cores evaluation.repeats\
       """;
   private static final List<Group> OF_SOME_KINDS =
       List.of(
@@ -52,7 +54,7 @@ public final class SettingNotes {
           new Group(Keys.PROGRAM, PROGRAM, ", which runs no program"),
           new Group(
               Keys.COMMAND,
-              "evaluation.working-directory evaluation.link-paths",
+              "evaluation.working-directory evaluation.link-paths evaluation.placeholders evaluation.step-name evaluation.gpus",
               ", but only with kind = command"));
 
   private static final String NETWORK =
@@ -120,6 +122,7 @@ public final class SettingNotes {
         "with evaluation.working-directory = start");
     Path start = config.evaluation().program().folders().start();
     notes.addAll(paths(config, start));
+    notes.addAll(TuningNotes.of(config));
   }
 
   private void addStrategy() {
@@ -137,15 +140,20 @@ public final class SettingNotes {
 
   private void addDevices() {
     SearchConfig.Workers workers = config.workers();
-    if (workers.devices().size() > workers.count()) {
+    TrialResources resources = TrialResources.of(config);
+    TrialSettings trial = config.evaluation().trial();
+    if (!resources.idle().isEmpty()) {
       notes.add(
           new SettingNote(
               DEVICES,
-              "%d devices are listed, but workers.count is %d, so %s stay idle. Raise workers.count"
+              "%d devices are listed, but workers.count is %d, so %s stay idle. %s"
                   .formatted(
                       workers.devices().size(),
-                      workers.count(),
-                      workers.devices().subList(workers.count(), workers.devices().size()))));
+                      resources.count(),
+                      resources.idle(),
+                      trial.gpus() > 1 || trial.cores() > 0
+                          ? "Check workers.count, evaluation.gpus and evaluation.cores"
+                          : "Raise workers.count")));
     }
     if (!isSetByUser("nas." + DEVICES) || isInRunFile("nas." + DEVICES)) {
       hiddenGpus(config).ifPresent(notes::add);

@@ -22,6 +22,7 @@ import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;
 import org.actornas.worker.Worker;
@@ -91,6 +92,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   record RejectionArrived(Worker.Rejection worker) implements Command {}
 
   private final SearchParts parts;
+  private final TrialResources resources;
   private final Partners partners;
   private final TimerScheduler<Command> timers;
   private final ActorRef<Worker.Rejection> rejectionAdapter;
@@ -108,10 +110,11 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     context.setLoggerName(
         WorkerCrew.class); // otherwise the first log call determines the logger name
     this.parts = parts;
+    this.resources = TrialResources.of(parts.config());
     this.partners = partners;
     this.timers = timers;
     this.rejectionAdapter = context.messageAdapter(Worker.Rejection.class, RejectionArrived::new);
-    for (int number = 1; number <= settings().count(); number++) {
+    for (int number = 1; number <= resources.count(); number++) {
       start(number);
     }
   }
@@ -142,7 +145,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   }
 
   private void start(int number) {
-    Device device = settings().device(number - 1);
+    Device device = resources.device(number - 1);
     AtomicLong progress = parts.progressOf(number);
     String actor = name(number) + "-" + parts.nextActor();
     ActorRef<WorkerProtocol> worker =
@@ -192,14 +195,14 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   /** Does not restart a rejected worker, because it would be rejected again. */
   private Behavior<Command> onRejected(RejectionArrived rejection) {
     Worker.Rejection worker = rejection.worker();
-    for (int number = 1; number <= settings().count(); number++) {
+    for (int number = 1; number <= resources.count(); number++) {
       if (worker.workerId().equals(name(number))) {
         rejected.add(number);
         // cancel any scheduled restart; the worker may have terminated before this message arrived
         timers.cancel(name(number));
       }
     }
-    if (rejected.size() == settings().count()) {
+    if (rejected.size() == resources.count()) {
       partners.rejections().tell(new Rejection(worker.workerId(), worker.reason()));
     }
     return this;

@@ -2,6 +2,7 @@ package org.actornas.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.actornas.tensorflow.Device;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,18 @@ class SearchProgramTest {
     "gpu:0, GPU-a1, GPU-a1"
   })
   void a_program_sees_only_the_gpu_of_its_worker(String device, String visible, String expected) {
-    assertThat(SearchProgram.environment(new Device(device), visible))
+    assertThat(SearchProgram.environment(List.of(new Device(device)), visible))
         .containsEntry("NAS_DEVICE", device)
         .containsEntry("CUDA_VISIBLE_DEVICES", expected);
+  }
+
+  @Test
+  void a_trial_gets_the_gpus_and_cores_that_it_asks_for() {
+    assertThat(SearchProgram.environment(List.of(Device.gpu(2), Device.gpu(3)), "4,5,6,7"))
+        .containsEntry("NAS_DEVICE", "gpu:2")
+        .containsEntry("CUDA_VISIBLE_DEVICES", "6,7");
+    assertThat(SearchProgram.threadsFor(3))
+        .containsEntry("OMP_NUM_THREADS", "3")
+        .containsEntry("MKL_NUM_THREADS", "3");
   }
 }

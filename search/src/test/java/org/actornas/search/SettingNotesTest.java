@@ -43,6 +43,7 @@ class SettingNotesTest {
           PROGRAM evaluation.timeout=2h policy.hidden-size=9   | [policy.hidden-size]
           PROGRAM model.hidden-size=64                         | []
           PROGRAM model.hidden-size=9 search.final-samples=3   | [model.hidden-size, search.final-samples]
+          evaluation.score=best evaluation.gpus=2              | [evaluation.score, evaluation.gpus]
           PROGRAM corpus.path=text                             | [corpus.path]
           PROGRAM search-space.nodes=3                         | [search-space.nodes]
           evaluation.compare-from-step=2 model.hidden-size=9   | [evaluation.compare-from-step]

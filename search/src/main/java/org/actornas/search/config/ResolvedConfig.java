@@ -47,7 +47,10 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
             ? with("nas.workers.devices", workers.devices().stream().map(Device::text).toList())
             : this;
     return next.with(
-        "nas.workers.count", sharesWeights ? workers.countToFill(threads, cores) : workers.count());
+        "nas.workers.count",
+        sharesWeights
+            ? workers.countToFill(threads, cores)
+            : new TrialResources(settings, cores).count());
   }
 
   /** Makes the paths {@code corpus.path} and {@code run.warm-start} absolute. */

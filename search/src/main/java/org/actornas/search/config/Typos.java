@@ -37,7 +37,7 @@ final class Typos {
               + " ]]");
 
   private static final String LIST_THEM =
-      "is a text, not a range or a formula. List each choice, such as [1, 2, 3]";
+      "is a text, not a range or a formula. List each choice, such as [1, 2, 3], or write min = 1, max = 3 instead of choices";
 
   /** A spelling, and the advice for a text that has it. */
   private record Rule(Pattern pattern, UnaryOperator<String> advice) {
@@ -199,6 +199,9 @@ final class Typos {
 
   private static Optional<String> command(Typed typed) {
     String shape = typed.shape();
+    if (shape.contains("{") && typed.source().matches(".*\\{[\\w.-]+}.*")) {
+      return Optional.of("has braces, which begin a group. Put the text in double quotes");
+    }
     if (typed.role() == Role.VALUE) {
       return shape.length() > 1 && shape.contains("\"")
           ? Optional.of(

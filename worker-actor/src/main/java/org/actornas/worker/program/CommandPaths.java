@@ -281,7 +281,9 @@ public final class CommandPaths {
 
   /** The script that the command certainly needs, and that the folder lacks. */
   public Optional<String> missingScript() {
-    return script().filter(script -> isRelative(script) && !at(script).exists());
+    return script()
+        .filter(script -> isRelative(script) && !at(script).exists())
+        .filter(script -> !script.contains("{")); // a decision may choose the script
   }
 
   /** The script of a command such as {@code python3 -u train.py}; empty if it is not certain. */

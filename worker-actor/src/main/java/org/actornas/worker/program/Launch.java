@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -27,6 +28,7 @@ final class Launch {
   private final ProgramSettings settings;
   private final Path start;
   private final boolean runsInStart;
+  private final List<String> words;
   private final CommandPaths paths;
   private final List<String> program;
   private final Map<String, String> environment;
@@ -36,14 +38,32 @@ final class Launch {
    * @throws ProgramMissingException if the program does not exist or is not executable
    */
   Launch(ProgramSettings settings, CommandLine commands, Map<String, String> environment) {
+    this(
+        settings,
+        commands.resolve(settings.command().subList(0, 1)),
+        settings.command(),
+        environment);
+  }
+
+  private Launch(
+      ProgramSettings settings,
+      List<String> program,
+      List<String> words,
+      Map<String, String> environment) {
+    this.words = words;
     this.settings = settings;
     this.start = settings.folders().start().toAbsolutePath().normalize();
     this.runsInStart = settings.folders().working() == WorkingDirectory.START;
-    this.paths =
-        new CommandPaths(
-            settings.command(), start, !runsInStart && settings.folders().linksPaths());
-    this.program = commands.resolve(settings.command().subList(0, 1));
+    this.paths = new CommandPaths(words, start, !runsInStart && settings.folders().linksPaths());
+    this.program = program;
     this.environment = Map.copyOf(environment);
+  }
+
+  /** Fills in an architecture's values. They reach paths as if the user had written them. */
+  Launch filled(CommandTemplate template, String architectureJson) {
+    Map<String, String> variables = new HashMap<>(environment);
+    List<String> filled = template.filled(architectureJson, variables);
+    return filled.equals(words) ? this : new Launch(settings, program, filled, variables);
   }
 
   /** Describes the process that evaluates the architecture in the folder {@code own}. */
@@ -51,7 +71,7 @@ final class Launch {
     String file = own.resolve(Program.ARCHITECTURE).toString();
     List<String> command = new ArrayList<>(program);
     if (runsInStart) {
-      settings.command().stream().skip(1).map(word -> withFile(word, file)).forEach(command::add);
+      words.stream().skip(1).map(word -> withFile(word, file)).forEach(command::add);
     } else {
       command.addAll(paths.arguments());
     }

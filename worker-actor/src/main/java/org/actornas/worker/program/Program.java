@@ -6,19 +6,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.actornas.checkpoint.Disk;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.protocol.work.Report;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,19 +53,22 @@ public final class Program implements EvaluationMethod {
 
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
-  private static final Duration LAST_OUTPUT = Duration.ofSeconds(5);
+  private static final Duration LAST_OUTPUT = Duration.ofSeconds(10);
   private static final int LONGEST_QUOTE = 300;
 
   /** Matches terminal colour codes and control characters. */
   private static final Pattern CONTROL = Pattern.compile("\u001B\\[[\\d;]*[A-Za-z]|\\p{Cntrl}");
 
   private final ProgramSettings settings;
+  private final CommandTemplate template;
   private final Scoring scoring;
   private final Launch launch;
   private final SharedFiles shared;
   private final Path folder;
   private final Runnable progress;
   private final Watchdog watchdog;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(DaemonThreads.named("program-output"));
   private boolean hasRun;
   private boolean closed;
   private @Nullable Runnable killRunning;
@@ -69,12 +76,13 @@ public final class Program implements EvaluationMethod {
   /** Finds a program that reads its choices itself, and prints a reward or a loss. */
   public Program(
       ProgramSettings settings, Path folder, Map<String, String> environment, Runnable progress) {
-    this(settings, Scoring.DEFAULT, folder, environment, progress);
+    this(settings, List.of(), Scoring.DEFAULT, folder, environment, progress);
   }
 
   /**
    * Finds the program. The command may name files relative to the start folder.
    *
+   * @param placeholders the decisions that the arguments may name in braces
    * @param folder the parent of the evaluations' working folders
    * @param environment the environment variables for the program, in addition to those of this
    *     process
@@ -84,11 +92,13 @@ public final class Program implements EvaluationMethod {
    */
   public Program(
       ProgramSettings settings,
+      List<SearchSpace.Decision> placeholders,
       Scoring scoring,
       Path folder,
       Map<String, String> environment,
       Runnable progress) {
     this.settings = settings;
+    this.template = new CommandTemplate(settings.command(), placeholders);
     this.scoring = scoring;
     this.folder = folder.toAbsolutePath().normalize();
     this.progress = progress;
@@ -161,7 +171,8 @@ public final class Program implements EvaluationMethod {
       String name, String architectureJson, StepListener steps, ProgramSettings limits) {
     Path own = folder(name);
     Path file = own.resolve(ARCHITECTURE);
-    ProcessBuilder builder = launch.builder(own, architectureJson);
+    Launch filled = launch.filled(template, architectureJson);
+    ProcessBuilder builder = filled.builder(own, architectureJson);
     if (!hasRun) {
       hasRun = true;
       ProcessFamily.killOrphans();
@@ -172,7 +183,7 @@ public final class Program implements EvaluationMethod {
       }
       Files.createDirectories(own);
       Files.writeString(file, architectureJson);
-      launch.link(own);
+      filled.link(own);
       try {
         Report result = attempt(builder, own, steps, limits);
         for (int i = 1; i < limits.attempts() && result.hasFailed(); i++) {
@@ -190,7 +201,7 @@ public final class Program implements EvaluationMethod {
                             .formatted(changed)));
         return result;
       } finally {
-        launch.unlink(own);
+        filled.unlink(own);
       }
     } catch (IOException e) {
       throw unwritable(own, e);
@@ -208,31 +219,34 @@ public final class Program implements EvaluationMethod {
     OutputReading reading = OutputReading.of(scoring, steps);
     AtomicReference<String> lastError = new AtomicReference<>();
     AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
-    List<Thread> readers = new ArrayList<>();
+    CountDownLatch unread = new CountDownLatch(2);
+    boolean isAlone = false;
     boolean ended;
     Process process = start(builder, family);
     try {
       process.getOutputStream().close();
       Path outputFile = own.resolve(STDOUT);
-      readers.add(read(process.getInputStream(), outputFile, reading.stdout()));
-      readers.add(
-          read(
-              process.getErrorStream(),
-              errorFile,
-              line -> {
-                lastError.set(line);
-                sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
-                reading.stderr().accept(line);
-              }));
-      ended = waitFor(process, limits.timeout());
+      read(process.getInputStream(), outputFile, unread, reading.stdout());
+      read(
+          process.getErrorStream(),
+          errorFile,
+          unread,
+          line -> {
+            lastError.set(line);
+            sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
+            reading.stderr().accept(line);
+          });
+      Duration brief = Collections.min(List.of(ProcessFamily.BRIEF, limits.timeout()));
+      isAlone = waitFor(process, brief) && family.hasEndedWith(process);
+      ended = waitFor(process, limits.timeout().minus(brief));
     } finally {
-      family.end(process, progress);
+      if (!isAlone) {
+        family.end(process, progress);
+      }
       forget();
     }
-    for (Thread reader : readers) {
-      // Use a timeout, because an unkillable process can hold the streams open.
-      reader.join(LAST_OUTPUT.toMillis());
-    }
+    // Use a timeout, because an unkillable process can hold the streams open.
+    var unused = unread.await(LAST_OUTPUT.toMillis(), TimeUnit.MILLISECONDS);
     requireOpen();
     Report result =
         ended
@@ -274,14 +288,19 @@ public final class Program implements EvaluationMethod {
     return new CancellationException("The evaluation was cancelled.");
   }
 
-  private Thread read(InputStream stream, Path file, Consumer<String> lines) throws IOException {
-    Thread reader =
-        new Thread(
-            new ProgramOutput(stream, new OutputFile(file, settings.maxOutput()), lines),
-            "program-" + file.getFileName());
-    reader.setDaemon(true);
-    reader.start();
-    return reader;
+  private synchronized void read(
+      InputStream stream, Path file, CountDownLatch unread, Consumer<String> lines)
+      throws IOException {
+    requireOpen();
+    Runnable output = new ProgramOutput(stream, new OutputFile(file, settings.maxOutput()), lines);
+    threads.execute(
+        () -> {
+          try {
+            output.run();
+          } finally {
+            unread.countDown();
+          }
+        });
   }
 
   /** Returns false if the time is up. */
@@ -320,5 +339,6 @@ public final class Program implements EvaluationMethod {
       killRunning.run();
     }
     watchdog.close();
+    threads.shutdown();
   }
 }

@@ -418,4 +418,12 @@ class ProgramTest {
     assertThat(Thread.interrupted()).isTrue();
     assertThat(runs("parent")).isFalse();
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"setsid", "env -i"})
+  void the_only_child_of_a_brief_program_is_killed(String wrapper) throws IOException {
+    run(wrapper + " sh -c 'echo $$ > child; exec sleep 100' & until [ -s child ]; do :; done");
+
+    assertThat(runs("child")).isFalse();
+  }
 }

@@ -1,0 +1,83 @@
+package org.actornas.search;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.actornas.protocol.architecture.NumberRange;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.text.Printable;
+import org.actornas.worker.program.CommandTemplate;
+
+/** Finds ranges and placeholders that probably do not mean what their author expects. */
+final class TuningNotes {
+  private static final String COMMAND = "evaluation.command";
+
+  private TuningNotes() {}
+
+  static List<SettingNote> of(SearchConfig config) {
+    List<SettingNote> notes = new ArrayList<>();
+    for (SearchSpace.Decision decision : config.writtenSpace().decisions()) {
+      decision
+          .range()
+          .map(NumberRange::bounds)
+          .filter(
+              bounds ->
+                  bounds.integer()
+                      && bounds.min().abs().max(bounds.max().abs()).compareTo(BigDecimal.ONE) == 0)
+          .map(
+              bounds ->
+                  "'%s' takes only the integers from %2$s to %3$s. For real numbers, write min = %2$s.0, max = %3$s.0. For these integers, write choices"
+                      .formatted(Printable.of(decision.name()), bounds.min(), bounds.max()))
+          .ifPresent(reason -> notes.add(new SettingNote("search-space.decisions", reason)));
+    }
+    List<SearchSpace.Decision> decisions = SearchProgram.placeholders(config);
+    if (decisions.isEmpty()) {
+      return notes;
+    }
+    List<String> command = config.evaluation().program().command();
+    CommandTemplate template = new CommandTemplate(command, decisions);
+    for (String text : template.unknown()) {
+      advice(text, config.space().names(), command)
+          .map(
+              advice ->
+                  Printable.of("{%s} reaches the program unchanged. %s".formatted(text, advice)))
+          .ifPresent(reason -> notes.add(new SettingNote(COMMAND, reason)));
+    }
+    for (String name : template.onlyInCode()) {
+      notes.add(
+          new SettingNote(
+              COMMAND,
+              "{%s} stays unchanged in code, and in a shell text that reads its choices itself. Pass it as a further argument. If the braces belong to the code, evaluation.placeholders = false avoids this warning"
+                  .formatted(Printable.of(name))));
+    }
+    return notes;
+  }
+
+  private static Optional<String> advice(String text, List<String> names, List<String> command) {
+    if (text.matches("--[\\w.-]{2,}")) {
+      return Optional.of("A flag needs a decision of its name with choices = [true, false]");
+    }
+    Optional<String> meant =
+        names.stream()
+            .filter(name -> letters(name).equals(letters(text.replaceFirst(":[\\d.]*[defg]$", ""))))
+            .findFirst();
+    if (meant.isPresent()) {
+      return meant.map(name -> "Did you mean {" + name + "}?");
+    }
+    Pattern asValue = Pattern.compile("(^|[=\\s])" + Pattern.quote("{" + text + "}") + "($|\\s)");
+    return text.matches("\\p{L}[\\w.-]*")
+            && !text.contains("..")
+            && command.stream().anyMatch(asValue.asPredicate())
+        ? Optional.of(
+            "No decision has this name. The names are %.200s".formatted(String.join(", ", names)))
+        : Optional.empty();
+  }
+
+  private static String letters(String name) {
+    return name.replaceAll("[-_. ]", "").toLowerCase(Locale.ROOT);
+  }
+}
