@@ -1,6 +1,5 @@
 package org.actornas.worker.program;
 
-import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -276,7 +275,7 @@ final class ProcessFamily {
 
   private static String read(String path) {
     // unlike a channel, this stream also works on an interrupted thread
-    try (InputStream file = new BufferedInputStream(new FileInputStream(path))) {
+    try (InputStream file = new FileInputStream(path)) {
       return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       return "";

@@ -426,4 +426,19 @@ class ProgramTest {
 
     assertThat(runs("child")).isFalse();
   }
+
+  @Test
+  void a_brief_program_without_children_needs_no_search_of_all_processes() throws Exception {
+    ProcessBuilder builder = new ProcessBuilder("true");
+    ProcessFamily family = ProcessFamily.create(builder.environment());
+    boolean isAlone = false;
+    // other tests may start many threads at the same moment
+    for (int i = 0; i < 20 && !isAlone; i++) {
+      Process program = builder.start();
+      program.waitFor();
+      isAlone = family.hasEndedWith(program);
+    }
+
+    assertThat(isAlone).isTrue();
+  }
 }
