@@ -5,10 +5,13 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -46,15 +49,58 @@ public final class SearchBuilder {
    */
   public SearchBuilder(Evaluator evaluator, Decision... decisions) {
     this.evaluator = evaluator;
-    set("search-space.decisions", List.of(decisions).stream().map(SearchBuilder::hocon).toList());
+    set("search-space.decisions", List.of(decisions).stream().map(Decision::hocon).toList());
     set("evaluation.kind", "java");
   }
 
-  private static Map<String, Object> hocon(Decision decision) {
-    Map<String, Object> when = new LinkedHashMap<>();
-    decision.conditions().forEach((name, values) -> when.put(name, JavaValues.forConfig(values)));
-    return Map.of(
-        "name", decision.name(), "choices", JavaValues.forConfig(decision.choices()), "when", when);
+  /** Adds an objective of which more is better. The first one says which architecture is best. */
+  public SearchBuilder maximize(String name) {
+    return add("objectives", Map.of("name", name, "goal", "max"));
+  }
+
+  /** Adds an objective of which less is better. */
+  public SearchBuilder minimize(String name) {
+    return add("objectives", Map.of("name", name, "goal", "min"));
+  }
+
+  /** Requires that one of the evaluator's numbers does not exceed a bound. */
+  public SearchBuilder atMost(String name, double max) {
+    return add("constraints", Map.of("name", name, "max", max));
+  }
+
+  /** Requires that one of the evaluator's numbers reaches a bound. */
+  public SearchBuilder atLeast(String name, double min) {
+    return add("constraints", Map.of("name", name, "min", min));
+  }
+
+  /** Requires that one of the evaluator's numbers is within two bounds. */
+  public SearchBuilder between(String name, double min, double max) {
+    return add("constraints", Map.of("name", name, "min", min, "max", max));
+  }
+
+  /** Adds settings that run first. Decisions that they leave out are random. */
+  public SearchBuilder startWith(Map<String, ?> choices) {
+    return add("start-with", Objects.requireNonNull(JavaValues.forConfig(List.of(choices)).get(0)));
+  }
+
+  private SearchBuilder add(String key, Object entry) {
+    List<?> earlier = settings.get(key) instanceof List<?> list ? list : List.of();
+    return set(key, Stream.concat(earlier.stream(), Stream.of(entry)).toList());
+  }
+
+  /** Ends the search after this many trials, including those before a resume. */
+  public SearchBuilder evaluations(int evaluations) {
+    return set("budget.evaluations", evaluations);
+  }
+
+  /** Starts no further trial after this time. */
+  public SearchBuilder time(Duration time) {
+    return set("budget.time", time.toMillis() + "ms");
+  }
+
+  /** Starts no further trial once the first objective is at least this good. */
+  public SearchBuilder target(double target) {
+    return set("budget.target", target);
   }
 
   /** Sets the number of epochs, and how many architectures each epoch evaluates. */

@@ -3,6 +3,11 @@ package org.actornas.api;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.TrialsCsv;
+import org.actornas.runs.UnreadableRunException;
+import org.actornas.search.config.Runs;
 
 /**
  * The result of a search.
@@ -19,8 +24,42 @@ public record SearchResult(Path folder, boolean isComplete, List<Event.Evaluated
     ranked = List.copyOf(ranked);
   }
 
-  /** The best architecture; empty if none has a reward. */
+  /**
+   * The best architecture; empty if none has a reward. If none meets the constraints, it is the
+   * closest.
+   */
   public Optional<Event.Evaluated> best() {
     return ranked.stream().findFirst();
+  }
+
+  /**
+   * Reads the Pareto front from the folder: the architectures that meet the constraints and that no
+   * other one dominates, in the order of the first objective. It is empty if none meets them.
+   *
+   * @throws SearchException if the folder cannot be read
+   */
+  public List<Event.Evaluated> front() {
+    RunSnapshot run = read();
+    SearchSpace space = run.problem().space();
+    return run.ranking().front().stream()
+        .map(one -> EventQueue.evaluated(space.choicesOf(one.architecture()), one.report()))
+        .toList();
+  }
+
+  /**
+   * Reads all trials from the folder, as {@code nas show --csv} prints them.
+   *
+   * @throws SearchException if the folder cannot be read
+   */
+  public String csv() {
+    return TrialsCsv.of(read());
+  }
+
+  private RunSnapshot read() {
+    try {
+      return Runs.at(folder).read();
+    } catch (UnreadableRunException e) {
+      throw new SearchException(e);
+    }
   }
 }

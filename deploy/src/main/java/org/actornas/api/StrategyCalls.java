@@ -1,13 +1,18 @@
 package org.actornas.api;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Member;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.JsonLiteral;
+import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.jspecify.annotations.Nullable;
 
@@ -56,15 +61,23 @@ record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, 
   /** Converts the user's choices to an architecture, which stores the index of each choice. */
   private Architecture architecture(Choices choices) {
     int[] values = new int[space.size()];
+    Map<String, @Nullable Object> rounded = new LinkedHashMap<>(choices.values());
     for (int step = 0; step < values.length; step++) {
-      if (choices.has(space.name(step))) {
-        values[step] = indexOf(step, choices.values().get(space.name(step)));
+      Object choice = choices.values().get(space.name(step));
+      if (space.levels(step) instanceof NumberRange range) {
+        Optional<Integer> level =
+            Optional.ofNullable(choice).flatMap(JsonLiteral::number).flatMap(range::levelOf);
+        if (level.isPresent() && space.active(values)[step]) {
+          values[step] = level.get();
+          rounded.put(space.name(step), JavaValues.plain(range.value(level.get())));
+        }
+      } else if (choices.has(space.name(step))) {
+        values[step] = indexOf(step, choice);
       }
     }
     Architecture architecture = space.architecture(values);
     if (!Objects.equals(
-        JavaValues.comparable(choices(architecture).values()),
-        JavaValues.comparable(choices.values()))) {
+        JavaValues.comparable(choices(architecture).values()), JavaValues.comparable(rounded))) {
       throw new IllegalArgumentException(
           "the strategy proposes %s, which does not fit the decisions. %s would fit"
               .formatted(choices, choices(architecture)));
