@@ -899,6 +899,7 @@ components:
           additionalProperties: false
           patternProperties:
             "^(mean|best)_": {$ref: "#/components/schemas/Number", description: "of the objective, the reward or the loss"}
+            "^budget_(trials|seconds|share)$": {$ref: "#/components/schemas/Number", description: the used part of a budget}
           required: [epoch, epochs, phase, done, total, elapsed_seconds, remaining_seconds]
           properties:
             epoch: {type: integer, description: "current epoch, from 1"}

@@ -194,7 +194,12 @@ public final class SearchBuilder {
               config.settings(),
               new ProgramWorkload(
                   config.settings(),
-                  seat -> new EvaluatorCalls(evaluator, limits, seat.progress()::incrementAndGet)),
+                  seat ->
+                      new EvaluatorCalls(
+                          evaluator,
+                          limits,
+                          ProgramWorkload.scoring(config.settings()),
+                          seat.progress()::incrementAndGet)),
               started,
               AKKA,
               events,

@@ -43,6 +43,9 @@ public final class Run {
    */
   private SoftReference<GrowingLines<Trial>> history = new SoftReference<>(null);
 
+  /** The latest snapshot. A page sends several requests at once, and ranking is slow. */
+  private SoftReference<RunSnapshot> latest = new SoftReference<>(null);
+
   Run(String name, Path folder, Plan.Reader plans) {
     this.name = name;
     this.folder = folder;
@@ -166,6 +169,7 @@ public final class Run {
     if (plan == null || !written.equals(planWritten)) {
       plan = plans.read(RunFile.CONFIG.in(folder));
       planWritten = written;
+      history.clear(); // its reader checks lines against a space that a resume may have widened
     }
     return plan;
   }
@@ -197,13 +201,19 @@ public final class Run {
       throws IOException {
     boolean hasFailed =
         !trials.isEmpty() && trials.stream().allMatch(trial -> trial.result().hasFailed());
-    return RunSnapshot.of(
-        state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state,
-        plan(),
-        corpus(),
-        epochs,
-        trials,
-        time(RunFile.EPOCHS).toInstant());
+    RunState shown = state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state;
+    Plan asked = plan();
+    Instant ended = time(RunFile.EPOCHS).toInstant();
+    RunSnapshot known = latest.get();
+    if (known != null
+        && known.plan().equals(asked)
+        && known.epochs().size() == epochs.size()
+        && known.history().equals(trials)) {
+      return new RunSnapshot(shown, asked, corpus(), epochs, trials, known.decided(), ended);
+    }
+    RunSnapshot ranked = RunSnapshot.of(shown, asked, corpus(), epochs, trials, ended);
+    latest = new SoftReference<>(ranked);
+    return ranked;
   }
 
   @FunctionalInterface

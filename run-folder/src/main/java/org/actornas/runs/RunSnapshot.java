@@ -157,7 +157,12 @@ public record RunSnapshot(
   }
 
   private long usableCandidates() {
-    return candidates().filter(objectives()::succeeded).map(Trial::architecture).distinct().count();
+    return candidates()
+        .filter(objectives()::succeeded)
+        .filter(one -> objectives().violation(one.result()) == 0)
+        .map(Trial::architecture)
+        .distinct()
+        .count();
   }
 
   /** The number of candidates that were trained from scratch after the last epoch. */

@@ -29,6 +29,7 @@ import org.actornas.runs.Problem;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.Workload;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.ProcessEnd;
 import org.actornas.weights.block.SharedWeights;
@@ -302,7 +303,7 @@ public final class SearchParts {
    * @param now the monotonic time, in nanoseconds
    */
   public List<Long> busyNanos(long now) {
-    return IntStream.rangeClosed(1, config.workers().count())
+    return IntStream.rangeClosed(1, TrialResources.of(config).count())
         .mapToObj(worker -> busyOf(worker).nanos(now))
         .toList();
   }

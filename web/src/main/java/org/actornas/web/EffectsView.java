@@ -33,12 +33,7 @@ record EffectsView(long cells, boolean relative, List<Effect> effects) {
         record.history().stream().map(Trial::architecture).distinct().count(),
         ChoiceEffect.areRelative(only, record.history()),
         effects.stream()
-            .map(
-                effect ->
-                    new Effect(
-                        space.label(effect.decision()),
-                        space.choice(effect.decision(), effect.choice()),
-                        effect))
+            .map(effect -> new Effect(space.label(effect.decision()), effect.values(), effect))
             .toList());
   }
 }

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * {@code history.jsonl}: a JSON object for each evaluated architecture. A non-finite number is
  * written as a string: {@code "Infinity"} or {@code "NaN"}. Inactive decisions are written as null.
  * A line has {@code choices} and {@code numbers}, but a line of the paper's search has only the one
- * number, as a key of its own.
+ * number, as a key of its own. With further objectives or constraints, it also has {@code numbers}.
  *
  * <p>The {@code decisions} of a line are levels of the search space at that time. A resume may have
  * widened the space since, so the {@code choices} count if the two disagree.
@@ -122,8 +122,12 @@ public final class HistoryFile {
       decisions.add(
           active ? Integer.valueOf(trial.architecture().decision(decisions.size())) : null);
     }
-    if (objectives.main().equals(Objective.PERPLEXITY) && report.numbers().size() == 1) {
+    if (objectives.main().equals(Objective.PERPLEXITY)
+        && (report.numbers().size() == 1 || objectives.hasTradeOffs())) {
       line.put(objectives.main().name(), objectives.of(trial)).put("reward", report.reward());
+      if (objectives.hasTradeOffs()) {
+        line.putPOJO(NUMBERS, report.numbersByName());
+      }
     } else {
       line.putRawValue(CHOICES, new RawValue(space.json(trial.architecture())));
       line.put("reward", report.reward()).putPOJO(NUMBERS, report.numbersByName());
@@ -263,7 +267,7 @@ public final class HistoryFile {
       }
       String single = Objective.PERPLEXITY.name();
       if (line.has(single)) {
-        line.putObject(NUMBERS).set(single, line.get(single));
+        line.putIfAbsent(NUMBERS, JSON.createObjectNode().set(single, line.get(single)));
       } else {
         line.putIfAbsent(WEIGHTS_VERSION, IntNode.valueOf(0));
       }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.actornas.checkpoint.DamagedFileException;
@@ -16,6 +17,7 @@ import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -181,5 +183,24 @@ class HistoryFileTest {
         .map(Trial::architecture)
         .containsExactly(Architecture.of(3, 1), Architecture.of(0, 0));
     assertThat(HistoryFile.end(file, any -> true)).map(Trial::architecture).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_cell_with_a_further_number_keeps_the_key_of_its_perplexity() throws IOException {
+    Objectives both =
+        new Objectives(
+            Objective.PERPLEXITY,
+            Objectives.Span.STAGE,
+            List.of(),
+            List.of(new Constraint("us", 0, 9)));
+    Trial timed =
+        FINITE.with(
+            Report.of(0.5, List.of(new NamedNumber("perplexity", 3), new NamedNumber("us", 7))));
+    String line =
+        new String(
+            HistoryFile.line(timed, CellSpace.of(3), both, Instant.EPOCH), StandardCharsets.UTF_8);
+
+    assertThat(line).contains("],\"perplexity\":3.0,\"reward\":0.5,\"numbers\":{");
+    assertThat(read(line).lines()).containsExactly(timed);
   }
 }

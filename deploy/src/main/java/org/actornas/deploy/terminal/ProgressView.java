@@ -6,11 +6,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.controller.search.BudgetUse;
 import org.actornas.controller.search.Metric;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.search.Progress;
+import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,7 @@ public final class ProgressView {
 
   /** Whether the search is the paper's, which judges cells by how well they predict tokens. */
   private static boolean isOfCells(Objectives objectives) {
-    return objectives.equals(Objectives.PERPLEXITY);
+    return objectives.main().equals(Objectives.PERPLEXITY.main());
   }
 
   /**
@@ -56,7 +58,7 @@ public final class ProgressView {
   public static List<String> block(Progress now, @Nullable Progress last, Style style) {
     Standing standing = now.standing();
     Objectives objectives = standing.objectives();
-    FittedLine quality = named(objectives.main().name(), style);
+    FittedLine quality = named(Printable.of(objectives.main().name()), style);
     for (Metric metric : Metric.ofStatus(objectives)) {
       if (!OF_CONTROLLER.contains(metric)) {
         add(quality, metric, now, last, style);
@@ -124,7 +126,7 @@ public final class ProgressView {
   private static void add(
       FittedLine line, Metric metric, Progress progress, UnaryOperator<String> colour) {
     Objectives objectives = progress.standing().objectives();
-    if (metric == Metric.BEST_VALUE) {
+    if (metric == Metric.BEST_VALUE && objectives.span() == Objectives.Span.STAGE) {
       boolean isOfSplit = progress.standing().bestMeasuredOn().equals("whole-split");
       String name = isOfSplit ? "best on split" : "minibatch best";
       line.field(name, text(metric, progress), BEST_FIELD, colour);
@@ -174,7 +176,7 @@ public final class ProgressView {
     String name = objectives.main().name();
     return "%s of the %s of each epoch, %s"
         .formatted(
-            name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1),
+            SearchTerms.capitalized(Printable.of(name)),
             isOfCells(objectives) ? "cells" : "architectures",
             objectives.span() == Objectives.Span.STAGE
                 ? "each on one validation minibatch"

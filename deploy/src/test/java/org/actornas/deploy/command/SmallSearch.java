@@ -87,6 +87,7 @@ public final class SmallSearch {
                 { name = activation, choices = [relu, tanh], when = { layers = [1, 2] } }
                 { name = rate, choices = [0.1, 1] }
               ]
+              run.strategy = enas-memory
               evaluation { kind = command, attempts = 1, command = [sh, "%s"] }
             }
             """

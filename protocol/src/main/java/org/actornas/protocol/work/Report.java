@@ -122,6 +122,9 @@ public record Report(
    */
   public static Report mean(List<Report> repeats) {
     Report best = Collections.max(repeats, WORST_FIRST);
+    if (repeats.size() == 1) { // the usual case, for each trial of a ranking
+      return new Report(best.reward, best.numbers, best.failure, best.stopped, best.promotions);
+    }
     List<Report> counted =
         repeats.stream().filter(one -> one.progress() == best.progress()).toList();
     Map<String, List<Double>> numbers =

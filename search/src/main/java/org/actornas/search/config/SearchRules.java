@@ -8,10 +8,13 @@ import java.util.List;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.search.config.ProblemKind.Keys;
 
 /** Validation rules that involve two search configuration keys. */
@@ -66,6 +69,18 @@ final class SearchRules {
             !strategy.learnsFromGradients() || kind.reads(Keys.GRADIENTS),
         "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared weights give with kind = shared");
     keys.compare(
+        "objectives",
+        "evaluation.kind",
+        (List<Objective> objectives, ProblemKind kind) ->
+            !kind.reads(Keys.CORPUS) || TimeGoal.allowsObjectives(objectives),
+        "does not fit nas.evaluation.kind = %s: expected { name = perplexity, goal = min } first, and then at most { name = microseconds_per_token, goal = min }");
+    keys.compare(
+        "constraints",
+        "evaluation.kind",
+        (List<Constraint> constraints, ProblemKind kind) ->
+            !kind.reads(Keys.CORPUS) || TimeGoal.allowsConstraints(constraints),
+        "does not fit nas.evaluation.kind = %s: expected only a positive upper bound on the time, such as { name = microseconds_per_token, max = 40 }");
+    keys.compare(
         "search.retrained-cells",
         "evaluation.kind",
         (Integer count, ProblemKind kind) ->
@@ -83,6 +98,23 @@ final class SearchRules {
             repeats <= 1 || kind.reads(Keys.COMMAND) || kind.reads(Keys.JAVA),
         "expected 1 with nas.evaluation.kind = %s: only your own program or Java method can be"
             + " repeated");
+    // the reward of a report follows the first objective
+    String onlyFirst =
+        "the name reward is only for the first objective. Print this number under another name";
+    keys.compare(
+        "objectives",
+        "evaluation.kind",
+        (List<Objective> all, ProblemKind kind) ->
+            all.stream().skip(1).noneMatch(Objective::measuresReward),
+        onlyFirst);
+    keys.compare(
+        "constraints",
+        "objectives",
+        (List<Constraint> bounds, List<Objective> all) ->
+            all.isEmpty()
+                || all.get(0).measuresReward()
+                || bounds.stream().noneMatch(bound -> bound.name().equals(Objective.REWARD.name())),
+        onlyFirst);
     if (keys.has("evaluation.kind", "scratch")) {
       keys.compare(
           "from-scratch.time-budget",

@@ -119,7 +119,9 @@ final class SettingsReader {
     Object value = values.get(name(path));
     Object other = values.get(name(otherPath));
     if (value != null && other != null && !fits.test((A) value, (B) other)) {
-      report(name(path), mistake.formatted(config.getString(name(otherPath))));
+      report(
+          name(path),
+          mistake.formatted(other instanceof List ? other : config.getString(name(otherPath))));
     }
   }
 

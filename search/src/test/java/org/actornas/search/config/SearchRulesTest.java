@@ -1,6 +1,7 @@
 package org.actornas.search.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import java.util.ArrayList;
@@ -35,6 +36,18 @@ class SearchRulesTest {
   @Test
   void a_kind_without_shared_weights_ignores_retrained_cells() {
     assertThat(mistakes("enas", 2, Keys.PROGRAM)).isEmpty();
+  }
+
+  @Test
+  void only_the_first_objective_can_be_the_reward() {
+    ConfigSources sources =
+        new ConfigSources().assignment("objectives=[{name=a,goal=min},{name=reward,goal=max}]");
+    assertThatThrownBy(sources::resolve).hasMessageContaining("only for the first objective");
+    ConfigSources bounded =
+        new ConfigSources()
+            .assignment("objectives=[{name=a,goal=min}]")
+            .assignment("constraints=[{name=reward,min=0}]");
+    assertThatThrownBy(bounded::resolve).hasMessageContaining("only for the first objective");
   }
 
   /** Returns the broken rules for a kind that reads the given groups of keys. */
