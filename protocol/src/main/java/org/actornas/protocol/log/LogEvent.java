@@ -30,7 +30,7 @@ public enum LogEvent implements Labelled {
           + " `perplexity` is the perplexity of the best candidate on the whole validation split,"
           + " and `architecture` lists that candidate's decisions. If a program evaluates the"
           + " architectures, there is no `perplexity`, `reward` is the reward of the best, and"
-          + " `choices` has the names and values of its choices as JSON text."),
+          + " `choices` has the names and values of its choices as JSON text. A named objective has a field of its own."),
   SPACE_EXHAUSTED(
       Level.INFO,
       List.of("architectures", "epoch"),
