@@ -48,6 +48,7 @@ final class TunedRun {
     String config =
         """
         nas.run.strategy = predictor
+        nas.budget.time = 2h
         nas.evaluation { kind = command, command = ["true"] }
         nas.search-space.decisions = [
           { name = lr, min = %s, max = 0.1, log = true }, { name = width, choices = [64, 8, 16] }]

@@ -1,7 +1,5 @@
 package org.actornas.web;
 
-import org.actornas.web.OutputView;
-import org.actornas.web.WebServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -168,6 +166,11 @@ class TuningAnswersTest {
 
     assertThat(OutputView.of(run, history, 1).message())
         .contains("not on this node", "evaluations/0", "far-1");
+  }
+
+  @Test
+  void the_facts_have_the_budget() throws Exception {
+    assertThat(get("run?run=goals", 200)).contains("[\"budget.time\",\"2h\"]");
   }
 
   @Test

@@ -1,17 +1,18 @@
 package org.actornas.web;
 
-import org.actornas.web.WebServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** Tests the page on a {@link TunedRun}, at the width of a phone. */
 @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
@@ -95,6 +96,22 @@ class TuningInBrowserTest {
         const chart = echarts.getInstanceByDom(document.querySelector("[aria-label^='latency by width']"));
         return [0, 1, 2].map(chart.getOption().xAxis[0].axisLabel.formatter);"""))
         .isEqualTo("[8, 16, 64]");
+  }
+
+  @Test
+  void the_effect_of_a_part_of_a_range_leads_to_all_its_trials() throws Exception {
+    WrittenRuns.byProgram(
+        folder.resolve("grid"),
+        "[{ name = a, min = 0, max = 39 }]",
+        IntStream.range(0, 40).mapToObj(i -> i + " " + i).toList());
+    show("run/grid/decisions");
+    String first = ".effects tbody tr:first-child ";
+    browser.awaitRows(first + "a", 1);
+    String trials = browser.find(first + "td:last-child").getText();
+
+    browser.find(first + "a").sendKeys(Keys.ENTER);
+
+    browser.awaitTexts("p[role=status]", trials + " of 40 evaluations");
   }
 
   @Test

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.recorder.EpochsFile;
+import org.actornas.controller.search.Budget;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.NumberRange;
@@ -22,6 +24,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
+import org.actornas.runs.RemainingTime;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunSnapshot;
@@ -100,12 +103,15 @@ record RunDetails(
    * @param fraction the elapsed share of the estimated total time, 0 to 1; NaN if unknown
    */
   record Progress(String phase, int done, int total, double fraction) {
-    static Progress of(RunSnapshot record, RunSummary summary) {
+    static Progress of(RunSnapshot record, RunSummary summary, Instant now) {
       SearchSettings search = record.problem().schedule();
       double fraction =
           record.state() == RunState.FINISHED
               ? 1
               : summary.seconds() / (summary.seconds() + summary.remainingSeconds());
+      if (record.state() == RunState.RUNNING) {
+        fraction = RemainingTime.budgetUse(record, now).map(BudgetUse::share).orElse(fraction);
+      }
       int planned = record.cellsToRetrain();
       int scored = (int) record.candidates().count();
       if (record.finalsDone().isPresent() && record.retrained() >= planned) {
@@ -218,7 +224,7 @@ record RunDetails(
     Presentation.Yardstick yardstick = record.yardstick().orElse(null);
     return new RunDetails(
         summary,
-        Progress.of(record, summary),
+        Progress.of(record, summary, now),
         Terms.of(ObjectiveRow.of(record.objectives()), presentation),
         columns(record),
         yardstick,
@@ -282,6 +288,8 @@ record RunDetails(
     facts.put("strategy", record.plan().strategy().label());
     facts.put("seed", Long.toString(record.plan().seed()));
     SearchSettings search = record.problem().schedule();
+    Budget budget = search.budget();
+    budget.parts().forEach(part -> facts.put("budget." + part.label(), budget.text(part)));
     putUnlessZero(facts, "minibatches per epoch", search.shared().minibatches());
     putUnlessZero(
         facts,

@@ -74,7 +74,7 @@ function Decisions({ chosen, detail, filters }) {
           ${inOrder(detail, index).map(value => html`<option value=${value}>${space[index].choices[value]}</option>`)}
         </select>
       </label>`}
-    ${space.map(({ label, range }, i) => range && (i === index || isBounded(filters, 'decision:' + i)) && html`
+    ${space.map(({ label, range }, i) => ((range && i === index) || isBounded(filters, 'decision:' + i)) && html`
       <${Range} key=${i} name=${'decision:' + i} ...${{ label, filters }} />`)}
     ${chosen.map(choice => {
       const [i, value] = choice.split(':').map(Number);

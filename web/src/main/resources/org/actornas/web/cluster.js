@@ -123,8 +123,9 @@ function objectiveValues({ objective: ranked, ...search }) {
 function Search({ overview, children }) {
   const { search } = overview;
   const values = search ? [
-    ['epoch', `${search.epoch}/${search.epochs}`],
-    ['phase', `${search.phase} ${search.total > 0 ? `${count(search.done)}/${count(search.total)}` : ''}`],
+    ...'budget_trials' in search ? [['trials', count(search.budget_trials)], ['budget used', percent(search.budget_share)]] : [
+      ['epoch', `${search.epoch}/${search.epochs}`],
+      ['phase', `${search.phase} ${search.total > 0 ? `${count(search.done)}/${count(search.total)}` : ''}`]],
     ...objectiveValues(search),
     ['time', duration(search.elapsed_seconds)], ['time left', duration(search.remaining_seconds)],
     ['checkpoint', html`<${Checkpoint} search=${search} />`]

@@ -6,6 +6,7 @@ import { count, counted, percent, short } from './format.js';
 import { Figure } from './chart.js';
 import { words } from './objective.js';
 import { chosenObjective, PlotControls, plotKey } from './trials.js';
+import { isNumeric } from './scales.js';
 import { Slices } from './slices.js';
 import { Parallel } from './parallel.js';
 import { Empty, Headings, Waiting } from './parts.js';
@@ -39,7 +40,11 @@ function Effects({ detail }) {
   const { effects } = answer;
   const shown = all ? effects : effects.slice(0, FIRST);
   const [least, most] = [Math.min(0, ...shown.map(one => one.low)), Math.max(0, ...shown.map(one => one.high))];
-  const withChoice = one => address(['run', run, 'architectures'], { choice: `${one.decision}:${one.choice}` });
+  const withChoice = ({ decision, choice, label }) => {
+    const [from, to] = label.split(' to '); // neighbouring numbers may share one effect
+    return address(['run', run, 'architectures'], to && detail.texts[decision] && isNumeric(detail, decision)
+      ? { [`decision:${decision}_from`]: from, [`decision:${decision}_to`]: to } : { choice: `${decision}:${choice}` });
+  };
   const rows = () => [['decision', 'choice', 'architectures', 'effect', 'low', 'high'],
     ...effects.map(one => [one.name, one.label, one.cells, one.effect, one.low, one.high])];
   return html`

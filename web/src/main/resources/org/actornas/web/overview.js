@@ -44,7 +44,7 @@ function goalFacts({ objectives, constraints }) {
 function Progress({ run }) {
   const phase = { derivation: 'Candidate', retraining: 'Training from scratch' }[run.phase]
     ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, controller step`;
-  const steps = run.by_program ? `${counted(run.trials, 'trial')} done`
+  const steps = run.by_program ? `${counted(run.trials, 'evaluation')} done`
     : run.phase === 'finals' ? `Finals, ${run.done} % of their leases`
     : `${phase} ${count(run.done)} of ${count(run.total)}`;
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
@@ -53,7 +53,7 @@ function Progress({ run }) {
     [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)]
   ];
   const values = [
-    ...(run.by_program ? [['trials', count(run.trials)]] : []),
+    ...(run.by_program ? [[run.has_repeats ? 'evaluations' : 'trials', count(run.trials)]] : []),
     ...(run.by_program && run.epochs === 0 ? [] : ofEpochs),
     [words(run).best, valueText(run.objective, run.best_value)],
     ...(run.trained ? [['test ppl, trained from scratch', decimal(run.trained.test_perplexity)]] : [])
