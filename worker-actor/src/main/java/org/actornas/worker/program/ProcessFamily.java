@@ -149,14 +149,28 @@ final class ProcessFamily {
       while (checked < last) {
         checked++;
         if (Stat.of(checked)
-            .filter(
-                stat -> stat.session() == program.pid() || environment(stat.pid()).contains(mark))
+            .filter(stat -> stat.session() == program.pid() || isMarked(stat, program))
             .isPresent()) {
           return false;
         }
       }
     }
     return true;
+  }
+
+  /** A process seems to have no variables while it loads a program, so such a one is read twice. */
+  private boolean isMarked(Stat stat, Process program) {
+    List<String> variables = environment(stat.pid());
+    boolean mayBeLoading =
+        variables.equals(List.of(""))
+            && !stat.isZombie()
+            && stat.pid() > program.pid()
+            && new File("/proc/" + stat.pid() + "/exe")
+                .exists(); // neither the kernel's nor another user's
+    if (mayBeLoading) {
+      pause();
+    }
+    return (mayBeLoading ? environment(stat.pid()) : variables).contains(mark);
   }
 
   /** The process id that was assigned last; 0 if the system does not tell. */
@@ -205,7 +219,7 @@ final class ProcessFamily {
       if (stat.session() == program.pid()
           || family.contains(stat.parent())
           || (stat.pid() == program.pid() && program.isAlive())
-          || environment(stat.pid()).contains(mark)) {
+          || isMarked(stat, program)) {
         family.add(stat.pid());
       }
     }
