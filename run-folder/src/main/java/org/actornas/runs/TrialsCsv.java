@@ -20,7 +20,6 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Report;
 
 /** Writes trials as CSV, with their choices and numbers by name. docs/files.md has the columns. */
 public final class TrialsCsv {
@@ -70,9 +69,9 @@ public final class TrialsCsv {
 
   private void addOutcome() {
     Objectives objectives = run.objectives();
-    add("state", trial -> state(trial.result()));
+    add("state", trial -> state(TrialState.of(trial, run)));
     if (!objectives.constraints().isEmpty()) {
-      add("feasible", trial -> objectives.accepts(trial.result()));
+      add("feasible", trial -> TrialState.of(trial, run) == TrialState.COMPLETE);
     }
     if (!objectives.others().isEmpty()) {
       Set<Architecture> front =
@@ -101,8 +100,8 @@ public final class TrialsCsv {
     add("failure", trial -> trial.result().failure());
   }
 
-  private static String state(Report report) {
-    return report.hasFailed() ? "failed" : report.stopped() ? "stopped" : "complete";
+  private static String state(TrialState state) {
+    return (state == TrialState.INFEASIBLE ? TrialState.COMPLETE : state).label();
   }
 
   private void addValues() {

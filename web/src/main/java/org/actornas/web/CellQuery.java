@@ -16,6 +16,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.TrialState;
 
 /** Selects and sorts rows of a run's history, and returns one page of them. */
 final class CellQuery {

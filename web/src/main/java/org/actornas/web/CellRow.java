@@ -12,6 +12,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.TrialState;
 import org.jspecify.annotations.Nullable;
 
 /**

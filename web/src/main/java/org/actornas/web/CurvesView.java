@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.TrialState;
 
 /**
  * The learning curve of a trial, and those of some other trials.

@@ -29,6 +29,7 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
+import org.actornas.runs.TrialState;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.json.ObjectiveRow;
 import org.jspecify.annotations.Nullable;

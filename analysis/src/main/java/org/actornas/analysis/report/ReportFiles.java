@@ -75,15 +75,13 @@ public final class ReportFiles {
               CandidatesSection.of(study),
               ImportanceSection.of(study)));
     }
-    boolean hasController = !study.controllers().isEmpty();
-    if (hasController && (hasCandidates || study.traced().findAny().isPresent())) {
+
+    if (hasCandidates || study.traced().findAny().isPresent()) {
       sections.addAll(List.of(MemorySection.of(study), Table1Section.of(study)));
     }
-    if (hasCandidates && hasController) {
-      sections.add(EpochSections.health(study));
-    }
+
     if (hasCandidates) {
-      sections.add(RankingSection.of(study));
+      sections.addAll(List.of(EpochSections.health(study), RankingSection.of(study)));
     }
     sections.add(ProvenanceSection.of(study));
     return sections;

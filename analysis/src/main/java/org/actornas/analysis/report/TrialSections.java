@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.EpochPoint;
 import org.actornas.analysis.evidence.RunEvidence.EpochDecisions;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.analysis.measure.ChoiceEffect;
@@ -42,17 +43,12 @@ final class TrialSections {
 
   static List<Section> of(Study study) {
     TrialSections sections = new TrialSections(study);
-    List<Section> all =
-        new ArrayList<>(
-            List.of(
-                sections.bestSoFar(),
-                sections.best(),
-                ImportanceSection.of(study),
-                sections.effects()));
-    if (!study.controllers().isEmpty()) {
-      all.add(sections.controller());
-    }
-    return all;
+    return List.of(
+        sections.bestSoFar(),
+        sections.best(),
+        ImportanceSection.of(study),
+        sections.effects(),
+        sections.controller());
   }
 
   private Section bestSoFar() {
@@ -109,6 +105,9 @@ final class TrialSections {
     head.addAll(space.names());
     head.add("Evaluations");
     head.add("Stopped early");
+    if (!study.terms().objective().measuresReward()) {
+      head.add("Reward"); // scripts read this column of the CSV file
+    }
     if (hasConstraints()) {
       head.add("Meets the constraints");
     }
@@ -136,8 +135,12 @@ final class TrialSections {
     List<String> row = new ArrayList<>(study.numbersAndChoices(best));
     row.add(Integer.toString(best.evaluations()));
     row.add(best.report().stopped() ? "yes" : "no");
+    if (!study.terms().objective().measuresReward()) {
+      row.add(study.text(best.report().reward()));
+    }
     if (hasConstraints()) {
-      row.add(study.terms().objectives().violation(best.report()) == 0 ? "yes" : "no");
+      double violation = study.terms().objectives().violation(best.report());
+      row.add(violation == 0 ? "yes" : Double.isFinite(violation) ? "no" : PageNumbers.NONE);
     }
     return row;
   }
@@ -174,21 +177,19 @@ final class TrialSections {
         Gallery.of(
             "",
             study.say(
-                "Entropy: how undecided the policy was. Random choices have %s nats. {Objective}: the mean over the {nouns} of an epoch.",
+                "Entropy: how undecided the policy was. Random choices have %s nats. Reward: the mean over the {nouns} of an epoch.",
                 PageNumbers.small(space.maxEntropy())),
             Stream.concat(
                     EpochSections.entropy(study),
                     EpochSections.figure(
                         "health-reward",
-                        study.say("{Objective}"),
-                        study.say("Mean {objective} per epoch, a line for each strategy."),
-                        Axis.linear(study.say("mean {objective}")),
-                        EpochSections.lines(
-                            study.strategies(),
-                            epoch -> study.terms().objective().cost(-epoch.meanReward()))))
+                        "Reward",
+                        "Mean reward per epoch, a line for each strategy.",
+                        Axis.linear("mean reward"),
+                        EpochSections.lines(study.strategies(), EpochPoint::meanReward)))
                 .toList(),
             "No run has a finished epoch."));
-    for (ReportedStrategy group : study.controllers()) {
+    for (ReportedStrategy group : study.strategies()) {
       List<Figure> figures =
           Stream.concat(
                   decisions(

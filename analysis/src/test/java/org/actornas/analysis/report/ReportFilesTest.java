@@ -284,18 +284,4 @@ class ReportFilesTest {
         .newDocumentBuilder()
         .parse(new InputSource(new StringReader(markup)));
   }
-
-  @Test
-  void candidates_without_a_policy_have_no_sections_on_the_controller(@TempDir Path other)
-      throws IOException {
-    StudyFindings findings =
-        StudyFindings.of(
-            List.of(new MadeUpRun("evolution", 1).build()), new MeasureSettings(19, 1));
-
-    assertThat(ReportFiles.write(other, findings))
-        .content()
-        .contains("The final cells", "Figure 2")
-        .doesNotContain(
-            "Figure 1", "Table 1", "Controller health", "What the controller remembers");
-  }
 }

@@ -115,7 +115,7 @@ class TrialSectionsTest {
   void without_a_policy_the_report_has_no_measures_of_the_controller() throws IOException {
     assertThat(report(List.of(run("random", 1, 0.5))))
         .contains("The best architectures")
-        .doesNotContain("What the controller remembers", "Table 1", "How the controller decides");
+        .doesNotContain("What the controller remembers", "Table 1");
   }
 
   @Test

@@ -24,6 +24,8 @@ public record Climb(
   private record Rated(Architecture architecture, double rating) {}
 
   /**
+   * Returns the best candidate.
+   *
    * @param good the architectures around which the first round looks, besides random ones
    * @param width the number of candidates in a round
    * @return empty if no candidate was new
@@ -64,7 +66,7 @@ public record Climb(
           values[step] =
               range.level(
                   range.position(values[step])
-                      + radius * (random.nextFloat() - random.nextFloat()));
+                      + radius * (random.nextFloat() + random.nextFloat() - 1));
         }
       }
       Architecture moved = space.architecture(values);

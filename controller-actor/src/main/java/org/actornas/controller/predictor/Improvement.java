@@ -21,6 +21,8 @@ public final class Improvement {
   }
 
   /**
+   * Measures the gain over the best cost, or with several objectives over the front.
+   *
    * @param reached the costs of the results that meet the constraints, each [objectives]
    */
   public static Measure over(List<double[]> reached, RandomGenerator random) {

@@ -65,7 +65,7 @@ public record Budget(
     }
     Objective main = objectives.main();
     double loss = report.number("loss");
-    return main.measuresReward() && loss == -report.reward()
+    return (main.measuresReward() && loss == -report.reward())
         ? loss <= target.getAsDouble()
         : main.cost(main.of(report)) <= main.cost(target.getAsDouble());
   }

@@ -85,7 +85,7 @@ record PopulationFormat(SearchSpace space, Objectives objectives) {
       Architecture architecture =
           Architecture.of(
               row(i, space.size())
-                  .map(at -> (int) high[at] * EXACT + (int) decisions[at])
+                  .map(at -> EXACT * (int) high[at] + (int) decisions[at])
                   .toArray());
       space.require(architecture);
       members.add(

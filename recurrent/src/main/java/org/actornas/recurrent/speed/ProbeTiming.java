@@ -25,6 +25,8 @@ final class ProbeTiming {
   /** Runs the model of a cell on one minibatch. */
   interface Stopwatch {
     /**
+     * Returns the time of one run.
+     *
      * @param whole whether to include the softmax, which is the same for all cells
      */
     double microseconds(RecurrentCell cell, boolean whole);

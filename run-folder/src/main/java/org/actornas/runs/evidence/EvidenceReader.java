@@ -32,6 +32,7 @@ import org.actornas.controller.search.SampledDecisions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -247,6 +248,9 @@ public final class EvidenceReader {
     conditions.put(
         "objectives",
         problem.objectives().all().stream().map(Objective::name).collect(Collectors.joining(", ")));
+    conditions.put(
+        "constraints",
+        problem.objectives().constraints().stream().map(Constraint::text).toList().toString());
     conditions.putAll(additions.conditions());
     conditions.put("search spaces", problem.space().decisions().toString());
     problem.identity().forEach((key, value) -> conditions.put("values of " + key, value));

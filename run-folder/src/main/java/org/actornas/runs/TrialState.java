@@ -1,20 +1,19 @@
-package org.actornas.web;
+package org.actornas.runs;
 
 import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
-import org.actornas.runs.RunSnapshot;
 
 /** How a trial has ended. */
-enum TrialState implements Labelled {
+public enum TrialState implements Labelled {
   COMPLETE,
   /** It ran to its end, but breaks a constraint. */
   INFEASIBLE,
   STOPPED,
   FAILED;
 
-  static TrialState of(Trial trial, RunSnapshot record) {
+  public static TrialState of(Trial trial, RunSnapshot record) {
     if (!record.objectives().succeeded(trial)) {
       return FAILED;
     }
@@ -25,7 +24,7 @@ enum TrialState implements Labelled {
   }
 
   /** The result by which a trial is ranked: the mean of its repeats, or else its own. */
-  static Report ranked(Trial trial, RunSnapshot record) {
+  public static Report ranked(Trial trial, RunSnapshot record) {
     return record.ranking().meanOf(trial).map(Ranking.Entry::report).orElse(trial.result());
   }
 }
