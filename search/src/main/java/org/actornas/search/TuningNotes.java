@@ -3,7 +3,6 @@ package org.actornas.search;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.actornas.protocol.architecture.NumberRange;
@@ -51,8 +50,24 @@ final class TuningNotes {
       notes.add(
           new SettingNote(
               COMMAND,
-              "{%s} stays unchanged in code, and in a shell text that reads its choices itself. Pass it as a further argument. If the braces belong to the code, evaluation.placeholders = false avoids this warning"
+              "{%s} stays unchanged in code, in an argument with a field that is no decision, and in a shell text that reads its choices itself or has a here-document. Pass it as a further argument. If the braces belong to the code, evaluation.placeholders = false avoids this warning"
                   .formatted(Printable.of(name))));
+    }
+    List<String> passed = template.passed();
+    List<String> others =
+        decisions.stream()
+            .map(SearchSpace.Decision::name)
+            .filter(name -> !passed.contains(name))
+            .distinct()
+            .toList();
+    if (!passed.isEmpty() && !others.isEmpty()) {
+      notes.add(
+          new SettingNote(
+              COMMAND,
+              "nas fills in %.200s, but the command does not pass %.200s, which the program must read from architecture.json. If the program fills in the braces itself, set evaluation.placeholders = false"
+                  .formatted(
+                      Printable.of(String.join(", ", passed)),
+                      Printable.of(String.join(", ", others)))));
     }
     return notes;
   }
@@ -63,7 +78,10 @@ final class TuningNotes {
     }
     Optional<String> meant =
         names.stream()
-            .filter(name -> letters(name).equals(letters(text.replaceFirst(":[\\d.]*[defg]$", ""))))
+            .filter(
+                name ->
+                    CommandTemplate.letters(name)
+                        .equals(CommandTemplate.letters(text.replaceFirst(":[\\d.]*[defg]$", ""))))
             .findFirst();
     if (meant.isPresent()) {
       return meant.map(name -> "Did you mean {" + name + "}?");
@@ -75,9 +93,5 @@ final class TuningNotes {
         ? Optional.of(
             "No decision has this name. The names are %.200s".formatted(String.join(", ", names)))
         : Optional.empty();
-  }
-
-  private static String letters(String name) {
-    return name.replaceAll("[-_. ]", "").toLowerCase(Locale.ROOT);
   }
 }

@@ -17,6 +17,8 @@ class TuningNotesTest {
           1   | p                           | min = 0.0, max = 1.0
           1.0 | p --lr={lr_}                | Did you mean {lr}?
           1.0 | p --lr {rate}               | The names are lr
+          1.0 | p {epoch}-{lr}              | a field that is no decision
+          1.0},{name=w,min=1,max=9 | p {lr} | does not pass w
           1.0 | p {--lr}                    | A flag needs
           1.0 | python3 -c print({lr})      | stays unchanged in code
           """)

@@ -10,10 +10,15 @@ enum ArgumentRole {
   DATA,
   /** The text of {@code sh -c}. */
   SHELL,
-  /** The program, code in another language, or a shell text that reads its choices itself. */
+  /**
+   * The program, code in another language, or a shell text that reads its choices itself or has a
+   * here-document.
+   */
   CODE;
 
   private static final Pattern BEFORE_SHELL = before("(ba|da|a|k|z)?sh", "-[a-z]*c[a-z]*(\n--)?");
+
+  private static final Pattern HERE_DOCUMENT = Pattern.compile("(?<!<)<<-?\\h*+['\"\\\\A-Za-z_]");
 
   private static final List<Pattern> BEFORE_CODE =
       List.of(
@@ -36,7 +41,9 @@ enum ArgumentRole {
         roles.add(CODE);
       } else if (BEFORE_SHELL.matcher(earlier).find()) {
         roles.add(
-            word.contains(Program.ARCHITECTURE) || word.contains("NAS_ARCHITECTURE")
+            word.contains(Program.ARCHITECTURE)
+                    || word.contains("NAS_ARCHITECTURE")
+                    || HERE_DOCUMENT.matcher(word).find()
                 ? CODE
                 : SHELL);
       } else {

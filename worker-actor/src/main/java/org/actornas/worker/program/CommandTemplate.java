@@ -3,15 +3,18 @@ package org.actornas.worker.program;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 
@@ -31,6 +34,11 @@ public final class CommandTemplate {
   private static final Pattern OPTION = Pattern.compile("--?[A-Za-z][\\w.-]*");
   private static final Pattern OPTION_AS_CHOICE = Pattern.compile("(\\[\\s*\")?--?[A-Za-z]");
   private static final Pattern ALONE = Pattern.compile("(?<key>[\\w.+/@-]+=)?\\{(?<name>[^{}]+)}");
+
+  /** Matches a field of Python's format strings, such as {@code {epoch:02d}}. */
+  private static final Pattern FIELD =
+      Pattern.compile(
+          "(?<![$\\\\{])\\{(\\w[\\w/-]*+(?:\\.\\w++)*+(?:![rsa])?(?::[^{}\\s\"']*+)?)}");
 
   private final List<String> command;
   private final List<ArgumentRole> roles;
@@ -66,26 +74,83 @@ public final class CommandTemplate {
 
   /** The texts in braces that stay although they are outside of code. */
   public List<String> unknown() {
-    return inBraces(false).filter(name -> !names.contains(name)).toList();
+    return inBraces(word -> !word.isCode()).filter(name -> !names.contains(name)).toList();
   }
 
-  /** The names in braces that occur only in code, where they stay. */
+  /** The names in braces that occur only in code or format strings, where they stay. */
   public List<String> onlyInCode() {
-    return inBraces(true)
-        .filter(name -> names.contains(name) && inBraces(false).noneMatch(name::equals))
+    List<String> replaced = inBraces(this::isFilled).toList();
+    return inBraces(word -> true)
+        .filter(name -> names.contains(name) && !replaced.contains(name))
         .toList();
   }
 
-  private Stream<String> inBraces(boolean inCode) {
-    Set<String> all = new LinkedHashSet<>();
-    for (int i = 0; i < command.size(); i++) {
-      Matcher found =
-          (roles.get(i) == ArgumentRole.SHELL ? BRACES_IN_SHELL : BRACES).matcher(command.get(i));
-      while ((roles.get(i) == ArgumentRole.CODE) == inCode && found.find()) {
-        Optional.ofNullable(found.group("name")).ifPresent(all::add);
-      }
+  /** The decisions whose values the command passes. */
+  public List<String> passed() {
+    return inBraces(this::isFilled)
+        .filter(names::contains)
+        .map(name -> flags.getOrDefault(name, name))
+        .distinct()
+        .toList();
+  }
+
+  /** An argument, or a word of a shell text. */
+  private record Word(String text, boolean isCode) {}
+
+  private static List<Word> words(ShellText shell, List<ShellText.Span> spans) {
+    List<String> texts = spans.stream().map(shell::unquoted).toList();
+    List<ArgumentRole> inner = ArgumentRole.allOf(texts);
+    return IntStream.range(0, texts.size())
+        .mapToObj(
+            i -> new Word(shell.written(spans.get(i)), i > 0 && inner.get(i) != ArgumentRole.DATA))
+        .toList();
+  }
+
+  private Stream<ShellText> shellTexts() {
+    return IntStream.range(0, command.size())
+        .filter(i -> roles.get(i) == ArgumentRole.SHELL)
+        .mapToObj(i -> new ShellText(command.get(i)));
+  }
+
+  private Stream<String> inBraces(Predicate<Word> counts) {
+    return Stream.concat(
+            IntStream.range(0, command.size())
+                .filter(i -> roles.get(i) != ArgumentRole.SHELL)
+                .mapToObj(i -> new Word(command.get(i), roles.get(i) == ArgumentRole.CODE)),
+            shellTexts()
+                .flatMap(
+                    shell ->
+                        shell.commands().stream().flatMap(spans -> words(shell, spans).stream())))
+        .filter(counts)
+        .flatMap(word -> BRACES.matcher(word.text()).results())
+        .flatMap(found -> Stream.ofNullable(found.group(2)))
+        .distinct();
+  }
+
+  /** A word with a field that is no decision is a format string, which the program fills in. */
+  private boolean isFilled(Word word) {
+    return !word.isCode()
+        && FIELD.matcher(word.text()).results().allMatch(field -> names.contains(field.group(1)));
+  }
+
+  /** Returns a warning for each option that may or may not belong to a missing value. */
+  List<String> doubts(String architectureJson) {
+    List<String> doubts = new ArrayList<>();
+    if (!names.isEmpty()) {
+      Map<String, ArgumentValue> values = values(architectureJson);
+      Stream.concat(
+              Stream.of(command),
+              shellTexts()
+                  .flatMap(
+                      shell ->
+                          shell.commands().stream()
+                              .map(spans -> spans.stream().map(shell::unquoted).toList())))
+          .forEach(
+              words -> {
+                var unused = omitted(words, values, doubts::add);
+              });
     }
-    return all.stream();
+    return doubts;
   }
 
   /**
@@ -98,12 +163,14 @@ public final class CommandTemplate {
       return command;
     }
     Map<String, ArgumentValue> values = values(architectureJson);
-    boolean[] omitted = omitted(command, values);
+    boolean[] omitted = omitted(command, values, doubt -> {});
     List<String> filled = new ArrayList<>();
     for (int i = 0; i < command.size(); i++) {
       String word = command.get(i);
       if (roles.get(i) != ArgumentRole.DATA) {
         filled.add(roles.get(i) == ArgumentRole.SHELL ? shell(word, values, variables) : word);
+      } else if (!isFilled(new Word(word, false))) {
+        filled.add(word);
       } else if (!omitted[i]) {
         filled.addAll(
             whole(word, values)
@@ -135,8 +202,12 @@ public final class CommandTemplate {
    * Finds the arguments without a value, and their options. A positional argument stays as an empty
    * one if another follows, which would otherwise take its place.
    */
-  private boolean[] omitted(List<String> words, Map<String, ArgumentValue> values) {
+  private boolean[] omitted(
+      List<String> words, Map<String, ArgumentValue> values, Consumer<String> doubts) {
     boolean[] omitted = new boolean[words.size()];
+    if (!words.isEmpty() && List.of("[", "[[", "test").contains(words.get(0))) {
+      return omitted; // a test such as [ -n "{momentum}" ] needs all of its words
+    }
     boolean isFollowed = false;
     for (int i = words.size() - 1; i > 0; i--) {
       Matcher alone = ALONE.matcher(words.get(i));
@@ -145,13 +216,34 @@ public final class CommandTemplate {
           && !values.containsKey(alone.group("name"))) {
         boolean isComplete = alone.group("key") != null || options.contains(alone.group("name"));
         omitted[i - 1] = !isComplete && OPTION.matcher(words.get(i - 1)).matches();
+        if (omitted[i - 1] && !letters(words.get(i - 1)).equals(letters(alone.group("name")))) {
+          // in --betas {b1} {b2}, the option also belongs to the next value
+          omitted[i - 1] = !isFollowed || omitted[i + 1] || words.get(i + 1).contains("=");
+          doubts.accept(
+              "%1$s has no value, so %2$s %3$s. If it is the only value of this option, write %2$s=%1$s. If the option takes no value, move it to the end"
+                  .formatted(
+                      words.get(i),
+                      words.get(i - 1),
+                      omitted[i - 1] ? "is left out too" : "is followed by an empty argument"));
+        }
         omitted[i] = isComplete || omitted[i - 1] || !isFollowed;
       }
       if (!omitted[i]) {
-        isFollowed = !words.get(i).startsWith("--");
+        isFollowed = !isOption(words.get(i));
       }
     }
     return omitted;
+  }
+
+  private boolean isOption(String word) {
+    return word.startsWith("--")
+        || OPTION.matcher(word).lookingAt()
+        || options.contains(word.replaceAll("[{}]", ""));
+  }
+
+  /** Returns what the spellings of a name have in common. */
+  public static String letters(String name) {
+    return name.replaceAll("[-_. ]", "").toLowerCase(Locale.ROOT);
   }
 
   /** Returns the arguments for a word that is just one placeholder. */
@@ -187,9 +279,8 @@ public final class CommandTemplate {
     int copied = 0;
     for (List<ShellText.Span> spans : shell.commands()) {
       List<String> words = spans.stream().map(shell::unquoted).toList();
-      // a test such as [ -n "{momentum}" ] needs all of its words
-      boolean isTest = !words.isEmpty() && List.of("[", "[[", "test").contains(words.get(0));
-      boolean[] omitted = isTest ? new boolean[words.size()] : omitted(words, values);
+      List<Word> written = words(shell, spans);
+      boolean[] omitted = omitted(words, values, doubt -> {});
       for (int i = 0; i < spans.size(); i++) {
         int start = spans.get(i).start();
         result.append(text, copied, start);
@@ -197,7 +288,9 @@ public final class CommandTemplate {
         String word = text.substring(start, copied);
         BiFunction<Integer, String, String> insertion =
             (at, value) -> shell.insertion(start + at, value, variables);
-        if (!omitted[i]) {
+        if (!isFilled(written.get(i))) {
+          result.append(word);
+        } else if (!omitted[i]) {
           result.append(
               whole(word, values)
                   .map(

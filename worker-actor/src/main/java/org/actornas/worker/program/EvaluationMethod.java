@@ -20,6 +20,12 @@ public interface EvaluationMethod extends AutoCloseable {
 
     /** Receives a result that has no step. */
     default void printed(Report result) {}
+
+    /** Receives a warning that the command or its output may be misread. It may be repeated. */
+    default void doubted(String reason) {}
+
+    /** Receives the unit after a number in a text; empty if it has none. */
+    default void sawUnit(String name, String unit) {}
   }
 
   /**

@@ -14,9 +14,24 @@ record OutputReading(Consumer<String> stdout, Consumer<String> stderr, Supplier<
   private static final String SOURCE = "The program printed";
 
   static OutputReading of(Scoring scoring, StepListener steps) {
-    return scoring.takesLastReward()
-        ? ofReward(scoring.stepName(), steps)
-        : ofNumbers(scoring, steps);
+    if (scoring.takesLastReward()) {
+      return ofReward(scoring.stepName(), steps);
+    }
+    OutputReading numbers = ofNumbers(scoring, steps);
+    return scoring.named()
+        ? numbers
+        : numbers.failingWith(ofReward(scoring.stepName(), (step, result) -> {}));
+  }
+
+  private OutputReading failingWith(OutputReading guard) {
+    return new OutputReading(
+        stdout.andThen(guard.stdout),
+        stderr.andThen(guard.stderr),
+        () -> {
+          Report own = result.get();
+          Report last = guard.result.get();
+          return last.hasFailed() ? last : own;
+        });
   }
 
   private static OutputReading ofReward(String stepName, StepListener steps) {
@@ -36,8 +51,8 @@ record OutputReading(Consumer<String> stdout, Consumer<String> stderr, Supplier<
             scoring,
             SOURCE,
             scoring.named() ? new LoggedSteps(printed, steps) : (step, result) -> {});
-    PrintedNumbers stdout = new PrintedNumbers(scoring, printed);
-    PrintedNumbers stderr = new PrintedNumbers(scoring, logged);
+    PrintedNumbers stdout = new PrintedNumbers(scoring, printed, steps);
+    PrintedNumbers stderr = new PrintedNumbers(scoring, logged, steps);
     return new OutputReading(
         stdout::readLine,
         stderr::readLine,

@@ -107,6 +107,16 @@ public final class PortableProgram implements EvaluationMethod {
     }
 
     @Override
+    public void doubted(String reason) {
+      listener.doubted(reason);
+    }
+
+    @Override
+    public void sawUnit(String name, String unit) {
+      listener.sawUnit(name, unit);
+    }
+
+    @Override
     public void measured(double step, double reward) {
       listener.measured(step, reward);
     }

@@ -15,23 +15,35 @@ import java.util.regex.Pattern;
 final class PrintedNumbers {
   private static final Pattern DECIMAL = Pattern.compile("-?\\d++(\\.\\d++)?([eE][-+]?\\d++)?");
 
+  private static final Pattern SUMMARY = Pattern.compile("(?i)\\W*+final\\b");
+
   private final Scoring scoring;
   private final Tally tally;
+  private final EvaluationMethod.StepListener listener;
   private final LabelledNumbers labelled;
   private final Set<String> wanted = new HashSet<>();
   private final List<PrintedObjects.Printed> found = new ArrayList<>();
   private final PrintedObjects objects = new PrintedObjects(found::add, this::read);
 
-  /** The names that came in a line of JSON. A log message does not replace their values. */
+  /** The names that came in a line of JSON. */
+  private final Set<String> inJson = new HashSet<>();
+
+  /** Of these, the names that a text has had since. */
+  private final Set<String> disputed = new HashSet<>();
+
+  /** The names that came in a line of JSON with a step. A text does not replace their values. */
   private final Set<String> exact = new HashSet<>();
 
   /** The step of a heading such as {@code Epoch 3/10}, which holds for the following lines. */
   private OptionalDouble heading = OptionalDouble.empty();
 
-  PrintedNumbers(Scoring scoring, Tally tally) {
+  private boolean headingHasMain;
+
+  PrintedNumbers(Scoring scoring, Tally tally, EvaluationMethod.StepListener listener) {
+    this.listener = listener;
     this.scoring = scoring;
     this.tally = tally;
-    this.labelled = new LabelledNumbers(scoring.names(), scoring.stepName());
+    this.labelled = new LabelledNumbers(scoring.names(), scoring.stepName(), listener);
     wanted.addAll(scoring.names());
     wanted.addAll(scoring.mainNames());
   }
@@ -43,6 +55,12 @@ final class PrintedNumbers {
   /** Call this at the end of the output. */
   synchronized void flush() {
     objects.flush();
+    tally.finishStep();
+    for (String name : disputed) {
+      listener.doubted(
+          "\"%s\" is in a line of JSON and in a later text, and the %s counts. Give each number its own name"
+              .formatted(name, exact.contains(name) ? "JSON" : "text"));
+    }
   }
 
   /** Reads a line, or all lines of an object, after its objects were found. */
@@ -71,8 +89,16 @@ final class PrintedNumbers {
     if (text.contains("Namespace(")) {
       numbers.remove(scoring.stepName()); // argparse prints its option --epoch
     }
+    numbers.keySet().stream().filter(inJson::contains).forEach(disputed::add);
+    disputed.removeAll(fields.keySet());
+    numbers
+        .entrySet()
+        .removeIf(one -> exact.contains(one.getKey()) && Double.isFinite(one.getValue()));
     numbers.putAll(fields);
-    add(numbers, isJson);
+    if (SUMMARY.matcher(text).lookingAt() && headingHasMain) {
+      heading = OptionalDouble.empty();
+    }
+    add(numbers, isJson, fields.containsKey(scoring.stepName()));
   }
 
   private void collect(String prefix, JsonNode object, Map<String, Double> numbers) {
@@ -90,13 +116,16 @@ final class PrintedNumbers {
     }
   }
 
-  private void add(Map<String, Double> numbers, boolean isJson) {
+  /**
+   * @param isWhole whether an object has named its own step, so that no later line belongs to it
+   */
+  private void add(Map<String, Double> numbers, boolean isJson, boolean isWhole) {
     double own = numbers.getOrDefault(scoring.stepName(), Double.NaN);
     boolean hasStep = Double.isFinite(own);
-    if (!isJson) {
-      numbers
-          .entrySet()
-          .removeIf(one -> exact.contains(one.getKey()) && Double.isFinite(one.getValue()));
+    if (hasStep) {
+      heading = OptionalDouble.of(own);
+      headingHasMain = numbers.containsKey(scoring.mainName(numbers));
+      tally.beginStep(heading);
     }
     String main = scoring.mainName(numbers);
     boolean hasMain = numbers.containsKey(main);
@@ -104,17 +133,25 @@ final class PrintedNumbers {
       if (hasStep && hasMain && !exact.contains(main)) {
         tally.forgetSteps();
       }
-      wanted.stream()
-          .filter(name -> Double.isFinite(numbers.getOrDefault(name, Double.NaN)))
-          .forEach(exact::add);
+      List<String> finite =
+          wanted.stream()
+              .filter(name -> Double.isFinite(numbers.getOrDefault(name, Double.NaN)))
+              .toList();
+      inJson.addAll(finite);
+      if (heading.isPresent()) {
+        exact.addAll(finite);
+      }
     }
-    OptionalDouble step = hasStep ? OptionalDouble.of(own) : heading;
-    heading = hasStep && hasMain ? OptionalDouble.empty() : step;
+    OptionalDouble step = heading;
     if (Collections.disjoint(wanted, numbers.keySet())) {
       tally.mention(numbers.keySet());
     } else {
       step.ifPresent(value -> numbers.put(scoring.stepName(), value));
-      tally.add(step, numbers);
+      tally.addPart(step, numbers);
+    }
+    if (isWhole && hasMain) {
+      heading = OptionalDouble.empty();
+      tally.finishStep();
     }
   }
 }

@@ -171,6 +171,7 @@ public final class Program implements EvaluationMethod {
       String name, String architectureJson, StepListener steps, ProgramSettings limits) {
     Path own = folder(name);
     Path file = own.resolve(ARCHITECTURE);
+    template.doubts(architectureJson).forEach(steps::doubted);
     Launch filled = launch.filled(template, architectureJson);
     ProcessBuilder builder = filled.builder(own, architectureJson);
     if (!hasRun) {

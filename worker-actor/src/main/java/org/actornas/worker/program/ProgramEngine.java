@@ -109,6 +109,18 @@ public final class ProgramEngine implements Engine {
     }
 
     @Override
+    public void doubted(String reason) {
+      if (watch.isNew(reason)) {
+        LogEvent.SETTING_DOUBTFUL.log(LOG, "evaluation.command", reason);
+      }
+    }
+
+    @Override
+    public void sawUnit(String name, String unit) {
+      watch.changedUnit(name, unit).ifPresent(this::doubted);
+    }
+
+    @Override
     public void printed(Report result) {
       watch.printed(result);
     }

@@ -75,8 +75,12 @@ final class ShellText {
     return commands;
   }
 
+  String written(Span word) {
+    return text.substring(word.start(), word.end());
+  }
+
   String unquoted(Span word) {
-    return text.substring(word.start(), word.end()).replace("\"", "").replace("'", "");
+    return written(word).replace("\"", "").replace("'", "");
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.actornas.worker.program;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +14,8 @@ import org.actornas.protocol.work.Report;
 
 /**
  * Finds out whether early stopping is on although no program reaches a step at which it could be
- * stopped, and whether the search learns from a training loss. The workers of a process share one
- * instance, so that the user is told once.
+ * stopped, and whether the search learns from a training loss or mixed units. The workers of a
+ * process share one instance, so that the user is told once.
  */
 public final class StepWatch {
   private static final int MOST_NAMES = 10;
@@ -26,6 +28,8 @@ public final class StepWatch {
   private final long firstRung;
   private final Scoring scoring;
   private final Set<String> names = new LinkedHashSet<>();
+  private final Set<String> warnings = new HashSet<>();
+  private final Map<String, String> units = new HashMap<>();
   private long highest = Long.MIN_VALUE;
   private boolean isSettled;
   private boolean hasSeenResult;
@@ -46,6 +50,20 @@ public final class StepWatch {
 
   long firstRung() {
     return firstRung;
+  }
+
+  synchronized boolean isNew(String warning) {
+    return warnings.add(warning);
+  }
+
+  /** Returns a warning if a number first came with another unit, in any trial. */
+  synchronized Optional<String> changedUnit(String name, String unit) {
+    return Optional.ofNullable(units.putIfAbsent(name, unit))
+        .filter(first -> !first.equals(unit))
+        .map(
+            first ->
+                "the unit of \"%s\" changes from \"%s\" to \"%s\", but nas compares only the numbers. Print it in one unit"
+                    .formatted(name, first, unit));
   }
 
   synchronized void reached(long step) {

@@ -34,9 +34,14 @@ public final class Tally {
   private final Set<String> needed = new HashSet<>();
   private final Map<String, Double> latest = new LinkedHashMap<>();
   private final Set<String> seen = new LinkedHashSet<>();
+  private final Set<String> changing = new HashSet<>();
   private Row current = new Row(OptionalDouble.empty(), new LinkedHashMap<>());
   private Optional<Row> earlierBest = Optional.empty();
   private volatile boolean hasSteps;
+  private volatile boolean hasHeadings;
+
+  /** Whether the listener still waits for the result of the current step. */
+  private boolean isPending;
 
   /**
    * @param source begins a message, such as {@code The program printed}
@@ -51,11 +56,38 @@ public final class Tally {
 
   /** Adds numbers that were reported together. They need not be finite. */
   public synchronized void add(OptionalDouble step, Map<String, Double> numbers) {
+    addPart(step, numbers);
+    finishStep();
+  }
+
+  /** Notes that the program has named a step, which finishes any other one. */
+  synchronized void beginStep(OptionalDouble step) {
+    hasHeadings = true;
+    if (!step.equals(current.step())) {
+      finishStep();
+    }
+  }
+
+  synchronized void finishStep() {
+    if (isPending) {
+      isPending = false;
+      listener.reached((long) current.step().orElseThrow(), report(counted(), List.of()));
+    }
+  }
+
+  /** Adds numbers that later ones may replace before their step is compared. */
+  synchronized void addPart(OptionalDouble step, Map<String, Double> numbers) {
+    if (!step.equals(current.step())) {
+      finishStep();
+    }
     mention(numbers.keySet());
     Map<String, Double> recorded = new LinkedHashMap<>();
     numbers.forEach(
         (name, value) -> {
           if (latest.size() < MOST_NUMBERS || latest.containsKey(name) || needed.contains(name)) {
+            if (!latest.getOrDefault(name, value).equals(value)) {
+              changing.add(name);
+            }
             latest.put(name, value);
             recorded.put(name, value);
           }
@@ -71,13 +103,12 @@ public final class Tally {
     }
     current.numbers().putAll(recorded);
     if (hasMain) {
-      Report soFar = report(counted(), List.of());
       if (step.isPresent()) {
         hasSteps = true;
         listener.measured(step.getAsDouble(), scoring.reward(numbers));
-        listener.reached((long) step.getAsDouble(), soFar);
+        isPending = true;
       } else {
-        listener.printed(soFar);
+        listener.printed(report(counted(), List.of()));
       }
     }
   }
@@ -97,6 +128,7 @@ public final class Tally {
   synchronized void forgetSteps() {
     earlierBest = Optional.empty();
     current.numbers().clear();
+    isPending = false;
   }
 
   boolean hasSteps() {
@@ -145,9 +177,43 @@ public final class Tally {
   /** Returns the result, with the numbers of another tally where this one has none. */
   synchronized Report result(Tally fallback) {
     Map<String, Double> numbers = counted();
+    doubtStreams(fallback);
     fallback.counted().forEach(numbers::putIfAbsent);
     seen.addAll(fallback.seen());
     return report(numbers, scoring.names());
+  }
+
+  private synchronized boolean changes(String name) {
+    return changing.contains(name);
+  }
+
+  /** Warns where the result would depend on the order between the streams, which is unknown. */
+  private void doubtStreams(Tally stderr) {
+    Tally main = latest.containsKey(scoring.mainName(latest)) ? this : stderr;
+    if (!main.hasHeadings
+        && (hasHeadings || stderr.hasHeadings)
+        && scoring.mainNames().stream().anyMatch(main::changes)) {
+      listener.doubted(
+          "the steps and the first objective are on different streams, so there is no curve. Print both on stdout");
+    }
+    Map<String, Double> logged = stderr.counted();
+    Map<String, Double> printed = counted();
+    for (String name : scoring.names()) {
+      Double value = printed.get(name);
+      Tally owner = value == null ? stderr : this;
+      if (value != null && !value.equals(logged.getOrDefault(name, value))) {
+        listener.doubted(
+            "\"%s\" differs between stdout and stderr, and stdout counts. Give each number its own name"
+                .formatted(name));
+      }
+      if (scoring.score() == TrialSettings.Score.BEST
+          && !owner.equals(main)
+          && owner.changes(name)) {
+        listener.doubted(
+            "\"%s\" and the first objective are on different streams, so its value may not be that of the best step. Print both on stdout"
+                .formatted(name));
+      }
+    }
   }
 
   private Report report(Map<String, Double> numbers, List<String> required) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandTemplateTest {
   private static final String TEXT = "a 'b' \"c\"; $(echo d) * {lr}";
@@ -45,6 +46,10 @@ class CommandTemplateTest {
           p --lr {lr} --lr={lr} {low}                | p --lr 1e-3 --lr=1e-3 -0.001
           p ${lr} {} {lr_} {{lr}} {{x}} {"a":{lr}}   | p ${lr} {} {lr_} {lr} {{x}} {"a":1e-3}
           p --m {off} --m={off} m={none} run{off}    | p run
+          p {epoch:02d}-{lr} {low}-{lr}              | p {epoch:02d}-{lr} -0.001-1e-3
+          p --betas {off} {lr} --b {off} {none} -x   | p --betas  1e-3 -x
+          p --b {off} {none} --off {off} --x         | p --x
+          p --off {off} {lr} --m {off} {--use-bn}    | p 1e-3 --use-bn
           p {off} {lr} {off}                         | p  1e-3
           p -v {--amp} {--use-bn} {amp} -w {extra}   | p -v --use-bn false -w
           p --s {sizes} s={sizes} {group}            | p --s 64 3.10 s=[64,3.10] {"a":[1]}
@@ -83,7 +88,7 @@ class CommandTemplateTest {
         """
         # it's a comment
         if [ -z "{off}" ]; then m={off}; echo off; fi
-        printf '%s\\n' {text} "{text}" '{text}' "$(printf %s {text})" --m \\
+        printf '%s\\n' {text} "{text}" '{text}' "$(printf %s {text})" --off \\
           "{off}" {sizes} "print(f'{lr}')"
         """;
     assertThat(output("sh", "-ec", script))
@@ -103,5 +108,29 @@ class CommandTemplateTest {
         new CommandTemplate(List.of("perl", "-e", "{lr}{low}{x}", "{lr}", "{lr_}"), DECISIONS);
     assertThat(template.unknown()).containsExactly("lr_");
     assertThat(template.onlyInCode()).containsExactly("low");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cd . && python3 -c 'print({text})'",
+        "p | awk '{print {text}}'",
+        "sh -c 'p {text}'",
+        "cat <<EOF\na: {text}\nEOF",
+        "p '{epoch}-{text}'"
+      })
+  void code_and_format_strings_in_a_shell_text_stay(String text) {
+    CommandTemplate template = new CommandTemplate(List.of("sh", "-c", text), DECISIONS);
+    assertThat(template.filled(JSON, new HashMap<>())).endsWith(text);
+    assertThat(template.onlyInCode()).containsExactly("text");
+  }
+
+  @Test
+  void removing_an_option_of_another_name_gets_a_warning() {
+    List<String> command = List.of("sh", "-c", "p --none {none} --verbose {off}");
+    assertThat(new CommandTemplate(command, DECISIONS).doubts(JSON))
+        .singleElement()
+        .asString()
+        .contains("--verbose is left out");
   }
 }

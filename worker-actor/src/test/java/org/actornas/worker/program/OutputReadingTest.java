@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class OutputReadingTest {
   private final List<String> steps = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
+  private final StepWatch watch = new StepWatch(0, Scoring.DEFAULT);
   private TrialSettings.Score score = TrialSettings.Score.LAST;
   private Objective main = new Objective("acc", Objective.Goal.MAX, -1);
   private List<Constraint> constraints = List.of();
@@ -30,7 +32,24 @@ class OutputReadingTest {
     OutputReading reading =
         OutputReading.of(
             new Scoring(objectives, !main.measuresReward(), "epoch", score),
-            (step, result) -> steps.add(step + ":" + result.reward()));
+            new EvaluationMethod.StepListener() {
+              @Override
+              public void reached(long step, Report result) {
+                steps.add(step + ":" + result.reward());
+              }
+
+              @Override
+              public void doubted(String reason) {
+                if (watch.isNew(reason)) {
+                  doubts.add(reason);
+                }
+              }
+
+              @Override
+              public void sawUnit(String name, String unit) {
+                watch.changedUnit(name, unit).ifPresent(this::doubted);
+              }
+            });
     for (String line : lines) {
       (line.startsWith("!") ? reading.stderr() : reading.stdout()).accept(line);
     }
@@ -107,7 +126,7 @@ class OutputReadingTest {
 
   @Test
   void stderr_reports_steps_until_stdout_does() {
-    read("!epoch 1 acc=1", "epoch 2 acc=2", "!epoch 3 acc=3");
+    read("!epoch 1 acc=1", "!epoch 2", "epoch 2 acc=2", "!epoch 3 acc=3");
     assertThat(steps).containsExactly("1:1.0", "2:2.0");
   }
 
@@ -159,5 +178,66 @@ class OutputReadingTest {
             many + " acc=2");
     assertThat(result.reward()).isEqualTo(2);
     assertThat(result.numbers()).hasSize(100);
+  }
+
+  @Test
+  void a_step_in_a_text_counts_when_it_is_finished() {
+    score = TrialSettings.Score.BEST;
+    read("Epoch 1/9", "train Acc: 9", "val Acc: 1", "Epoch 2 train acc=8", "val acc=2");
+    assertThat(steps).containsExactly("1:1.0", "2:2.0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          acc: 1, best acc: 2                     | 1   | []
+          best acc: 1;best acc: 2                 | 2   | []
+          epoch 1 loss 3 acc 2 lr 4               | 2   | []
+          val acc 1, train acc 2                  | 2   | two values
+          val acc 1;test acc 2                    | 2   | different words
+          {"epoch":1,"acc":1};Final: {"acc":2}    | 2   | []
+          {"epoch":1,"acc":1};acc=2               | 1   | the JSON counts
+          {"acc":0};acc=2                         | 2   | the text counts
+          {"acc":0};!acc=2                        | 0   | stdout counts
+          acc=512B                                | 512 | []
+          acc=1;acc=[2]                           | 2   | []
+          1200 acc 35 ms                          | 35  | between two numbers
+          acc=1;Restoring best acc 3 epochs ago   | 1   | []
+          acc=1;Lowest acc 3 epochs ago           | 1   | in a sentence
+          !Epoch 1;acc=1;!Epoch 2;acc=2           | 2   | no curve
+          """)
+  void only_an_ambiguous_output_gets_a_warning(String lines, double value, String warning) {
+    assertThat(read(lines.split(";", -1)).reward()).isEqualTo(value);
+    assertThat(doubts.toString()).contains(warning);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"950ms, 1.2s", "900 KB, 1.1 MB", "900M, 7B"})
+  void a_unit_that_changes_between_trials_gets_one_warning(String first, String second) {
+    List.of(first, first, second, second).forEach(value -> read("acc=" + value));
+    assertThat(doubts).singleElement().asString().contains("the unit of");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"acc=None", "acc=[nan]", "acc: [1, nan]", "{'acc': [nan]}"})
+  void a_missing_value_outdates_an_earlier_one(String line) {
+    assertThat(read("acc=1", line).failure()).contains("not a finite number");
+  }
+
+  @Test
+  void a_diverged_loss_fails_although_the_best_step_counts() {
+    main = Objective.REWARD;
+    score = TrialSettings.Score.BEST;
+    assertThat(read("{\"loss\":0.3}", "Loss is nan").failure()).contains("Loss is nan");
+  }
+
+  @Test
+  void a_best_step_with_numbers_of_another_stream_gets_a_warning() {
+    score = TrialSettings.Score.BEST;
+    constraints = List.of(new Constraint("gap", 0, 5));
+    read("epoch 1 acc=2", "!gap=1", "epoch 2 acc=1", "!gap=2");
+    assertThat(doubts).singleElement().asString().contains("the best step");
   }
 }
