@@ -1,6 +1,5 @@
 package org.actornas.web;
 
-import org.actornas.protocol.trial.Objective;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.actornas.deploy.command.SmallSearch;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.runs.Note;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.Runs;

@@ -125,8 +125,9 @@ class DocumentationTest {
         ConfigSources sources =
             new ConfigSources()
                 .preset(command.matchedOptionValue("--preset", ConfigSources.DEFAULT_PRESET));
-        if (command.hasMatchedOption("--config")) {
-          sources.file(ROOT.resolve(command.matchedOption("--config").<Path>getValue()));
+        // nas resume takes the user's own file, as a text
+        if (command.<Object>matchedOptionValue("--config", "") instanceof Path file) {
+          sources.file(ROOT.resolve(file));
         }
         List<String> assignments = command.matchedOptionValue("--set", List.of());
         assignments.forEach(sources::assignment);

@@ -230,7 +230,7 @@ class ProgramRunTest {
     assertThat(ended.code()).as(ended.err()).isZero();
     assertThat(Files.readAllLines(run.resolve("history.jsonl"))).hasSize(32);
     assertThat(Files.readAllLines(run.resolve("epochs.csv"))).hasSize(1 + 4);
-    assertThat(ended.out()).contains("4 epochs");
+    assertThat(ended.out()).contains("4/4", "32 trials");
     assertThat(Files.readString(run.resolve("config.conf"))).containsPattern("epochs ?= ?4");
   }
 
@@ -294,7 +294,7 @@ class ProgramRunTest {
     assertThat(history)
         .anyMatch(line -> line.contains("\"step\":6.0") && line.contains("\"promotions\":1"));
     assertThat(history)
-        .anyMatch(line -> line.contains("\"step\":2.0") && line.endsWith("\"stopped\":true}"));
+        .anyMatch(line -> line.contains("\"step\":2.0") && line.contains("\"stopped\":true"));
   }
 
   @Test

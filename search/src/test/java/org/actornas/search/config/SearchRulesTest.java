@@ -41,10 +41,13 @@ class SearchRulesTest {
   @Test
   void only_the_first_objective_can_be_the_reward() {
     ConfigSources sources =
-        new ConfigSources().assignment("objectives=[{name=a,goal=min},{name=reward,goal=max}]");
+        new ConfigSources()
+            .assignment("evaluation.kind=java")
+            .assignment("objectives=[{name=a,goal=min},{name=reward,goal=max}]");
     assertThatThrownBy(sources::resolve).hasMessageContaining("only for the first objective");
     ConfigSources bounded =
         new ConfigSources()
+            .assignment("evaluation.kind=java")
             .assignment("objectives=[{name=a,goal=min}]")
             .assignment("constraints=[{name=reward,min=0}]");
     assertThatThrownBy(bounded::resolve).hasMessageContaining("only for the first objective");
