@@ -241,9 +241,7 @@ public record RunDirectory(String id, Path path) {
                     name,
                     budget.text(reached.get()),
                     name,
-                    reached.get() == Budget.Part.TARGET
-                        ? "better value, or none"
-                        : "larger total, or 0 for no limit"));
+                    reached.get() == Budget.Part.TARGET ? "better value" : "larger total"));
       }
     }
     requireUnfinished(config.search().mostEpochs());

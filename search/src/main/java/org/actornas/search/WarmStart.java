@@ -20,6 +20,7 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -45,7 +46,8 @@ public final class WarmStart {
 
   private record Policy(PolicySnapshot snapshot) implements Source {}
 
-  private record History(EarlierResults results, List<String> warnings) implements Source {}
+  private record History(EarlierResults results, List<String> warnings, boolean isComparable)
+      implements Source {}
 
   /**
    * Checks that the new search can learn from the earlier one.
@@ -107,8 +109,18 @@ public final class WarmStart {
     }
     if (hasPopulation || !isSame) {
       History history = history(RunFile.HISTORY.in(earlier), Optional.of(before.space()), config);
-      requireSameRewards(earlier, before, config);
-      return Optional.of(history);
+      try {
+        requireSameRewards(earlier, before, config);
+        return Optional.of(history);
+      } catch (IOException e) {
+        // the default strategy must accept any run with the same space
+        if (strategy != StrategyName.PREDICTOR || !isSame || config.text().isPresent()) {
+          throw e;
+        }
+        String warning =
+            e.getMessage() + ". So its results count only by their order, below all new ones";
+        return Optional.of(new History(history.results(), List.of(warning), false));
+      }
     }
     require("nas.run.strategy", before.run().strategy().label(), strategy.label());
     if (strategy.hasPolicy()) {
@@ -122,7 +134,7 @@ public final class WarmStart {
     EarlierResults results =
         EarlierResults.read(
             file, earlier.orElse(config.space()), config.space(), config.problem().objectives());
-    return new History(results, results.warnings(earlier.isPresent()));
+    return new History(results, results.warnings(earlier.isPresent()), true);
   }
 
   /** Returns the search space of a history that is still in the folder of its run. */
@@ -217,9 +229,19 @@ public final class WarmStart {
             config.problem().objectives(),
             new CounterRandom(config.run().seed()),
             SessionSettings.singleThreaded())) {
-      Lessons.teach(strategy, config, results.bestFirst());
+      Lessons.teach(
+          strategy,
+          config,
+          results.bestFirst().stream()
+              .map(one -> history.isComparable() ? one : asStopped(one))
+              .toList());
       return strategy.snapshot().restarted();
     }
+  }
+
+  private static Ranking.Entry asStopped(Ranking.Entry one) {
+    return new Ranking.Entry(
+        one.trial().with(one.report().asLast()), one.evaluations(), one.counted(), one.unstable());
   }
 
   private static SearchConfig settings(Path run) throws IOException {

@@ -44,7 +44,9 @@ final class WiderSpace {
     for (int step = 0; step < earlier.size(); step++) {
       Decision old = earlier.decisions().get(step);
       if (IntStream.range(0, wider.size()).noneMatch(other -> covers(other, old))) {
-        return Optional.of("it lacks values that %s had".formatted(earlier.label(step)));
+        return Optional.of(
+            "it lacks values that %s had, or gives them with other digits"
+                .formatted(earlier.label(step)));
       }
     }
     Stream<Architecture> samples = IntStream.range(0, SAMPLES).mapToObj(i -> draw(earlier, i));
@@ -80,12 +82,18 @@ final class WiderSpace {
     return now.name().equals(old.name()) && levels.allMatch(level -> keeps(step, old, level));
   }
 
-  /** An integer must stay one, unless a list such as [0, 0.5] becomes a range. */
+  /**
+   * No value may be rounded. An integer must stay one, unless a list such as [0, 0.5] becomes a
+   * range.
+   */
   private boolean keeps(int step, Decision old, int level) {
     Decision now = wider.decisions().get(step);
     JsonNode value = NamedResult.value(old.value(level));
     int found = names.level(step, value);
     return found >= 0
+        && (!value.isNumber()
+            || NamedResult.value(now.value(found)).decimalValue().compareTo(value.decimalValue())
+                == 0)
         && ((old.range().isEmpty() && now.range().isPresent())
             || NamedResult.value(now.value(found)).isIntegralNumber() == value.isIntegralNumber());
   }

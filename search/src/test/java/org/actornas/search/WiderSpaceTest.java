@@ -31,6 +31,8 @@ class WiderSpaceTest {
           min=1,max=3        | choices=[1,2,3,8]                              | true
           min=0.1,max=1.0    | min=0.001,max=2.0,log=true                     | true
           min=0.1,max=1.0    | min=0.0,max=0.999999                           | false
+          min=0.99,max=0.999 | min=0.9,max=0.9999                             | true
+          min=0.99999,max=1  | min=0.9,max=1                                  | false
           min=0.0,max=1.0    | min=0.0,max=2.0,step=0.1                       | false
           min=4,max=8,step=4 | min=2,max=16,step=2                            | true
           min=4,max=8,step=2 | min=0,max=16,step=4                            | false

@@ -38,7 +38,13 @@ public final class CostScale {
    * nothing. A cost that is not finite or beyond a leap counts as slightly worse than all others.
    */
   public static double[] compressed(double[] costs) {
-    double[] finite = Arrays.stream(costs).filter(Double::isFinite).distinct().sorted().toArray();
+    double[] finite =
+        Arrays.stream(costs)
+            .filter(Double::isFinite)
+            .map(cost -> cost == 0 ? 0 : cost) // -0.0 would be distinct
+            .distinct()
+            .sorted()
+            .toArray();
     if (finite.length < 2) {
       return normalScores(Arrays.stream(costs).boxed().toList(), Double::compare);
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.UntriedProposals;
@@ -38,6 +39,7 @@ public sealed interface ControllerAction<W> {
       int count,
       boolean isLast,
       List<Architecture> given,
+      List<Architecture> running,
       Optional<UntriedProposals> untried)
       implements ControllerAction<W> {
     /** Asks the strategy, which may take long. */
@@ -51,6 +53,10 @@ public sealed interface ControllerAction<W> {
       if (untried.isPresent()) {
         int left = (int) untried.get().untried().stream().limit(count).count();
         samples.addAll(untried.get().from(strategy, counter, left - given.size()));
+      } else if (count - given.size() == 1 && !running.isEmpty()) {
+        samples.add(
+            strategy.propose(
+                counter, new Explorer.Context(running, one -> !running.contains(one))));
       } else {
         samples.addAll(strategy.propose(counter, count - given.size()));
       }

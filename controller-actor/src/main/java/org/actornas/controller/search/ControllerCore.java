@@ -524,7 +524,8 @@ public final class ControllerCore<W> {
       } else if (next instanceof Next.Finish) {
         finish();
       } else {
-        actions.add(requests.open(next, state.coverage(), state.running()));
+        actions.add(
+            requests.open(next, state.coverage(), samplesOnDemand ? state.running() : List.of()));
       }
     }
     saveIfDue();

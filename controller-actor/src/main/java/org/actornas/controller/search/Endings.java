@@ -47,7 +47,7 @@ final class Endings {
                     state.scored().size(),
                     state.objectives().main().name(),
                     Remedy.DIVERGED_SEARCH.sentence())
-            : "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget");
+            : "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search");
   }
 
   /** The end of a search that the user stops. */

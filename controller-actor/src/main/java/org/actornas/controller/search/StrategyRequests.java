@@ -25,7 +25,7 @@ final class StrategyRequests<W> {
   /**
    * Opens a request. Returns the action that sends it.
    *
-   * @param running the architectures that are being evaluated
+   * @param running the architectures that programs are evaluating
    */
   ControllerAction<W> open(Next next, Coverage coverage, List<Architecture> running) {
     open = Optional.of(next);
@@ -37,6 +37,7 @@ final class StrategyRequests<W> {
           sample.count(),
           sample.purpose() == Next.Purpose.CANDIDATES,
           given,
+          running,
           isStep
               ? coverage.proposals(Stream.concat(running.stream(), given.stream()).toList())
               : Optional.empty());

@@ -70,9 +70,19 @@ final class PredictorSearch implements Explorer {
             .boxed()
             .sorted(Comparator.comparing(all::get, Member.WORST_FIRST.reversed()))
             .toList();
+    // of a long front, evenly spaced members count as the best, with both ends
+    long front =
+        objectives.others().isEmpty()
+            ? 0
+            : older.stream().filter(i -> all.get(i).beatenBy() == 0).count();
+    int last = (int) Math.max(part, front) - 1;
+    Set<Integer> best =
+        IntStream.range(0, part)
+            .mapToObj(i -> older.get(i * last / (part - 1)))
+            .collect(Collectors.toSet());
     Set<Integer> dropped =
         older.stream()
-            .skip(part)
+            .filter(i -> !best.contains(i))
             .sorted(Comparator.comparingInt(i -> all.get(i).architecture().hashCode() * 0x9E3779B9))
             .skip(part)
             .collect(Collectors.toSet());

@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,14 +46,26 @@ final class RewardPredictor {
   Function<List<Architecture>, double[]> rating(
       List<Member> results, List<Architecture> running, RandomGenerator random) {
     fit(results);
-    Points points = points(results, running);
-    List<double[]> targets = targets(results);
+    List<Target> targets = targets(results);
     List<GaussianProcess> models =
         IntStream.range(0, targets.size())
-            .mapToObj(i -> new GaussianProcess(kernels.get(i), points, targets.get(i)))
+            .mapToObj(
+                i ->
+                    new GaussianProcess(
+                        kernels.get(i),
+                        points(targets.get(i).known, running),
+                        targets.get(i).values))
+            .toList();
+    List<double[]> filled =
+        IntStream.range(0, targets.size())
+            .mapToObj(
+                i ->
+                    targets.get(i).known.size() == results.size()
+                        ? targets.get(i).values
+                        : models.get(i).predict(points(results, List.of())).means())
             .toList();
     int goals = objectives.all().size();
-    List<double[]> reached = new ArrayList<>(accepted(targets));
+    List<double[]> reached = new ArrayList<>(accepted(filled));
     if (!running.isEmpty()) {
       Points busy = coordinates.of(running);
       reached.addAll(accepted(models.stream().map(model -> model.predict(busy).means()).toList()));
@@ -82,10 +96,13 @@ final class RewardPredictor {
             IntStream.range(0, taken).mapToObj(i -> results.get(i * all / taken)).toList(),
             objectives);
     if (!sample.equals(fitted)) {
-      Points points = points(sample, List.of());
+
       kernels =
           targets(sample).stream()
-              .map(costs -> KernelFit.of(coordinates.usualWeights(), points, costs))
+              .map(
+                  one ->
+                      KernelFit.of(
+                          coordinates.usualWeights(), points(one.known, List.of()), one.values))
               .toList();
       fitted = sample;
     }
@@ -96,33 +113,49 @@ final class RewardPredictor {
         Stream.concat(results.stream().map(Member::architecture), running.stream()).toList());
   }
 
-  /** The scaled costs of each objective, then the scaled excess over each constraint, each [n]. */
-  private List<double[]> targets(List<Member> results) {
-    List<double[]> targets = new ArrayList<>();
+  /** What one Gaussian process learns: a scaled value for each of some results. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Target(List<Member> known, double[] values) {
+
+    /** Leaves out the trials that were stopped before they gave this number, unless all were. */
+    static Target of(
+        List<Member> results, ToDoubleFunction<Member> number, UnaryOperator<double[]> scale) {
+      List<Member> given =
+          results.stream()
+              .filter(one -> !one.wasStopped() || !Double.isNaN(number.applyAsDouble(one)))
+              .toList();
+      List<Member> known = given.isEmpty() ? results : given;
+      return new Target(known, scale.apply(known.stream().mapToDouble(number).toArray()));
+    }
+  }
+
+  /** The costs of each objective, then the excess over each constraint. */
+  private List<Target> targets(List<Member> results) {
+    List<Target> targets = new ArrayList<>();
     for (int i = 0; i < objectives.all().size(); i++) {
       int objective = i;
       // an early reward says only where a stopped trial ranks
       targets.add(
           objective == 0 && results.stream().anyMatch(Member::wasStopped)
-              ? CostScale.normalScores(
+              ? new Target(
                   results,
-                  Comparator.comparingInt(Member::progress)
-                      .thenComparingDouble(Member::reward)
-                      .reversed())
-              : CostScale.compressed(
-                  results.stream().mapToDouble(one -> one.cost(objective)).toArray()));
+                  CostScale.normalScores(
+                      results,
+                      Comparator.comparingInt(Member::progress)
+                          .thenComparingDouble(Member::reward)
+                          .reversed()))
+              : Target.of(results, one -> one.cost(objective), CostScale::compressed));
     }
     for (Constraint bounds : objectives.constraints()) {
       int number = targets.size() - 1;
       targets.add(
-          CostScale.signed(
-              results.stream()
-                  .mapToDouble(one -> one.numbers().get(number))
-                  .map(
-                      value -> Math.max(value - (float) bounds.max(), (float) bounds.min() - value))
-                  .toArray()));
+          Target.of(results, one -> excess(bounds, one.numbers().get(number)), CostScale::signed));
     }
     return targets;
+  }
+
+  private static double excess(Constraint bounds, float value) {
+    return Math.max(value - (float) bounds.max(), (float) bounds.min() - value);
   }
 
   /** The costs of each point whose targets meet the constraints. */

@@ -2,16 +2,19 @@ package org.actornas.controller.strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.controller.policy.EntropyUse;
 import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.policy.ReconstructionForm;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.search.ControllerAction;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -200,6 +203,58 @@ class RangeSearchTest {
                   .map(Ranking.Entry::architecture)
                   .toList());
       assertThat(ask(resumed, 2)).isEqualTo(ask(whole, 2));
+    }
+  }
+
+  @Test
+  void the_predictor_keeps_both_ends_of_a_long_front() {
+    try (SearchStrategy strategy = open(StrategyName.PREDICTOR, BOTH)) {
+      Random draws = new Random(1);
+      List<Ranking.Entry> front =
+          BOTH.rank(
+                  IntStream.range(0, 800)
+                      .mapToObj(
+                          i ->
+                              tell(strategy, SPACE.draw(draws), one -> SIZE.report(x(one), x(one))))
+                      .toList())
+              .front();
+
+      assertThat(strategy.best(0, 200).stream().map(SampledArchitecture::architecture))
+          .contains(front.get(0).architecture(), front.get(799).architecture());
+    }
+  }
+
+  @Test
+  void a_stopped_trial_without_the_number_does_not_count_against_a_constraint() {
+    Random draws = new Random(1);
+    List<Member> results =
+        Stream.generate(() -> SPACE.draw(draws))
+            .limit(40)
+            .map(
+                one ->
+                    Member.of(
+                        one, x(one) < 0.35 ? Report.of(0, List.of()).asLast() : bowl(one), BOUNDED))
+            .toList();
+    List<Architecture> small = List.of(Architecture.of(UNIT.level(0.2), UNIT.level(0.5), 0));
+
+    assertThat(
+            new RewardPredictor(SPACE, BOUNDED).rating(results, List.of(), draws).apply(small)[0])
+        .isGreaterThan(-8);
+  }
+
+  @Test
+  void workers_get_different_architectures_even_if_repeats_are_allowed() {
+    try (SearchStrategy strategy = open(StrategyName.PREDICTOR, Objectives.REWARD)) {
+      List<Architecture> running = new ArrayList<>();
+      for (int i = 0; i < 8; i++) {
+        running.add(
+            new ControllerAction.Draw<String>(i, 1, false, List.of(), running, Optional.empty())
+                .from(strategy)
+                .get(0)
+                .architecture());
+      }
+
+      assertThat(running.stream().map(one -> (int) (4 * x(one)))).contains(0, 1, 2, 3);
     }
   }
 }

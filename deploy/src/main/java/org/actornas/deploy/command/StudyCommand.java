@@ -87,7 +87,9 @@ final class StudyCommand implements Callable<Integer> {
     ResolvedConfig resolved = CorpusChecks.here(written);
     List<StrategyName> usual =
         new ArrayList<>(List.of(StrategyName.RANDOM, StrategyName.ENAS, StrategyName.ENAS_MEMORY));
-    if (resolved.settings().hasCommand()) {
+    // a stored study has recorded its own default, and gets no further searches
+    if (resolved.settings().hasCommand()
+        && resolved.settings().run().strategy() == StrategyName.PREDICTOR) {
       usual.add(1, StrategyName.PREDICTOR);
     }
     List<StudyRun> plan = searches.plan(usual, resolved.settings().run().seed());

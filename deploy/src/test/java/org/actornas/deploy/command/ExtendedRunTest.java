@@ -152,4 +152,28 @@ class ExtendedRunTest {
         .containsPattern("reward-accepted.*\"reward\":-70.*\"choices\"")
         .containsPattern("search-finished.*\"reward\":-70");
   }
+
+  @Test
+  void the_epochs_of_a_file_do_not_return_when_it_is_given_again() throws Exception {
+    succeed("run", "--config=" + config(1, 5, "search.epochs = 1"), "--evaluations=8");
+    succeed("resume", run().toString(), "--config=" + config(1, 20, "search.epochs = 1"));
+
+    assertThat(tried()).hasSize(8);
+  }
+
+  @Test
+  void the_default_strategy_starts_warm_from_another_program() throws Exception {
+    Path file = config(1, 9000, "");
+    succeed("run", "--config=" + file, "--evaluations=8", "--run-id=first");
+
+    assertThat(
+            succeed(
+                "run",
+                "--config=" + file,
+                "--evaluations=1",
+                "--warm-start=" + folder.resolve("first"),
+                "--set=evaluation.command=sed,s/x/loss/,architecture.json"))
+        .contains("count only by their order");
+    assertThat(tried().get(0)).isLessThan(2000);
+  }
 }

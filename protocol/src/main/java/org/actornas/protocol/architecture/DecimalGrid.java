@@ -6,8 +6,8 @@ import java.math.RoundingMode;
 
 /**
  * Numbers all decimals with some significant digits in ascending order. Zero has the index 0. The
- * grid does not depend on the bounds of a range, so a wider range has all values of a narrower one.
- * Stored runs hold these indices, so the numbering must never change.
+ * grid does not depend on the bounds of a range, so a wider range with the same digits has all
+ * values of a narrower one. Stored runs hold these indices, so the numbering must never change.
  */
 record DecimalGrid(int digits) {
 

@@ -24,7 +24,7 @@ public final class NumberRange implements Levels {
   private static final int BINS = 10;
   private static final int FEWEST_DIGITS = 6;
   private static final int MOST_DIGITS = 15;
-  private static final int FEWEST_REALS = 10_000;
+  private static final int FEWEST_REALS = 800;
 
   private final Bounds bounds;
   private final DecimalGrid grid;
@@ -114,7 +114,10 @@ public final class NumberRange implements Levels {
       return IntStream.range(0, count).toArray();
     }
     List<Integer> needed = edges.stream().filter(edge -> edge > 0 && edge < count).toList();
-    MathContext round = hasStep() ? MathContext.UNLIMITED : new MathContext(grid.digits() - 3);
+    MathContext round =
+        hasStep()
+            ? MathContext.UNLIMITED
+            : new MathContext(grid.digits() - (count < 10_000 ? 1 : 3));
     Stream<Integer> even =
         IntStream.range(1, BINS)
             .mapToObj(bin -> nearest(number(level((double) bin / BINS)).round(round)))

@@ -56,7 +56,8 @@ public record Goals(List<Objective> objectives, List<Constraint> constraints) {
                   !name.isBlank() && keys.containsAll(entry.keySet()),
                   "expected an entry such as " + example);
               require(
-                  all.put(name, read.apply(name, entry)) == null, "another entry has this name");
+                  all.put(name, read.apply(name, entry)) == null,
+                  "another entry has this name. Write one entry for each number");
             } catch (IllegalArgumentException e) {
               throw new InvalidValueException(
                   Printable.of(

@@ -43,6 +43,11 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   /** Epochs that are given with a budget limit it, but --evaluations overrides those of a file. */
   private boolean replacesEpochs(Budget.Part part) {
     String key = "nas.budget." + part.label();
+    if (stored.isResolved()
+        && stored.hasPath(EPOCHS)
+        && stored.getAnyRef(EPOCHS).equals(Key.AUTO)) {
+      return !sets(commandLine, EPOCHS); // the first file may be given again, with its epochs
+    }
     return isGiven(EPOCHS)
         ? part == Budget.Part.EVALUATIONS && sets(commandLine, key) && !sets(commandLine, EPOCHS)
         : isGiven(key);
