@@ -3,6 +3,8 @@ package org.actornas.controller.search;
 import java.time.Duration;
 import java.util.Optional;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
+import org.actornas.protocol.work.Course;
+import org.actornas.protocol.work.Report;
 
 /**
  * Decides when the next checkpoint is due, and whether the search must wait because the last one is
@@ -18,6 +20,7 @@ final class CheckpointSchedule {
   private Optional<String> failure = Optional.empty();
   private long begun;
   private long saved;
+  private double unsavedSeconds;
 
   CheckpointSchedule(Checkpoints settings, SearchLog log, long now) {
     this.log = log;
@@ -29,6 +32,12 @@ final class CheckpointSchedule {
   /** Notes that the search has changed since the last checkpoint. */
   void changed() {
     changed = true;
+  }
+
+  /** Notes a finished trial. A second of such work is worth a checkpoint. */
+  void evaluated(Report result) {
+    unsavedSeconds += result.hasFailed() ? 0 : result.course().map(Course::seconds).orElse(0.0);
+    requested |= unsavedSeconds >= 1;
   }
 
   /** Asks for a checkpoint as soon as possible. */
@@ -50,6 +59,7 @@ final class CheckpointSchedule {
     saving = true;
     requested = false;
     changed = false;
+    unsavedSeconds = 0;
     begun = now;
   }
 

@@ -454,6 +454,12 @@ public final class ControllerCore<W> {
     Objective objective = state.objectives().main();
     if (event instanceof SearchEvent.RewardAccepted accepted) {
       effects.history().forEach(line -> log.rewardAccepted(accepted.taskId(), line, objective));
+      effects.history().forEach(line -> checkpoints.evaluated(line.result()));
+      state
+          .best()
+          .filter(best -> samplesOnDemand && state.objectives().accepts(best.result()))
+          .filter(best -> effects.history().stream().anyMatch(line -> line.step() == best.step()))
+          .ifPresent(best -> log.bestImproved(best, state.objectives()));
     } else if (event instanceof SearchEvent.CandidatesScored scored) {
       effects.history().forEach(line -> log.candidate(scored.taskId(), line, objective));
     } else if (event instanceof SearchEvent.CandidateRetrained retrained) {

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
@@ -141,6 +142,16 @@ public final class SearchLog {
         space
             .filter(any -> !objective.equals(Objective.PERPLEXITY))
             .map(all -> all.json(trial.architecture())));
+  }
+
+  void bestImproved(Trial best, Objectives objectives) {
+    Objectives shown = ShownObjectives.of(objectives, List.of(best));
+    log(
+        LogEvent.BEST_IMPROVED,
+        best.step(),
+        shown.main().name(),
+        shown.of(best),
+        space.map(all -> all.json(best.architecture())));
   }
 
   /** Logs a final candidate that was scored or retrained. */

@@ -78,7 +78,7 @@ class ExtendedRunTest {
                 "--evaluations=0",
                 "--target=1",
                 "--set=start-with=[{x=77},{x=2},{x=1}]"))
-        .contains("budget=target");
+        .contains("budget=target", "best-improved trial=6 objective=loss value=1");
     assertThat(tried()).hasSize(7).endsWith(2, 1);
     assertThat(SmallSearch.plain("resume", run, "--target=none", "--time=1ms").err())
         .contains("add --time with a larger");

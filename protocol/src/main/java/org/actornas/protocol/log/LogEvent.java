@@ -35,6 +35,10 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("architectures", "epoch"),
       "A program has evaluated all `architectures` of the search space, so the search ends."),
+  BEST_IMPROVED(
+      Level.INFO,
+      List.of("trial", "objective", "value", "choices"),
+      "A program's `trial` meets the constraints, and has the best `value` of the first `objective` so far."),
   BUDGET_REACHED(
       Level.INFO,
       List.of("budget", "limit", "running"),
