@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.NodeProtocol;
@@ -228,13 +229,18 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         new FinishedRun(
             search.run(), searches.code(), ready.resources().storage().fence(), ready.parts());
     Summary summary = run.write(end, began, led.preparing(), devices.size(), devices);
+    int front = summary.result().front().size();
     host.tell(
         new Ended(
             getContext().getSelf(),
             summary.run().complete() ? SearchStage.FINISHED : SearchStage.STOPPED,
-            "the run is in %s; %s"
+            "the run is in %s; %s%s"
                 .formatted(
                     summary.run().folder().toAbsolutePath().normalize(),
+                    front > 1
+                        ? "%s has the %d architectures of the Pareto front; "
+                            .formatted(RunFile.FRONT, front)
+                        : "",
                     summary
                         .best()
                         .map(best -> summary.presentation().sentence(summary, best))

@@ -304,7 +304,8 @@ public record RunDirectory(String id, Path path) {
     if (!Disk.list(path).isEmpty()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
-          "a run named '%s' exists: %s. Choose another --run-id, or none.".formatted(id, path));
+          "a run named '%s' exists: %s. Choose another --run-id, or delete that run with nas rm."
+              .formatted(id, path));
     }
   }
 

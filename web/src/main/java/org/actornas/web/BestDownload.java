@@ -16,7 +16,7 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunState;
 import org.actornas.web.Requests.MissingException;
 
-/** Serves the folder best/ of a run as a ZIP file. */
+/** Serves the folder best/ of a run as a ZIP file, and adds its pareto.csv. */
 final class BestDownload {
   /** In these states, best/ is missing, half written, or left from before a resume. */
   private static final Set<RunState> OPEN =
@@ -43,7 +43,8 @@ final class BestDownload {
     // Akka reads a resource on its dispatcher for blocking calls, and only as fast as the client
     Source<ByteString, ?> zip =
         Source.unfoldResource(
-                () -> new ZippedFolder(RunFile.BEST.in(run.folder())),
+                () ->
+                    new ZippedFolder(RunFile.BEST.in(run.folder()), RunFile.FRONT.in(run.folder())),
                 ZippedFolder::next,
                 ZippedFolder::close)
             .map(ByteString::fromArrayUnsafe);

@@ -29,6 +29,7 @@ final class ZippedFolder implements Closeable {
   private record Member(Path path, boolean isFolder, long size, FileTime changed) {}
 
   private final Path folder;
+  private final List<Path> extras;
   private final List<Member> members;
   private final Iterator<Member> remaining;
   private final ByteArrayOutputStream piece = new ByteArrayOutputStream();
@@ -36,17 +37,25 @@ final class ZippedFolder implements Closeable {
   private InputStream content = InputStream.nullInputStream();
   private boolean isFinished;
 
-  ZippedFolder(Path folder) throws IOException {
+  /**
+   * @param extras files from elsewhere to add, if they exist and the folder has none of their name
+   */
+  ZippedFolder(Path folder, Path... extras) throws IOException {
+    this.extras = List.of(extras);
     this.folder = folder;
-    this.members = list(folder);
+    this.members = list();
     this.remaining = members.iterator();
     zip.setLevel(Deflater.NO_COMPRESSION); // weights hardly shrink, and searches need the CPU
   }
 
-  private static List<Member> list(Path folder) throws IOException {
+  private List<Member> list() throws IOException {
     List<Member> found = new ArrayList<>();
     try (Stream<Path> paths = Files.walk(folder)) {
-      for (Path path : paths.sorted().toList()) {
+      Stream<Path> added =
+          extras.stream()
+              .filter(Files::isRegularFile)
+              .filter(extra -> Files.notExists(inFolder(extra), NOFOLLOW_LINKS));
+      for (Path path : Stream.concat(paths.sorted(), added).toList()) {
         BasicFileAttributes file =
             Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS);
         if (file.isDirectory() || file.isRegularFile()) {
@@ -70,7 +79,7 @@ final class ZippedFolder implements Closeable {
         zip.write(bytes);
       } else if (remaining.hasNext()) {
         begin(remaining.next());
-      } else if (list(folder).equals(members)) {
+      } else if (list().equals(members)) {
         zip.finish();
         isFinished = true;
       } else {
@@ -80,13 +89,17 @@ final class ZippedFolder implements Closeable {
     return piece.size() == 0 ? Optional.empty() : Optional.of(piece.toByteArray());
   }
 
+  private Path inFolder(Path path) {
+    return path.startsWith(folder) ? path : folder.resolve(path.getName(path.getNameCount() - 1));
+  }
+
   private void begin(Member member) throws IOException {
     content.close();
     content =
         member.isFolder()
             ? InputStream.nullInputStream()
             : Files.newInputStream(member.path(), NOFOLLOW_LINKS);
-    Path name = folder.resolveSibling("").relativize(member.path());
+    Path name = folder.resolveSibling("").relativize(inFolder(member.path()));
     zip.putNextEntry(
         new ZipEntry(name + (member.isFolder() ? "/" : "")).setLastModifiedTime(member.changed()));
   }

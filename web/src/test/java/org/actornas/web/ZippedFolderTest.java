@@ -3,7 +3,9 @@ package org.actornas.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -39,5 +41,20 @@ class ZippedFolderTest {
 
       assertThatIOException().isThrownBy(() -> largestPiece(zip)).withMessageContaining("changed");
     }
+  }
+
+  @Test
+  void an_extra_file_is_put_into_the_folder_if_it_exists(@TempDir Path run) throws IOException {
+    Path best = Files.createDirectory(run.resolve("best"));
+    Path front = Files.writeString(run.resolve("pareto.csv"), "trial");
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    try (ZippedFolder zip = new ZippedFolder(best, front, run.resolve("missing"))) {
+      for (Optional<byte[]> piece = zip.next(); piece.isPresent(); piece = zip.next()) {
+        all.writeBytes(piece.get());
+      }
+    }
+    assertThat(all.toString(StandardCharsets.ISO_8859_1))
+        .contains("best/pareto.csv")
+        .doesNotContain("missing");
   }
 }

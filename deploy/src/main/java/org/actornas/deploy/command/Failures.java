@@ -35,6 +35,10 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
       return Optional.empty();
     }
     String word = unmatched.getUnmatched().get(0);
+    if (word.matches("[^-].*\\.conf")
+        && command.getCommandSpec().optionsMap().containsKey("--config")) {
+      return Optional.of("--config " + word);
+    }
     return word.startsWith("-")
         ? Spelling.nearest(
             word.replaceFirst("=.*", ""), command.getCommandSpec().optionsMap().keySet())

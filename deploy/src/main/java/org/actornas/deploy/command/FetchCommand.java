@@ -57,6 +57,9 @@ final class FetchCommand implements Callable<Integer> {
     }
     PrintWriter printed = spec.commandLine().getOut();
     printed.printf("the result of %s is in %s%n", run, target);
+    if (Files.exists(RunFile.FRONT.in(target))) {
+      printed.println("the Pareto front is in " + RunFile.FRONT.in(target));
+    }
     if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
       printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
     }

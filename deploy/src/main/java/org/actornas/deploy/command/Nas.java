@@ -22,7 +22,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** The {@code nas} command. */
 @Command(
     name = "nas",
-    description = "Search for recurrent cells of language models, on one machine or a cluster.",
+    description =
+        "Tune the hyperparameters of any program, or search for recurrent cells of language models, on one machine or a cluster.",
     subcommands = {CommandLine.HelpCommand.class, AutoComplete.GenerateCompletion.class},
     mixinStandardHelpOptions = true,
     versionProvider = Nas.VersionLine.class,

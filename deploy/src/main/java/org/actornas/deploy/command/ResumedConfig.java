@@ -101,9 +101,9 @@ record ResumedConfig(ResolvedConfig resolved, boolean isChanged, List<String> no
   static CommandException rejected(String problem, Path file) {
     return new CommandException(
         ExitCode.USAGE,
-        ("a resumed run takes no other configuration than settings that change no existing result,"
-                + " such as --epochs, --workers or --set evaluation.timeout=2h: %s. The run"
-                + " continues with its own, %s")
+        ("%s when a search is resumed. For that, start a new search with nas run. To resume this one,"
+                + " keep the settings in %s. You may change those that affect no existing result,"
+                + " such as --epochs, --workers or evaluation.timeout.")
             .formatted(problem, file));
   }
 }

@@ -3,11 +3,13 @@ package org.actornas.deploy.terminal;
 import java.io.PrintStream;
 import java.util.List;
 import org.actornas.cluster.client.ClusterStatus;
+import org.actornas.controller.search.BudgetUse;
 import org.actornas.search.text.Style;
 
 /**
  * Shows the progress of a search on a cluster. A terminal gets a block that is redrawn in place. A
- * file or a pipe gets a line when the stage, the epoch, the phase or the message changes.
+ * file or a pipe gets a line when the stage, the epoch, the phase, the trial count or the message
+ * changes.
  */
 public final class WaitScreen {
   private static final String NO_ANSWER = "the cluster does not answer; waiting until it is back";
@@ -61,6 +63,7 @@ public final class WaitScreen {
     if (now != null) {
       String phase = StatusView.progress(status, now).phase().label();
       line += ", epoch %d/%d, %s".formatted(now.epoch(), now.epochs(), phase);
+      line += BudgetUse.in(now.standing()).map(use -> ", trials " + use.trials()).orElse("");
     }
     return status.message().isEmpty() ? line : line + "; " + status.message();
   }

@@ -108,6 +108,31 @@ class ClusterResultTest {
     awaitStates("first +running", "last +queued");
   }
 
+  @Test
+  void a_search_with_two_objectives_counts_its_trials_and_delivers_its_front() throws Exception {
+    Files.writeString(
+        folder.resolve("search.conf"),
+        """
+        nas {
+          search-space.decisions = [{ name = size, min = 1, max = 3 }]
+          objectives = [{ name = acc, goal = max }, { name = ms, goal = min }]
+          evaluation { kind = command, command = [echo, "acc={size}", "ms={size}"] }
+          budget.evaluations = 3
+          run.strategy = random
+        }
+        """);
+    Future<Integer> waiting = submitAndWait("two");
+    awaitOutput(", trials 0");
+    endNode();
+    node = node("core,worker");
+
+    assertThat(waiting.get()).isZero();
+    assertThat(console.out()).contains("pareto.csv has the 3 architectures of the Pareto front");
+    assertThat(nas("fetch", "two", "--out=" + folder.resolve("got")).out()).contains("pareto.csv");
+    assertThat(folder.resolve("got/pareto.csv"))
+        .hasSameBinaryContentAs(folder.resolve("runs/two/pareto.csv"));
+  }
+
   private void awaitStates(String... rows) {
     String runs = folder.resolve("runs").toString();
     for (String row : rows) {
@@ -197,6 +222,7 @@ class ClusterResultTest {
             "cluster.port=" + port,
             "cluster.seeds=127.0.0.1:" + port,
             "cluster.weights-port=0",
+            "cluster.allow-programs=true",
             "cluster.http.port=" + http)
         .forEach(sources::assignment);
     Path logs = folder.resolve("cluster/logs");

@@ -171,7 +171,7 @@ class NasTest {
     int code = nas("run", "--out=" + runs, "--run-id=mine");
 
     assertThat(code).isEqualTo(ExitCode.CONFIGURATION.code());
-    assertThat(console.err()).contains("a run named 'mine' exists");
+    assertThat(console.err()).contains("a run named 'mine' exists", "nas rm");
     assertThat(started).hasSize(1);
   }
 
@@ -359,5 +359,17 @@ class NasTest {
     assertThat(SmallSearch.plain("--help").out())
         .contains("report, compare")
         .isEqualTo(SmallSearch.plain("help").out());
+  }
+
+  @Test
+  void a_configuration_file_without_its_option_gets_a_hint() {
+    assertThat(nas("run", "t.conf")).isEqualTo(ExitCode.USAGE.code());
+    assertThat(console.err()).contains("Did you mean --config t.conf?");
+  }
+
+  @Test
+  void the_help_mentions_tuning() {
+    assertThat(nas("--help")).isZero();
+    assertThat(console.out()).contains("Tune the hyperparameters");
   }
 }

@@ -139,7 +139,7 @@ class ResumeOptionTest {
       strings = {"--seed=8", "--preset=demo", "--set=search.controller-steps=3", "--out=elsewhere"})
   void other_options_of_the_configuration_are_rejected(String option) {
     assertThat(resume(option)).isEqualTo(ExitCode.USAGE.code());
-    assertThat(console.err()).contains("a resumed run takes no other configuration");
+    assertThat(console.err()).contains("when a search is resumed", "start a new search");
   }
 
   @Test

@@ -33,7 +33,8 @@ final class LabelledNumbers {
   private static final Pattern ANY =
       Pattern.compile(
           START
-              + "(?<name>\\p{L}[\\p{L}\\w/@.-]{0,59}+)(?:"
+              + "(?<name>(?i:(?:train(?:ing)?|val(?:id(?:ation)?)?|test|dev|eval) )?"
+              + "\\p{L}[\\p{L}\\w/@.-]{0,59}+)(?:"
               + SIGN
               + "|(?<=(?i:epoch|step|iter|iteration|loss|acc|accuracy)) ++)"
               + VALUE);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
@@ -146,6 +147,12 @@ final class Launch {
 
   /** Returns the advice for a program that did not find a file; empty if there is none. */
   String adviceOnMissingFile(String lastError) {
+    Optional<String> script = paths.missingScript().filter(lastError::contains);
+    if (script.isPresent()) {
+      return " There is no '%s' in %s. Check its name in evaluation.command."
+          .formatted(script.get(), start);
+    }
+    boolean hasPlaceholders = !words.equals(settings.command());
     String choices =
         "the program must read its choices from the file that NAS_ARCHITECTURE_FILE names.";
     if (runsInStart) {
@@ -153,7 +160,7 @@ final class Launch {
     }
     return settings.folders().start().toString().isEmpty()
         ? ""
-        : " The program runs in a folder of its own. To run it in %s, set evaluation.working-directory = start. There, %s"
-            .formatted(start, choices);
+        : " The program runs in a folder of its own. To run it in %s, set evaluation.working-directory = start.%s"
+            .formatted(start, hasPlaceholders ? "" : " There, " + choices);
   }
 }

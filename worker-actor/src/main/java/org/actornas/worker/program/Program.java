@@ -186,10 +186,10 @@ public final class Program implements EvaluationMethod {
       Files.writeString(file, architectureJson);
       filled.link(own);
       try {
-        Report result = attempt(builder, own, steps, limits);
+        Report result = attempt(filled, builder, own, steps, limits);
         for (int i = 1; i < limits.attempts() && result.hasFailed(); i++) {
           LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
-          result = attempt(builder, own, steps, limits);
+          result = attempt(filled, builder, own, steps, limits);
         }
         shared
             .firstChange()
@@ -213,7 +213,7 @@ public final class Program implements EvaluationMethod {
   }
 
   private Report attempt(
-      ProcessBuilder builder, Path own, StepListener steps, ProgramSettings limits)
+      Launch filled, ProcessBuilder builder, Path own, StepListener steps, ProgramSettings limits)
       throws IOException, InterruptedException {
     ProcessFamily family = ProcessFamily.create(builder.environment());
     Path errorFile = own.resolve(STDERR);
@@ -257,9 +257,12 @@ public final class Program implements EvaluationMethod {
     return result.hasFailed()
         ? Report.failed(
             result.failure()
-                + quote(errorFile, Objects.requireNonNullElse(lastError.get(), ""))
+                + quote(
+                    own,
+                    Objects.requireNonNullElse(lastError.get(), ""),
+                    ended && process.exitValue() == 0)
                 + (ended && sinceNotFound.get() < TRACEBACK
-                    ? launch.adviceOnMissingFile(Objects.requireNonNullElse(lastError.get(), ""))
+                    ? filled.adviceOnMissingFile(Objects.requireNonNullElse(lastError.get(), ""))
                     : ""))
         : result;
   }
@@ -322,14 +325,16 @@ public final class Program implements EvaluationMethod {
     return code == 0 ? reading.result().get() : Report.failed(ProgramExit.explain(code));
   }
 
-  /** Returns an error message suffix with the path and last line of the stderr file. */
-  private static String quote(Path errorFile, String lastLine) {
+  /** Returns an error message suffix with the last line of stderr, and the files to look at. */
+  private static String quote(Path own, String lastLine, boolean lacksOnlyResult) {
+    Path errorFile = own.resolve(STDERR);
+    String output = lacksOnlyResult ? " Its output is in %s.".formatted(own.resolve(STDOUT)) : "";
     String text = CONTROL.matcher(lastLine).replaceAll("").strip();
     if (text.isEmpty()) {
-      return ". Its stderr is empty: %s.".formatted(errorFile);
+      return lacksOnlyResult ? "." + output : ". Its stderr is empty: %s.".formatted(errorFile);
     }
     String end = text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "..." : text;
-    return " (%s ends with: %s).".formatted(errorFile, end);
+    return " (%s ends with: %s).".formatted(errorFile, end) + output;
   }
 
   /** Ends the running program and its descendants, and prevents further evaluations. */

@@ -240,4 +240,12 @@ class OutputReadingTest {
     read("epoch 1 acc=2", "!gap=1", "epoch 2 acc=1", "!gap=2");
     assertThat(doubts).singleElement().asString().contains("the best step");
   }
+
+  @Test
+  void a_name_keeps_a_word_such_as_train_or_val() {
+    String line = "train loss: 0.47 | val loss: 0.78";
+    assertThat(read(line).failure()).endsWith("but \"train loss\", \"val loss\"");
+    main = new Objective("val loss", Objective.Goal.MIN, -1);
+    assertThat(read(line).numbersByName()).isEqualTo(Map.of("train loss", 0.47, "val loss", 0.78));
+  }
 }

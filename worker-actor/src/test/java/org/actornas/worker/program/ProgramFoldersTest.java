@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.work.Report;
 import org.actornas.worker.program.ProgramSettings.Folders;
 import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
@@ -171,5 +172,31 @@ class ProgramFoldersTest {
 
     assertThat(calls).hasContent("bad\ngood\nworse\n");
     assertThat(trials.toFile().list()).containsExactlyInAnyOrder("7", "8");
+  }
+
+  @Test
+  void the_advice_on_a_missing_file_fits_the_command() throws IOException {
+    Files.writeString(start.resolve("train.sh"), "echo ENOENT >&2; exit 1");
+
+    assertThat(failureOf("sh", "trian.sh"))
+        .contains("There is no 'trian.sh' in " + start)
+        .doesNotContain("working-directory");
+    assertThat(failureOf("sh", "train.sh")).contains("NAS_ARCHITECTURE_FILE");
+    assertThat(failureOf("sh", "train.sh", "{size}")).endsWith("working-directory = start.");
+  }
+
+  private String failureOf(String... command) {
+    ProgramSettings settings =
+        new ProgramSettings(
+            List.of(command),
+            Duration.ofMinutes(1),
+            1,
+            10_000,
+            new Folders(start, WorkingDirectory.TRIAL, true));
+    List<SearchSpace.Decision> size = List.of(new SearchSpace.Decision("size", List.of(1, 2)));
+    try (Program program =
+        new Program(settings, size, Scoring.DEFAULT, trials, Map.of(), () -> {})) {
+      return program.run("0", "{\"size\": 1}").failure();
+    }
   }
 }

@@ -154,8 +154,8 @@ class ProgramTest {
     assertThat(run("echo 0.9; echo '[1]'").failure())
         .isEqualTo(
             "The program printed no result. Its last line must be like {\"reward\": 0.9}. Its"
-                + " stderr is empty: "
-                + file("stderr.txt")
+                + " output is in "
+                + file("stdout.txt")
                 + ".");
   }
 
