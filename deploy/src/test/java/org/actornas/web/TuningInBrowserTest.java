@@ -148,4 +148,45 @@ class TuningInBrowserTest {
         }).map(one => one.textContent);"""))
         .isEqualTo("[]");
   }
+
+  @Test
+  void the_front_fills_its_chart_until_the_reader_zooms_out() {
+    show("run/goals/overview");
+    String chart = "[aria-label^='accuracy by latency']";
+    browser.awaitRows(chart + ":not([aria-label*=breaks])", 1);
+    assertThat(browser.find("main").getText()).contains("Outside the chart: 1 worse trial.");
+
+    browser.link("Zoom out").sendKeys(Keys.ENTER);
+
+    browser.awaitRows(chart + "[aria-label*='1 breaks']", 1);
+  }
+
+  @Test
+  void the_facts_have_whole_flags_and_with_a_budget_no_epochs() throws Exception {
+    Path config = TunedRun.withLosses(folder.resolve("flags")).resolve("config.conf");
+    Files.writeString(config, Files.readString(config).replace("[\"true\"]", "[sh, \"--a-b\"]"));
+    show("run/flags/overview");
+
+    browser.awaitTexts("dd .word", "sh", "--a-b");
+    assertThat(browser.find("dd .word").getCssValue("display")).isEqualTo("inline-block");
+    assertThat(browser.find("main").getText()).doesNotContain("per epoch", "last epoch");
+  }
+
+  @Test
+  void in_a_tie_the_slices_mark_the_best_of_the_overview() throws Exception {
+    Path history = TunedRun.withGoals(folder.resolve("tie"), 1e-4).resolve("history.jsonl");
+    Files.writeString(
+        history, Files.readString(history).replace("0.7", "0.8").replace(":40", ":20"));
+    show("run/tie/overview");
+    browser.awaitTexts("section p a[href*='line=']", "Trial 5");
+    show("run/tie/decisions");
+    browser.awaitRows("[aria-label^='accuracy by lr'] canvas", 1);
+
+    assertThat(
+            browser.evaluate(
+                """
+        const chart = echarts.getInstanceByDom(document.querySelector("[aria-label^='accuracy by lr']"));
+        return (10 ** chart.getOption().series.at(-1).data[0][0]).toFixed(4);"""))
+        .isEqualTo("0.0002");
+  }
 }

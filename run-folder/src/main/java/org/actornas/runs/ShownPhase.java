@@ -1,6 +1,7 @@
 package org.actornas.runs;
 
 import java.util.Locale;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 
 /** A search phase as displayed to users. */
@@ -44,6 +45,14 @@ public enum ShownPhase {
   /** The name on the console. */
   public String label() {
     return label;
+  }
+
+  /**
+   * The name in a search. Without shared weights, the search's own steps all belong to its trials.
+   */
+  public String label(Objectives objectives) {
+    boolean isOwnStep = this == CONTROLLER || this == MEMORY || this == FINAL;
+    return isOwnStep && objectives.span() == Objectives.Span.SEARCH ? "trials" : label;
   }
 
   /** The key in JSON. */

@@ -30,10 +30,25 @@ export function Overview({ detail, query }) {
       <div>
         <${Best} run=${detail} />
         <section><h2>Facts</h2>
-          <dl>${[...goalFacts(detail), ...detail.facts].map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
+          <dl>${[...goalFacts(detail), ...shownFacts(detail)].map(([name, value]) => html`
+            <dt>${name}</dt><dd>${name === 'program' ? wholeWords(value) : value}</dd>`)}</dl>
         </section>
       </div>
     </div>`;
+}
+
+/* A program has epochs of its own, so with a budget the page does not speak of the search's. */
+function hidesEpochs(run) {
+  return run.by_program && [...run.facts].some(([name]) => name.startsWith('budget.'));
+}
+
+function shownFacts(run) {
+  return [...run.facts].filter(([name]) => !(hidesEpochs(run) && name.endsWith(' per epoch')));
+}
+
+/* Without this, a browser breaks lines at the hyphens of a flag. */
+function wholeWords(command) {
+  return command.split(' ').map((word, i) => html`${i > 0 && ' '}<span class="word">${word}</span>`);
 }
 
 function goalFacts({ objectives, constraints }) {
@@ -48,7 +63,7 @@ function Progress({ run }) {
     : run.phase === 'finals' ? `Finals, ${run.done} % of their leases`
     : `${phase} ${count(run.done)} of ${count(run.total)}`;
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
-  const ofEpochs = [
+  const ofEpochs = hidesEpochs(run) ? [['time', duration(run.seconds)]] : [
     ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time of the epochs', duration(run.seconds)],
     [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)]
   ];

@@ -25,11 +25,12 @@ export function byState(trials, point) {
 
 /* series: [{name, colour, symbol, points: [[x, y, {line, step}]], joined, stairs, strong, behind, above, link}]. joined:
    whether a line connects the points; above: whether they have no y, and stand above the chart; link: a function
-   from a line to the address that a click opens */
-export function Plot({ x, y, series, height = 300, legend = true, ...figure }) {
-  const filled = series.map(one => ({
+   from a line to the address that a click opens. inside: whether a point is drawn; the CSV has all */
+export function Plot({ x, y, series, height = 300, legend = true, inside = () => true, ...figure }) {
+  const placed = series.map(one => ({
     ...one, points: one.points.filter(([a, b, { line }]) => x.place(a ?? null, line) !== null && (one.above || b !== null))
-  })).filter(one => one.points.length > 0);
+  }));
+  const filled = placed.map(one => ({ ...one, points: one.points.filter(inside) })).filter(one => one.points.length > 0);
   const total = filled.reduce((sum, one) => sum + one.points.length, 0);
   const names = [...new Set(filled.map(one => one.name))];
   const pointed = ({ seriesIndex, dataIndex }) => [filled[seriesIndex], ...filled[seriesIndex].points[dataIndex]];
@@ -60,7 +61,7 @@ export function Plot({ x, y, series, height = 300, legend = true, ...figure }) {
     const [, , { line }] = one.points[item.dataIndex ?? 0];
     location.hash = one.link?.(line) ?? changed({ line });
   };
-  const rows = () => [['trial', 'series', plain(x), plain(y)], ...filled.flatMap(one =>
+  const rows = () => [['trial', 'series', plain(x), plain(y)], ...placed.flatMap(one =>
     one.points.map(([a, b, { step }]) => [step, one.name, x.text === y.text ? a : x.text(a), b]))];
   const size = name => filled.reduce((sum, one) => sum + (one.name === name ? one.points.length : 0), 0);
   return html`

@@ -17,7 +17,9 @@ export function Slices({ detail, query, answer, importance }) {
   const share = decision => shares.get(decision) ?? 0;
   const free = [...detail.texts.keys()].filter(i => detail.texts[i].choices.length > 1).sort((a, b) => share(b) - share(a));
   const shown = free.slice(0, most);
-  const best = bestFirst(trials.filter(trial => trial.state === 'complete'), objective, index).slice(0, 1);
+  const ranked = bestFirst(trials.filter(trial => trial.state === 'complete'), objective, index);
+  const tied = ranked.filter(trial => trial.values[index] === ranked[0].values[index]);
+  const best = [...tied.filter(trial => trial.line === detail.best?.line), ...tied].slice(0, 1);
   const series = decision => {
     const point = trial => [trial.choices[decision], trial.values[index]];
     return [...byState(trials, point), {

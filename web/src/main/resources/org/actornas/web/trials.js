@@ -1,7 +1,7 @@
 /* How the trials of a run went: their history, their Pareto front and their learning curves. */
 import { html, useMemo } from './preact.js';
 import { url, useAnswer } from './server.js';
-import { address } from './route.js';
+import { address, changed } from './route.js';
 import { count, counted } from './format.js';
 import { better } from './objective.js';
 import { linear, valueScale } from './scales.js';
@@ -121,6 +121,14 @@ function History({ detail, query, answer, overTime }) {
       note=${`${better(objective)} Select a point to open its trial. ${subject(detail, answer)}`} />`;
 }
 
+/* Accepts values up to twice the front's extent behind it. Worse ones would flatten the front. */
+function near({ goal }, front) {
+  const sign = goal === 'min' ? 1 : -1;
+  const costs = front.map(value => sign * value).sort((a, b) => a - b);
+  const extent = costs.at(-1) - costs[0];
+  return extent > 0 ? value => sign * value <= costs.at(-1) + 2 * extent : () => true;
+}
+
 function Front({ detail, query, answer }) {
   const { objectives } = detail;
   const [x, y] = [chosenObjective(detail, query, 'x', 1), chosenObjective(detail, query, 'y', 0)];
@@ -130,14 +138,23 @@ function Front({ detail, query, answer }) {
     name: 'on the front', colour: 'green', symbol: 'rect', strong: true, joined: objectives.length === 2, stairs: true,
     points: frontPoints(answer, x, y).sort((a, b) => sign * (a[0] - b[0]))
   }];
+  const [nearX, nearY] = [x, y].map((index, side) => near(objectives[index], series.at(-1).points.map(point => point[side])));
+  const points = series.flatMap(one => one.points);
+  const far = new Set(points.filter(([a, b]) => !nearX(a) || !nearY(b)));
+  const framed = query.get('frame') !== 'all';
+  const inside = point => !framed || !far.has(point);
+  const frame = far.size > 0 && html`
+    ${framed && `Outside the chart: ${counted(far.size, 'worse trial')}. `}
+    <a href=${changed({ frame: framed ? 'all' : '' })}>${framed ? 'Zoom out' : 'Zoom in on the front'}</a>`;
   const scale = (index, side) =>
-    valueScale(objectives[index].name, series.flatMap(one => one.points.map(point => point[side])), query.get('scale'));
+    valueScale(objectives[index].name, points.filter(inside).map(point => point[side]), query.get('scale'));
   const list = address(['run', detail.run, 'architectures'], { state: 'front' });
   const note = answer.front.length === 0 ? 'No complete trial has all objectives and meets the constraints.' : html`
     ${subject(detail, answer)} The front has <a href=${list}>${counted(answer.front.length, detail.noun)}</a> that no other
-    ${' '}one beats in all objectives. The ${objectives[y].goal === 'min' ? 'lower' : 'upper'} ${sign > 0 ? 'left' : 'right'} is best.`;
+    ${' '}one beats in all objectives. The ${objectives[y].goal === 'min' ? 'lower' : 'upper'} ${sign > 0 ? 'left' : 'right'} is best.
+    ${' '}${frame}`;
   return html`
-    <${Plot} title="Pareto front" wide x=${scale(x, 0)} y=${scale(y, 1)} ...${{ series, note }} />
+    <${Plot} title="Pareto front" wide x=${scale(x, 0)} y=${scale(y, 1)} ...${{ series, note, inside }} />
     ${objectives.length > 2 && html`
       <div class="controls wide axes">
         <${ObjectiveChoice} name="x" label="Horizontal" detail=${detail} index=${x} />

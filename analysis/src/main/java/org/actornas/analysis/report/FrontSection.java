@@ -1,9 +1,11 @@
 package org.actornas.analysis.report;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,12 +40,20 @@ final class FrontSection {
   private final List<Ranking.Entry> front;
   private final boolean hasFront;
 
+  /** Whether the report draws architectures. It then explains their text, which is short. */
+  private final boolean isDrawn;
+
   private FrontSection(Study study) {
     this.study = study;
     objectives = study.terms().objectives();
     ranking = objectives.rank(study.comparable());
     front = ranking.front();
     hasFront = !objectives.others().isEmpty();
+    isDrawn =
+        ranking
+            .best()
+            .flatMap(best -> study.first().additions().figure(best.architecture()))
+            .isPresent();
   }
 
   static Section of(Study study) {
@@ -66,8 +76,13 @@ final class FrontSection {
           new Gallery(
               "",
               study.say(
-                  "Each point is a fully evaluated {noun}, with at most %,d of each kind. Wanted: %s.%s",
-                  MOST_POINTS, TradeOffs.goals(objectives), study.comparableCaption()),
+                  "Each point is a fully evaluated {noun}, with at most %,d of each kind. Wanted: %s.%s%s",
+                  MOST_POINTS,
+                  TradeOffs.goals(objectives),
+                  study.comparableCaption(),
+                  front.size() > 1
+                      ? " Points that are far worse than the front lie outside a chart, and its title counts them."
+                      : ""),
               figures));
     }
     if (hasFront && !front.isEmpty()) {
@@ -102,16 +117,31 @@ final class FrontSection {
             .toList();
     String main = objectives.main().name();
     String title = main + " against " + across.name();
+    DoublePredicate nearX = near(across);
+    DoublePredicate nearY = near(objectives.main());
     return series.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new XyFigure(
-                name,
-                title,
-                study.say("Scatter plot of %s, a point for each {noun}.", title),
-                axis(across),
-                axis(objectives.main()),
-                series));
+                    name,
+                    title,
+                    study.say("Scatter plot of %s, a point for each {noun}.", title),
+                    axis(across),
+                    axis(objectives.main()),
+                    series)
+                .framing(point -> nearX.test(point.x()) && nearY.test(point.y())));
+  }
+
+  /**
+   * Accepts values up to twice the front's extent behind it. Worse ones would flatten the front.
+   */
+  private DoublePredicate near(Objective number) {
+    DoubleSummaryStatistics costs =
+        front.stream().mapToDouble(one -> number.cost(number.of(one.report()))).summaryStatistics();
+    double extent = costs.getMax() - costs.getMin();
+    return extent > 0 && objectives.all().contains(number)
+        ? value -> number.cost(value) <= costs.getMax() + 2 * extent
+        : value -> true;
   }
 
   /**
@@ -144,6 +174,9 @@ final class FrontSection {
   }
 
   private String note(Architecture architecture) {
+    if (isDrawn) {
+      return architecture.text();
+    }
     return study.terms().space().choicesOf(architecture).entrySet().stream()
         .map(Object::toString)
         .collect(Collectors.joining(", "));
@@ -157,8 +190,16 @@ final class FrontSection {
                 ? " These are %d of %d. The pareto.csv of a run has its whole front."
                     .formatted(MOST_ROWS, front.size())
                 : ""),
-        Stream.concat(numbers.stream().map(Objective::name), study.terms().space().names().stream())
+        Stream.concat(
+                numbers.stream().map(Objective::name),
+                isDrawn ? Stream.of(study.terms().noun()) : study.terms().space().names().stream())
             .toList(),
-        TradeOffs.spread(front, MOST_ROWS).stream().map(study::numbersAndChoices).toList());
+        TradeOffs.spread(front, MOST_ROWS).stream().map(this::row).toList());
+  }
+
+  private List<String> row(Ranking.Entry entry) {
+    return isDrawn
+        ? Stream.concat(study.numbers(entry), Stream.of(entry.architecture().text())).toList()
+        : study.numbersAndChoices(entry);
   }
 }

@@ -79,11 +79,15 @@ record Study(List<ReportedStrategy> strategies, StudyFindings findings) {
   List<String> numbersAndChoices(Ranking.Entry entry) {
     Map<String, Object> choices = terms().space().choicesOf(entry.architecture());
     return Stream.concat(
-            TradeOffs.numbers(terms().objectives()).stream()
-                .map(number -> text(number, number.of(entry.report()))),
+            numbers(entry),
             terms().space().names().stream()
                 .map(name -> choices.getOrDefault(name, PageNumbers.NONE).toString()))
         .toList();
+  }
+
+  Stream<String> numbers(Ranking.Entry entry) {
+    return TradeOffs.numbers(terms().objectives()).stream()
+        .map(number -> text(number, number.of(entry.report())));
   }
 
   /** The runs in which the controller's states were traced. */

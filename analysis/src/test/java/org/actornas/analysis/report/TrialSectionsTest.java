@@ -195,7 +195,8 @@ class TrialSectionsTest {
 
     assertThat(page)
         .contains("20 evaluations", "2 of 20 fully", "high values of val&lt;acc&gt;?")
-        .doesNotContain("<acc>");
+        .contains("against ms (16 outside)", "x=20, slow=false")
+        .doesNotContain("<acc>", "x=40, slow=false");
     assertThat(folder.resolve("figures/pareto.csv"))
         .hasContent("val<acc>,ms,x,slow\n10,10,10,false\n0,0,0,false");
     assertThat(folder.resolve("figures/pareto-1.csv"))

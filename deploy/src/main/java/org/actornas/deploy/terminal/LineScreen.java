@@ -52,7 +52,7 @@ public final class LineScreen implements Screen {
   }
 
   private List<String> rows(Progress end) {
-    List<Metric> columns = Metric.ofStatus(end.standing().objectives());
+    List<Metric> columns = ProgressView.columns(end, Integer.MAX_VALUE);
     String row = ProgressView.row(end, columns);
     String wanted =
         ProgressView.heading(end, columns); // the first result may turn out to be a loss

@@ -95,7 +95,7 @@ public final class ProgressView {
     FittedLine line =
         new FittedLine(style)
             .add(padded("epoch " + standing.epoch() + "/" + standing.epochs(), NAME), style::bold)
-            .add(padded(now.phase().label(), PHASE), UnaryOperator.identity());
+            .add(padded(now.phase().label(standing.objectives()), PHASE), UnaryOperator.identity());
     if (use.filter(some -> Double.isNaN(some.share())).isPresent()) { // only a target ends it
       return line.add(steps, UnaryOperator.identity()).toString();
     }
@@ -162,6 +162,10 @@ public final class ProgressView {
   /** Returns the columns of the table that fit into the terminal. */
   static List<Metric> columns(Progress end, int width) {
     List<Metric> columns = new ArrayList<>(Metric.ofStatus(end.standing().objectives()));
+    if (end.standing().objectives().span() == Objectives.Span.SEARCH
+        && end.standing().bufferCapacity() == 0) {
+      columns.removeAll(List.of(Metric.RECONSTRUCTION_LOSS, Metric.BUFFER_SIZE));
+    }
     for (Metric expendable : EXPENDABLE) {
       if (heading(end, columns).length() > width) {
         columns.remove(expendable);

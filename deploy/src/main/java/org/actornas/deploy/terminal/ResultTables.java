@@ -33,7 +33,7 @@ public final class ResultTables {
 
   /** Returns the table of the best architectures. */
   public List<String> best() {
-    return table("best ", run.top());
+    return table("best ", run.top(), run.presentation().notation());
   }
 
   /** Returns a title and the table of the Pareto front; empty if there is no front. */
@@ -50,36 +50,48 @@ public final class ResultTables {
                     ? " (%d of %d shown)".formatted(MOST_OF_FRONT, front.size())
                     : "",
                 Printable.of(TradeOffs.goals(run.objectives())));
+    // an architecture with written forms, such as a cell, has too many decisions for columns
+    Optional<Function<Architecture, String>> notation = run.presentation().notation();
+    if (notation.isEmpty() && !run.presentation().forms().isEmpty()) {
+      notation = Optional.of(Architecture::text);
+    }
     return Stream.concat(
-            Stream.of(title), table("", TradeOffs.spread(front, MOST_OF_FRONT)).stream())
+            Stream.of(title), table("", TradeOffs.spread(front, MOST_OF_FRONT), notation).stream())
         .toList();
   }
 
-  private List<String> table(String prefix, List<Ranking.Entry> entries) {
+  private List<String> table(
+      String prefix,
+      List<Ranking.Entry> entries,
+      Optional<Function<Architecture, String>> notation) {
     List<String> head = new ArrayList<>(numbers.stream().map(Objective::name).toList());
     head.set(0, prefix + head.get(0));
-    if (run.presentation().notation().isPresent()) {
+    if (notation.isPresent()) {
       head.add(run.presentation().noun());
     } else {
       head.addAll(run.problem().space().names());
+    }
+    if (notation.isEmpty() || hasOutput) {
       head.add("output");
     }
     return TextTable.lines(
-        Stream.concat(Stream.of(head), entries.stream().map(this::row)).toList());
+        Stream.concat(Stream.of(head), entries.stream().map(entry -> row(entry, notation)))
+            .toList());
   }
 
   /** A hyphen means that the decision does not apply, or that there is no output. */
-  private List<String> row(Ranking.Entry entry) {
+  private List<String> row(Ranking.Entry entry, Optional<Function<Architecture, String>> notation) {
     List<String> row = new ArrayList<>();
     numbers.forEach(number -> row.add(number.text(number.of(entry.report()))));
     row.set(0, row.get(0) + remarks(entry));
-    Optional<Function<Architecture, String>> notation = run.presentation().notation();
     if (notation.isPresent()) {
       row.add(notation.get().apply(entry.architecture()));
     } else {
       SearchSpace space = run.problem().space();
       Map<String, Object> choices = space.choicesOf(entry.architecture());
       space.names().forEach(name -> row.add(choices.getOrDefault(name, "-").toString()));
+    }
+    if (notation.isEmpty() || hasOutput) {
       row.add(hasOutput ? RunFile.EVALUATIONS + "/" + entry.step() : "-");
     }
     return row;

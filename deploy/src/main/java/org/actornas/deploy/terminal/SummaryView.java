@@ -2,6 +2,7 @@ package org.actornas.deploy.terminal;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.function.Function;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunSnapshot;
-import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
 import org.actornas.search.text.Printable;
@@ -83,6 +83,9 @@ final class SummaryView {
     summary
         .choices(summary.best().get().architecture())
         .forEach((name, choice) -> lines.add(named(name) + Printable.of(String.valueOf(choice))));
+    BoundHint.of(summary.result().problem().space(), summary.best().get().architecture())
+        .ifPresent(
+            hint -> lines.addAll(WordWrap.lines("  " + Printable.of(hint), style.width(), 2)));
   }
 
   private void inOneLine(Function<Architecture, String> notation) {
@@ -148,19 +151,24 @@ final class SummaryView {
   }
 
   private void time() {
-    List<ShownPhase> busy =
-        summary.cost().phases().keySet().stream()
-            .filter(phase -> spent(phase).compareTo(Duration.ZERO) > 0)
-            .toList();
+    Map<String, Duration> busy = new LinkedHashMap<>();
+    summary
+        .cost()
+        .phases()
+        .forEach(
+            (phase, spent) ->
+                busy.merge(phase.label(summary.result().objectives()), spent, Duration::plus));
+    busy.values().removeIf(spent -> spent.compareTo(Duration.ZERO) <= 0);
     if (busy.isEmpty()) {
       return;
     }
     title("Time");
     double total = Math.max(1, summary.elapsed().toMillis());
-    for (ShownPhase phase : busy) {
+    for (Map.Entry<String, Duration> phase : busy.entrySet()) {
       lines.add(
-          value(phase.label(), Numbers.duration(spent(phase)))
-              + String.format(Locale.ROOT, "  %3.0f %%", 100 * spent(phase).toMillis() / total));
+          value(phase.getKey(), Numbers.duration(phase.getValue()))
+              + String.format(
+                  Locale.ROOT, "  %3.0f %%", 100 * phase.getValue().toMillis() / total));
     }
     for (Map.Entry<String, Long> work : summary.cost().amounts().entrySet()) {
       double amount = work.getValue().doubleValue();
@@ -172,10 +180,6 @@ final class SummaryView {
                     Numbers.rough(1000 * amount / total)));
       }
     }
-  }
-
-  private Duration spent(ShownPhase phase) {
-    return summary.cost().phases().getOrDefault(phase, Duration.ZERO);
   }
 
   private void paragraphs(String title, List<String> texts) {

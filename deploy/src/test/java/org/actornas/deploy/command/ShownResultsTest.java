@@ -171,4 +171,28 @@ class ShownResultsTest {
         .doesNotContain("epoch");
     assertThat(nas("ls")).endsWith(" 4\n");
   }
+
+  @Test
+  void the_summary_names_the_bounds_that_are_worth_widening() throws IOException {
+    String settings =
+        """
+        search-space.decisions = [
+          { name = low, min = 4, max = 64 }, { name = near, min = 0.1, max = 0.9 }
+          { name = zero, min = 0, max = 64 }, { name = few, min = 1, max = 4 }
+          { name = inner, min = 4, max = 64 }, { name = off, min = 4, max = 64, when = { few = 1 } }]
+        start-with = [{ low = 4, near = 0.899, zero = 0, few = 4, inner = 63 }]
+        """;
+
+    assertThat(run(settings, "{\"loss\": 1}", "--evaluations=1").out())
+        .containsIgnoringWhitespaces("the bound of low (min 4) and near (max 0.9), so a wider")
+        .doesNotContain("recon", "buffer", "controller");
+  }
+
+  @Test
+  void a_front_has_each_cell_in_one_column() throws IOException {
+    assertThat(run(TWO.replace(SIZES, ""), "{\"val/acc\": 1, \"ms\": 1}", "--quiet").out())
+        .containsPattern("val/acc +ms +cell +output\n");
+    assertThat(nas("report")).contains("cell");
+    assertThat(folder.resolve("a/figures/pareto.csv")).content().startsWith("val/acc,ms,cell\n");
+  }
 }

@@ -112,4 +112,22 @@ class ProgressViewTest {
     List<Metric> columns = ProgressView.columns(MIDDLE, width);
     return List.of(ProgressView.heading(MIDDLE, columns), ProgressView.row(MIDDLE, columns));
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 9})
+  void a_program_has_trials_and_the_columns_of_a_buffer_only_with_one(int capacity) {
+    Progress now =
+        new Progress(
+            new Standing(1, 2, "derivation", 1, 2, 4, capacity, Objectives.REWARD, List.of()),
+            Duration.ZERO,
+            null,
+            1,
+            1,
+            0);
+
+    assertThat(ProgressView.block(now, null, new Style(96, false, false)).get(0))
+        .startsWith("epoch 1/2   trials ");
+    assertThat(ProgressView.columns(now, 200))
+        .endsWith(capacity > 0 ? Metric.BUFFER_SIZE : Metric.MEAN_ENTROPY);
+  }
 }

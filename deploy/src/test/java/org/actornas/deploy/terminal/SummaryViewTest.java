@@ -122,7 +122,13 @@ class SummaryViewTest {
                 "evaluation.kind=command",
                 "evaluation.command=[train]",
                 "search-space.decisions=[{name=layers,choices=[1,2]},{name=units,choices=[8,16]}]"),
-            new Summary.Cost(Map.of(), Map.of(ShownPhase.CONTROLLER, Duration.ofSeconds(9))));
+            new Summary.Cost(
+                Map.of(),
+                Map.of(
+                    ShownPhase.CONTROLLER,
+                    Duration.ofSeconds(8),
+                    ShownPhase.FINAL,
+                    Duration.ofSeconds(1))));
 
     assertThat(SummaryView.lines(summary, new Style(80, false, false)))
         .containsExactly(
@@ -141,7 +147,7 @@ class SummaryViewTest {
             "  - The program failed in 1 of 2 evaluations. The log says why.",
             "",
             "  Time",
-            "  controller                   9s  100 %");
+            "  trials                       9s  100 %");
     assertThat(SummaryView.nextSteps(summary, Style.PLAIN).get(2))
         .startsWith("  compare all results   nas web ");
     assertThat(JsonView.summary(summary).replace('"', '\''))

@@ -8,6 +8,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -93,6 +94,10 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
         form,
         listed,
         points.stream().map(point -> Point.at(point.x(), point.y(), point.note())).toList());
+  }
+
+  Series only(Predicate<Point> wanted) {
+    return new Series(label, look, form, listed, points.stream().filter(wanted).toList());
   }
 
   boolean hasBand() {

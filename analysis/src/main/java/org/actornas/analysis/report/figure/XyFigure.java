@@ -1,5 +1,6 @@
 package org.actornas.analysis.report.figure;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.awt.Color;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.report.figure.Series.Point;
@@ -24,9 +26,16 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
  * A figure with two axes. It shows lines with bands, histograms or points.
  *
  * @param series one or more series with distinct labels
+ * @param tabulated the series of the CSV file, which may have more points than are drawn
  */
 public record XyFigure(
-    String name, String title, String alternative, Axis x, Axis y, List<Series> series)
+    String name,
+    String title,
+    String alternative,
+    Axis x,
+    Axis y,
+    List<Series> series,
+    @JsonIgnore List<Series> tabulated)
     implements Figure {
   private static final int WIDTH = 1000;
   private static final int HEIGHT = 600;
@@ -39,6 +48,25 @@ public record XyFigure(
   private static final int X_LENGTH = 850;
 
   private static final int Y_LENGTH = 420;
+
+  public XyFigure(
+      String name, String title, String alternative, Axis x, Axis y, List<Series> series) {
+    this(name, title, alternative, x, y, series, series);
+  }
+
+  /** Draws only some points, at least one. The title counts the others. */
+  public XyFigure framing(Predicate<Point> inside) {
+    long outside = points().filter(inside.negate()).count();
+    List<Series> drawn =
+        series.stream()
+            .map(one -> one.only(inside))
+            .filter(one -> !one.points().isEmpty())
+            .toList();
+    return outside == 0
+        ? this
+        : new XyFigure(
+            name, "%s (%d outside)".formatted(title, outside), alternative, x, y, drawn, tabulated);
+  }
 
   @JsonProperty
   Scale xScale() {
@@ -61,7 +89,7 @@ public record XyFigure(
     boolean notes = points().anyMatch(point -> !point.note().isEmpty());
     List<List<String>> rows = new ArrayList<>();
     rows.add(row(bands, notes, "series", "x", "y", "low", "high", "note"));
-    for (Series one : series) {
+    for (Series one : tabulated) {
       for (Point point : one.points()) {
         rows.add(
             row(
