@@ -53,13 +53,19 @@ public final class TradeOffs {
         met == 0
             ? "No %s meets %s. The one shown as the best only comes closest."
                 .formatted(noun, bounds)
-            : "%d of %d fully evaluated %s %s %s."
+            : "%d of %d %s %s %s %s."
                 .formatted(
                     met,
                     complete.size(),
+                    evaluated(objectives),
                     SearchTerms.plural(noun),
                     met == 1 ? "meets" : "meet",
                     bounds));
+  }
+
+  /** The adjective for compared architectures. A final candidate's value may be an estimate. */
+  public static String evaluated(Objectives objectives) {
+    return objectives.span() == Objectives.Span.SEARCH ? "fully evaluated" : "scored";
   }
 
   /** Picks evenly spaced items of a long list, including its first and its last. */

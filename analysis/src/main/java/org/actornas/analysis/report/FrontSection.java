@@ -76,7 +76,8 @@ final class FrontSection {
           new Gallery(
               "",
               study.say(
-                  "Each point is a fully evaluated {noun}, with at most %,d of each kind. Wanted: %s.%s%s",
+                  "Each point is a %s {noun}, with at most %,d of each kind. Wanted: %s.%s%s",
+                  TradeOffs.evaluated(objectives),
                   MOST_POINTS,
                   TradeOffs.goals(objectives),
                   study.comparableCaption(),

@@ -17,6 +17,7 @@ import org.actornas.analysis.evidence.Provenance;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchTerms;
+import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.protocol.architecture.Architecture;
@@ -208,5 +209,10 @@ class TrialSectionsTest {
     assertThat(folder.resolve("figures/effects.csv"))
         .content()
         .contains("x,0 to 29,-35,", "x,60 to 99,30,");
+  }
+
+  @Test
+  void candidates_under_shared_weights_are_not_called_fully_evaluated() {
+    assertThat(TradeOffs.evaluated(Objectives.PERPLEXITY)).isEqualTo("scored");
   }
 }
