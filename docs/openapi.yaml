@@ -398,7 +398,7 @@ paths:
   /api/best:
     get:
       summary: The folder best/ of a search that has ended, as a ZIP file without symbolic links
-      description: The server breaks the connection if the folder changes during the download.
+      description: With several objectives, it also has pareto.csv. The server breaks the connection if the folder changes during the download.
       parameters: [{$ref: "#/components/parameters/run"}]
       responses:
         "200": {description: OK, content: {application/zip: {}}}

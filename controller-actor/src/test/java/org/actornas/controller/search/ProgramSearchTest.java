@@ -334,6 +334,6 @@ class ProgramSearchTest {
     assertThat(end.orElseThrow())
         .isEqualTo(
             new SearchEnd.Failed(
-                "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget"));
+                "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search"));
   }
 }

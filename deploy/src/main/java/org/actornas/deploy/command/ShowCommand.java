@@ -164,6 +164,10 @@ final class ShowCommand implements Callable<Integer> {
         record.plan().strategy().hasPolicy()
             ? Metric.ofStatus(objectives)
             : List.of(Metric.mean(objectives), Metric.best(objectives));
+    if (record.ranksAllTrials() && !record.plan().strategy().usesMemory()) {
+      columns = new ArrayList<>(columns);
+      columns.removeAll(List.of(Metric.RECONSTRUCTION_LOSS, Metric.BUFFER_SIZE));
+    }
     boolean countsTrials = record.problem().schedule().budget().replacesEpochs();
     Map<Integer, List<Trial>> byEpoch =
         record.history().stream().collect(Collectors.groupingBy(Trial::epoch));

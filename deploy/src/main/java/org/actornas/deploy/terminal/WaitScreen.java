@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import org.actornas.cluster.client.ClusterStatus;
 import org.actornas.controller.search.BudgetUse;
+import org.actornas.search.Progress;
 import org.actornas.search.text.Style;
 
 /**
@@ -61,9 +62,10 @@ public final class WaitScreen {
     String line = "search %s: %s".formatted(status.run(), status.stage());
     ClusterStatus.Details now = status.search();
     if (now != null) {
-      String phase = StatusView.progress(status, now).phase().label();
+      Progress progress = StatusView.progress(status, now);
+      String phase = progress.phase().label(progress.standing().objectives());
       line += ", epoch %d/%d, %s".formatted(now.epoch(), now.epochs(), phase);
-      line += BudgetUse.in(now.standing()).map(use -> ", trials " + use.trials()).orElse("");
+      line += BudgetUse.in(now.standing()).map(use -> " " + use.trials()).orElse("");
     }
     return status.message().isEmpty() ? line : line + "; " + status.message();
   }

@@ -155,6 +155,7 @@ class ShownResultsTest {
         "{\"loss\": $n}",
         "--strategy=enas");
 
+    assertThat(nas("show")).contains("entropy").doesNotContain("recon", "buffer");
     assertThat(nas("report")).contains("has a loss of");
     assertThat(folder.resolve("a/figures/figure4-enas-decisions.csv"))
         .content()
