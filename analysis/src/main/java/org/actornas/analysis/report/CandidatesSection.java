@@ -34,7 +34,9 @@ final class CandidatesSection {
 
   static Section of(Study study) {
     Optional<Histogram> histogram = study.findings().figure2();
-    List<Section.Part> parts =
+    return new Section(
+        study.terms().objective().name(),
+        study.say("The {nouns} that the controller draws"),
         List.of(
             Gallery.of(
                 "Figure 1: how sure the controller is",
@@ -54,11 +56,7 @@ final class CandidatesSection {
                 histogram.map(counts -> figure2(study, counts)).orElse(List.of()),
                 study.say(
                     "No run has sampled {nouns} with a finite {objective}, so Figure 2 cannot be drawn. Let a search finish: `nas run` samples and scores {nouns} at its end.")),
-            table(study));
-    String id = study.terms().objective().name();
-    return study.controllers().isEmpty()
-        ? new Section(id, study.say("The final {nouns}"), parts.subList(1, parts.size()))
-        : new Section(id, study.say("The {nouns} that the controller draws"), parts);
+            table(study)));
   }
 
   private static List<Figure> figure1(Study study) {

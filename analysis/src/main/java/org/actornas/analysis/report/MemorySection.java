@@ -26,7 +26,8 @@ final class MemorySection {
   static Section of(Study study) {
     String title = "What the controller remembers";
     List<ReportedStrategy> shown =
-        study.controllers().stream().filter(group -> trace(group).size() > 0).toList();
+        (study.controllers().isEmpty() ? study.strategies() : study.controllers())
+            .stream().filter(group -> trace(group).size() > 0).toList();
     if (shown.isEmpty()) {
       return new Section(
           "memory",

@@ -284,4 +284,14 @@ class ReportFilesTest {
         .newDocumentBuilder()
         .parse(new InputSource(new StringReader(markup)));
   }
+
+  @Test
+  void a_random_search_alone_has_the_files_of_its_untrained_policy(@TempDir Path other)
+      throws IOException {
+    StudyFindings findings =
+        StudyFindings.of(List.of(new MadeUpRun("random", 1).build()), new MeasureSettings(19, 1));
+
+    assertThat(ReportFiles.write(other, findings)).content().contains("Figure 4: do choices");
+    assertThat(other.resolve("figures/figure3-random.csv")).isNotEmptyFile();
+  }
 }
