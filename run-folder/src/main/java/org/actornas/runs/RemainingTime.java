@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.search.BudgetUse;
@@ -110,18 +109,14 @@ public final class RemainingTime {
 
   /** Estimates from the files of a running search; empty if it has no budget. */
   public static Optional<BudgetUse> budgetUse(RunSnapshot run, Instant now) {
-    long trials =
-        run.history().stream()
-            .map(trial -> Map.entry(trial.step(), trial.architecture()))
-            .distinct()
-            .count();
+
     long ofEpochs =
         Math.round(1000 * run.epochs().stream().mapToDouble(EpochsFile.Epoch::seconds).sum());
     // an epoch's time lacks what came before a resume
     long earlier = Math.max(ofEpochs, busyMillis(run.history(), run.epochEnded().toEpochMilli()));
     return BudgetUse.of(
         run.problem().schedule(),
-        trials,
+        run.trials(),
         Duration.between(run.epochEnded(), now).plusMillis(earlier));
   }
 
