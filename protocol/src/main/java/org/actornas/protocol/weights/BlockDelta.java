@@ -8,9 +8,14 @@ import java.util.Arrays;
  * @param baseVersion the version that training started from
  * @param values the trained values minus the base values, row-major. In a round, they are
  *     {@linkplain HalfFloats packed}
+ * @param columns the length of a row; 0 if the store knows the sizes of its blocks
  */
 @SuppressWarnings("ArrayRecordComponent") // the array never changes once it is in a delta
-public record BlockDelta(BlockName name, long baseVersion, float[] values) {
+public record BlockDelta(BlockName name, long baseVersion, float[] values, int columns) {
+
+  public BlockDelta(BlockName name, long baseVersion, float[] values) {
+    this(name, baseVersion, values, 0);
+  }
 
   /**
    * Returns {@code base + scale * delta} in a new array. The store and the worker both use this
@@ -34,6 +39,7 @@ public record BlockDelta(BlockName name, long baseVersion, float[] values) {
     return other instanceof BlockDelta that
         && name.equals(that.name)
         && baseVersion == that.baseVersion
+        && columns == that.columns
         && Arrays.equals(values, that.values);
   }
 

@@ -8,6 +8,7 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Rungs;
@@ -25,8 +26,9 @@ public interface Engine extends AutoCloseable {
    *
    * @param deltas the change that training made to each block of the task. The list is empty if
    *     every minibatch was dropped because of a non-finite loss or gradient
-   * @param advanced the blocks with the deltas added. They still have their old version numbers. In
-   *     a round, the list is empty
+   * @param advanced the blocks with the deltas added. They still have their old version numbers. A
+   *     block without a delta replaces the store's; a new one has the version -1. In a round, the
+   *     list has only such blocks
    * @param inRound whether the deltas are {@linkplain HalfFloats packed} for a round
    */
   record Training(
@@ -73,6 +75,11 @@ public interface Engine extends AutoCloseable {
      * Never called for a task with several architectures.
      */
     default void reached(int rung, Report report) {}
+  }
+
+  /** Returns the untrained blocks of an {@link OpenSupernet}, at version 0. */
+  default List<BlockValue> initialValues() {
+    throw new UnsupportedOperationException("the store has the initial values of this engine");
   }
 
   /** Replaces the values of these blocks in the model. */
