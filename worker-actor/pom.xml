@@ -48,4 +48,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <!-- users' programs import the package from the jar -->
+        <directory>../python/actornas</directory>
+        <targetPath>python/actornas</targetPath>
+        <includes>
+          <include>**/*.py</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -17,6 +17,7 @@ import org.actornas.tensorflow.Device;
 import org.actornas.worker.program.Program;
 import org.actornas.worker.program.ProgramMissingException;
 import org.actornas.worker.program.ProgramSettings;
+import org.actornas.worker.program.PythonPackage;
 
 /**
  * The program that evaluates a search's architectures: either the user's program or {@code nas
@@ -60,7 +61,8 @@ public final class SearchProgram {
 
   /**
    * Returns environment variables that tell a program which devices to use. CUDA hides all other
-   * GPUs from the program. The {@code PATH} includes {@code nas}, so that the program can call it.
+   * GPUs from the program. The {@code PATH} includes {@code nas}, so that the program can call it,
+   * and the {@code PYTHONPATH} includes the package {@code actornas}.
    *
    * @param visible the GPUs that this process may use, as in {@code CUDA_VISIBLE_DEVICES}; empty
    *     for all
@@ -72,6 +74,8 @@ public final class SearchProgram {
     return Map.of(
         "PATH",
         bin == null ? path : bin + File.pathSeparator + path,
+        "PYTHONPATH",
+        PythonPackage.appendedTo(System.getenv().getOrDefault("PYTHONPATH", "")),
         "NAS_DEVICE",
         devices.get(0).text(),
         "CUDA_VISIBLE_DEVICES",
