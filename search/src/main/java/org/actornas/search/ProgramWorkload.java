@@ -69,8 +69,8 @@ public final class ProgramWorkload implements Workload {
         System::nanoTime);
   }
 
-  private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
-    Device device = seat.session().device();
+  /** The variables that give a worker's program its devices and threads. */
+  static Map<String, String> environment(SearchConfig config, Device device) {
     TrialResources resources = TrialResources.of(config);
     int cores = config.evaluation().trial().cores();
     Map<String, String> environment =
@@ -83,6 +83,11 @@ public final class ProgramWorkload implements Workload {
             ? SearchProgram.threadsFor(cores)
             : SearchProgram.threads(
                 Runtime.getRuntime().availableProcessors(), resources.count(), System.getenv()));
+    return environment;
+  }
+
+  private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
+    Device device = seat.session().device();
     Runnable progress = seat.progress()::incrementAndGet;
     Program program =
         new Program(
@@ -90,7 +95,7 @@ public final class ProgramWorkload implements Workload {
             SearchProgram.placeholders(config),
             scoring(config),
             RunFile.EVALUATIONS.in(seat.run()),
-            environment,
+            environment(config, device),
             progress);
     if (seat.copier().isPresent()) {
       return new PortableProgram(

@@ -69,6 +69,18 @@ final class Launch {
 
   /** Describes the process that evaluates the architecture in the folder {@code own}. */
   ProcessBuilder builder(Path own, String architectureJson) {
+    ProcessBuilder builder = builder(own);
+    Map<String, String> variables = builder.environment();
+    if (architectureJson.getBytes(StandardCharsets.UTF_8).length <= LONGEST_VARIABLE) {
+      variables.put("NAS_ARCHITECTURE", architectureJson);
+    }
+    variables.put("NAS_ARCHITECTURE_FILE", own.resolve(Program.ARCHITECTURE).toString());
+    variables.put("NAS_TRIAL_DIRECTORY", own.toString());
+    return builder;
+  }
+
+  /** Describes a process with the folder {@code own} that gets its architectures later. */
+  ProcessBuilder builder(Path own) {
     String file = own.resolve(Program.ARCHITECTURE).toString();
     List<String> command = new ArrayList<>(program);
     if (runsInStart) {
@@ -82,11 +94,7 @@ final class Launch {
     // Turn off Python's output buffering, so that intermediate results arrive immediately.
     variables.putIfAbsent("PYTHONUNBUFFERED", "1");
     variables.putAll(environment);
-    if (architectureJson.getBytes(StandardCharsets.UTF_8).length <= LONGEST_VARIABLE) {
-      variables.put("NAS_ARCHITECTURE", architectureJson);
-    }
-    variables.put("NAS_ARCHITECTURE_FILE", file);
-    variables.put("NAS_TRIAL_DIRECTORY", own.toString());
+
     if (runsInStart) {
       variables.put("PWD", start.toString());
     } else if (paths.hasModule()) {

@@ -45,7 +45,7 @@ public record Scoring(
   }
 
   /** The objectives and constraints that the user has named. */
-  List<String> names() {
+  public List<String> names() {
     return Stream.concat(
             objectives.all().stream().map(Objective::name),
             objectives.constraints().stream().map(Constraint::name))

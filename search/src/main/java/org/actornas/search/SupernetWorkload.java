@@ -1,0 +1,47 @@
+package org.actornas.search;
+
+import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.weights.Supernet;
+import org.actornas.runs.Problem;
+import org.actornas.runs.Workload;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.Device;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.program.Resident;
+import org.actornas.worker.supernet.SupernetEngine;
+
+/**
+ * Lets each worker keep a process of the user's program, which has the supernet.
+ *
+ * @param retrainingSteps the minibatches of a candidate that is trained outside the finals
+ */
+record SupernetWorkload(SearchConfig config, long retrainingSteps) implements Workload {
+
+  @Override
+  public Engine engine(Seat seat) {
+    Device device = seat.session().device();
+    Runnable progress = seat.progress()::incrementAndGet;
+    Problem problem = config.problem();
+    return new SupernetEngine(
+        new Resident(
+            SearchProgram.settings(config, device),
+            SupernetEngine.ROLE,
+            RunFile.EVALUATIONS.in(seat.run()),
+            ProgramWorkload.environment(config, device),
+            progress),
+        new SupernetEngine.Settings(
+            config.run().seed(),
+            problem.objectives(),
+            problem::json,
+            retrainingSteps,
+            seat.shelf(),
+            progress));
+  }
+
+  @Override
+  public Optional<Supernet> supernet() {
+    return Optional.of(new OpenSupernet());
+  }
+}
