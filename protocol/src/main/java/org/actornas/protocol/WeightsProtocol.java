@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -16,12 +19,13 @@ import org.actornas.protocol.work.StreamCursor;
 public sealed interface WeightsProtocol {
 
   /**
-   * A worker requests the blocks that it needs. Answered by {@link Pulled}, or by {@link Rejected}
-   * if one of the blocks does not exist.
+   * A worker requests the blocks that it needs. Answered by {@link Pulled}, by {@link Unseeded}, or
+   * by {@link Rejected} if one of the blocks does not exist.
    *
    * @param request a number echoed in the answer, so that the worker recognizes late answers
    * @param known the needed blocks, each with the version that the worker has. The version is -1 if
-   *     the worker does not have the block
+   *     the worker does not have the block. With {@link OpenSupernet#EVERY_BLOCK}, the worker also
+   *     lacks and needs all blocks that are not named
    * @param cursor the id of the cursor whose carry the worker needs; empty unless it trains
    */
   record Pull(
@@ -42,10 +46,11 @@ public sealed interface WeightsProtocol {
    * if a delta is invalid. In that case the store changes no block.
    *
    * @param request a number echoed in the answer
-   * @param deltas the trained values minus the base values, for every block that the task used
+   * @param deltas the trained values minus the base values, for every block that the task changed
    * @param sums the trained values (base plus delta) of the same blocks, each tagged with its base
    *     version. A store in the worker's process can use these values instead of adding the deltas
-   *     itself. Sums are never sent to other nodes, and a push of a round has none
+   *     itself. Such sums are never sent to other nodes, and a push of a round has none. The list
+   *     also has the {@link #replacements}
    * @param outcome the outcome of the task. If a worker repeats the task, the store returns the
    *     first outcome. The reported outcome therefore always matches the deltas that the store has
    *     applied
@@ -63,12 +68,33 @@ public sealed interface WeightsProtocol {
       sums = List.copyOf(sums);
     }
 
+    /**
+     * The new values of the blocks that have no delta. The store of an {@link OpenSupernet} takes
+     * each one bit for bit, unless the block has changed since the pull.
+     */
+    public List<BlockValue> replacements() {
+      Set<BlockName> added = deltas.stream().map(BlockDelta::name).collect(Collectors.toSet());
+      return sums.stream().filter(block -> !added.contains(block.name())).toList();
+    }
+
     public long taskId() {
       return source.taskId();
     }
 
     public String workerId() {
       return source.workerId();
+    }
+  }
+
+  /**
+   * A worker offers the initial values of an {@link OpenSupernet}. Only an empty store takes them.
+   * Answered by {@link Seeded}, or by {@link Rejected} if they lack the description.
+   */
+  record Seed(long request, List<BlockValue> blocks, ActorRef<Answer> replyTo)
+      implements WeightsProtocol {
+
+    public Seed {
+      blocks = List.copyOf(blocks);
     }
   }
 
@@ -139,6 +165,12 @@ public sealed interface WeightsProtocol {
     }
   }
 
-  /** Answer to an invalid {@link Pull} or {@link Push}. The store has changed nothing. */
+  /** Answer to {@link Pull}: the store has no blocks until a worker sends a {@link Seed}. */
+  record Unseeded(long request) implements Answer {}
+
+  /** Answer to {@link Seed}: the store has blocks now, from this worker or an earlier one. */
+  record Seeded(long request) implements Answer {}
+
+  /** Answer to an invalid request. The store has changed nothing. */
   record Rejected(long request, String reason) implements Answer {}
 }

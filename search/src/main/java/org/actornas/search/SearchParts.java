@@ -20,6 +20,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
+import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
@@ -133,6 +134,11 @@ public final class SearchParts {
     return workload.supernet();
   }
 
+  /** Whether only the workers know the blocks of the shared weights. */
+  public boolean hasOpenSupernet() {
+    return supernet().filter(OpenSupernet.class::isInstance).isPresent();
+  }
+
   private Map<BlockName, BlockSize> blocks() {
     return supernet().map(Supernet::blocks).orElse(Map.of());
   }
@@ -140,7 +146,7 @@ public final class SearchParts {
   /** Returns the blocks of the shared weights that a worker needs for a piece of work. */
   public List<BlockName> blocksOf(Work work) {
     if (work instanceof Work.TrainFromScratch || work instanceof Work.TrainFinalist) {
-      return List.of();
+      return hasOpenSupernet() ? List.of(OpenSupernet.DESCRIPTION) : List.of();
     }
     return work instanceof Work.Evaluate && config.run().strategy().learnsFromGradients()
         ? List.copyOf(blocks().keySet())
@@ -172,13 +178,15 @@ public final class SearchParts {
    * @throws IllegalArgumentException if the saved weights have other sizes
    */
   public SharedWeights weights(Optional<WeightsSnapshot> saved) {
-    return SharedWeights.of(
-        blocks(),
+    WeightsSnapshot snapshot =
         saved.orElseGet(
             () ->
                 WeightsSnapshot.untrained(
-                    supernet().map(Supernet::initialValues).orElse(List.of()))),
-        new StalenessScaling(config.weights().stalenessExponent()));
+                    supernet().map(Supernet::initialValues).orElse(List.of())));
+    StalenessScaling scaling = new StalenessScaling(config.weights().stalenessExponent());
+    return hasOpenSupernet()
+        ? SharedWeights.open(snapshot, scaling)
+        : SharedWeights.of(blocks(), snapshot, scaling);
   }
 
   public ControllerSettings controllerSettings() {

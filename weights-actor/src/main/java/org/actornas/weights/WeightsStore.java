@@ -13,7 +13,10 @@ import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
+import org.actornas.protocol.WeightsProtocol.Seed;
+import org.actornas.protocol.WeightsProtocol.Seeded;
 import org.actornas.protocol.WeightsProtocol.TakeSnapshot;
+import org.actornas.protocol.WeightsProtocol.Unseeded;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.weights.block.MergedRound;
 import org.actornas.weights.block.SharedWeights;
@@ -45,12 +48,28 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
     return newReceiveBuilder()
         .onMessage(Pull.class, this::onPull)
         .onMessage(Push.class, this::onPush)
+        .onMessage(Seed.class, this::onSeed)
         .onMessage(WeightsProtocol.MergeRound.class, merge -> onMergeRound())
         .onMessage(TakeSnapshot.class, this::onTakeSnapshot)
         .build();
   }
 
+  private Behavior<WeightsProtocol> onSeed(Seed seed) {
+    Optional<String> fault = weights.faultOf(seed);
+    if (fault.isPresent()) {
+      seed.replyTo().tell(new Rejected(seed.request(), fault.get()));
+    } else {
+      weights.seed(seed.blocks());
+      seed.replyTo().tell(new Seeded(seed.request()));
+    }
+    return this;
+  }
+
   private Behavior<WeightsProtocol> onPull(Pull pull) {
+    if (weights.needsSeed()) {
+      pull.replyTo().tell(new Unseeded(pull.request()));
+      return this;
+    }
     Optional<String> fault = weights.faultOf(pull);
     if (fault.isPresent()) {
       LogEvent.WEIGHTS_PULL_REFUSED.log(getContext().getLog(), pull.replyTo().path(), fault.get());
@@ -98,7 +117,11 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
   private void logPushed(Push push, List<Float> scales) {
     Logger log = getContext().getLog();
     LogEvent.WEIGHTS_PUSHED.log(
-        log, push.taskId(), push.workerId(), push.deltas().size(), weights.version());
+        log,
+        push.taskId(),
+        push.workerId(),
+        push.deltas().size() + push.replacements().size(),
+        weights.version());
     if (!scales.isEmpty()) {
       LogEvent.WEIGHTS_SCALED.log(
           log, push.taskId(), push.workerId(), scales.size(), Collections.min(scales));

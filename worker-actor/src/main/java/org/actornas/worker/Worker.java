@@ -19,6 +19,7 @@ import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -50,7 +51,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
    *
    * @param engine the engine's call queue, which the worker closes when it stops
    * @param blocksOf returns the shared weight blocks that a lease needs
-   * @param owner the actor to notify if the controller rejects the worker
+   * @param owner the actor to notify if the worker is rejected
    * @param nanoTime a monotonic clock
    */
   public record Partners(
@@ -63,8 +64,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       LongSupplier nanoTime) {}
 
   /**
-   * Tells the owner that the controller rejected this worker, which has now stopped. The controller
-   * would also reject a new worker with the same description.
+   * Tells the owner that this worker has stopped, because the controller rejected it or its engine
+   * does not fit the search. A new worker would fail in the same way.
    */
   public record Rejection(String workerId, String reason) {}
 
@@ -81,6 +82,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private record NearlyDone(LeasedTask task) implements Command {}
 
   private record Reached(LeasedTask task, int rung, Report report) implements Command {}
+
+  private record Initialized(LeasedTask task, List<BlockValue> blocks) implements Command {}
 
   private record Trained(LeasedTask task, Engine.Training training, Effort effort)
       implements Command {}
@@ -178,6 +181,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .onMessage(
             Reached.class,
             reached -> handle(() -> core.onRung(reached.task(), reached.rung(), reached.report())))
+        .onMessage(
+            Initialized.class, done -> handle(() -> core.onInitialized(done.task(), done.blocks())))
         .onMessage(Trained.class, done -> handle(() -> onTrained(done)))
         .onMessage(Evaluated.class, done -> handle(() -> onEvaluated(done)))
         .onMessage(EngineFailed.class, failed -> handle(() -> onEngineFailed(failed)))
@@ -262,6 +267,14 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
                     pull.request(), pull.known(), pull.cursor(), storeReplies));
       } else if (action instanceof WorkerAction.Push push) {
         push(push);
+      } else if (action instanceof WorkerAction.Initialize initialize) {
+        LeasedTask task = initialize.task();
+        onEngine(task, engine -> new Initialized(task, engine.initialValues()));
+      } else if (action instanceof WorkerAction.Seed seed) {
+        transfer.asked(seed.request(), partners.nanoTime().getAsLong());
+        partners
+            .store()
+            .tell(new WeightsProtocol.Seed(seed.request(), seed.blocks(), storeReplies));
       } else {
         partners.controller().tell(toController(action));
       }
@@ -320,26 +333,23 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
             worker.tell(new Reached(compute.task(), rung, report));
           }
         };
+    onEngine(compute.task(), engine -> call(engine, work, compute, listener));
+  }
+
+  private void onEngine(LeasedTask task, Function<Engine, Command> call) {
     AtomicLong began = new AtomicLong(partners.nanoTime().getAsLong());
     getContext()
         .pipeToSelf(
-            partners.engine().call(engine -> measuredCall(engine, work, compute, listener, began)),
+            partners.engine().call(engine -> measuredCall(engine, call, began)),
             (result, failure) ->
-                failure == null
-                    ? result
-                    : new EngineFailed(compute.task(), failure, effort(began.get(), 0)));
+                failure == null ? result : new EngineFailed(task, failure, effort(began.get(), 0)));
   }
 
-  private Command measuredCall(
-      Engine engine,
-      Work work,
-      WorkerAction.Compute compute,
-      Engine.Listener listener,
-      AtomicLong began) {
+  private Command measuredCall(Engine engine, Function<Engine, Command> call, AtomicLong began) {
     began.set(partners.nanoTime().getAsLong());
     partners.meters().busy().begin(began.get());
     try {
-      return call(engine, work, compute, listener);
+      return call.apply(engine);
     } finally {
       partners.meters().busy().end(partners.nanoTime().getAsLong());
     }

@@ -30,7 +30,7 @@ import org.actornas.protocol.weights.WeightsAddress;
  */
 final class Connection implements Closeable {
   /** The letters "NAS" and the version of the format. */
-  static final int VERSION = 0x4E415303;
+  static final int VERSION = 0x4E415304;
 
   private static final int DIGEST_BYTES = 32;
   private static final String[] PROTOCOLS = {"TLSv1.3"};

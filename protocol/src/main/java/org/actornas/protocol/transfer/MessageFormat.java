@@ -23,6 +23,9 @@ import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
+import org.actornas.protocol.WeightsProtocol.Seed;
+import org.actornas.protocol.WeightsProtocol.Seeded;
+import org.actornas.protocol.WeightsProtocol.Unseeded;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
@@ -36,18 +39,22 @@ import org.actornas.protocol.work.StreamCursor;
  * <pre>
  * kind        fields
  * 1 Pull      hasCursor:bool [id:int32] blocks
- * 2 Push      taskId:int64 workerId:UTF inRound:bool outcome blocks
+ * 2 Push      taskId:int64 workerId:UTF inRound:bool outcome deltas blocks
  * 3 Pulled    storeVersion:int64 hasCursor:bool [cursor] blocks
  * 4 Pushed    storeVersion:int64 duplicate:bool outcome blocks
  * 5 Rejected  reason:UTF
+ * 32 Seed     blocks
+ * 33 Seeded
+ * 34 Unseeded
  *
  * blocks  := count:int32 { name:UTF version:int64 }*
+ * deltas  := count:int32 { name:UTF version:int64 columns:int32 }*
  * outcome := loss:float64 minibatches:int32 dropped:int32 cursor
  * cursor  := id:int32 position:int32
  * </pre>
  *
  * Float arrays follow the fields. If the message has a cursor, the first array is its {@code
- * carry}. Push and Pulled messages also contain one array per block.
+ * carry}. Push, Pulled and Seed messages also contain one array per delta and block.
  */
 final class MessageFormat {
   private static final byte PULL = 1;
@@ -55,6 +62,9 @@ final class MessageFormat {
   private static final byte PULLED = 3;
   private static final byte PUSHED = 4;
   private static final byte REJECTED = 5;
+  private static final byte SEED = 32;
+  private static final byte SEEDED = 33;
+  private static final byte UNSEEDED = 34;
 
   private MessageFormat() {}
 
@@ -77,9 +87,17 @@ final class MessageFormat {
     out.writeInt(push.deltas().size());
     for (BlockDelta delta : push.deltas()) {
       out.writeVersion(delta.name(), delta.baseVersion());
+      out.writeInt(delta.columns());
       out.arrays.add(delta.values());
     }
+    out.writeBlocks(push.replacements());
     return out.frame(PUSH, push.request());
+  }
+
+  static Frame write(Seed seed) throws IOException {
+    Output out = new Output();
+    out.writeBlocks(seed.blocks());
+    return out.frame(SEED, seed.request());
   }
 
   static Frame write(Answer answer) throws IOException {
@@ -90,11 +108,7 @@ final class MessageFormat {
       if (pulled.cursor().isPresent()) {
         out.writeCursor(pulled.cursor().get());
       }
-      out.writeInt(pulled.changed().size());
-      for (BlockValue block : pulled.changed()) {
-        out.writeVersion(block.name(), block.version());
-        out.arrays.add(block.values());
-      }
+      out.writeBlocks(pulled.changed());
       return out.frame(PULLED, pulled.request());
     }
     if (answer instanceof Pushed pushed) {
@@ -105,8 +119,11 @@ final class MessageFormat {
 
       return out.frame(PUSHED, pushed.request());
     }
-    out.writeUTF(((Rejected) answer).reason());
-    return out.frame(REJECTED, answer.request());
+    if (answer instanceof Rejected rejected) {
+      out.writeUTF(rejected.reason());
+      return out.frame(REJECTED, answer.request());
+    }
+    return out.frame(answer instanceof Seeded ? SEEDED : UNSEEDED, answer.request());
   }
 
   /**
@@ -127,15 +144,21 @@ final class MessageFormat {
             Map<BlockName, Long> known = in.readVersions();
             return replyTo -> new Pull(request, known, cursor, replyTo);
           }
+          if (frame.head().kind() == SEED) {
+            List<BlockValue> blocks = in.readBlocks();
+            return replyTo -> new Seed(request, blocks, replyTo);
+          }
           requireKind(frame, PUSH);
           WeightsProtocol.Source source =
               new WeightsProtocol.Source(in.readLong(), in.readUTF(), in.readBoolean());
           Outcome.Trained outcome = in.readOutcome();
           List<BlockDelta> deltas = new ArrayList<>();
           for (int left = in.readInt(); left > 0; left--) {
-            deltas.add(new BlockDelta(in.readName(), in.readLong(), in.arrays.next()));
+            deltas.add(
+                new BlockDelta(in.readName(), in.readLong(), in.arrays.next(), in.readInt()));
           }
-          return replyTo -> new Push(request, source, deltas, List.of(), outcome, replyTo);
+          List<BlockValue> replacements = in.readBlocks();
+          return replyTo -> new Push(request, source, deltas, replacements, outcome, replyTo);
         });
   }
 
@@ -152,15 +175,17 @@ final class MessageFormat {
           if (frame.head().kind() == REJECTED) {
             return new Rejected(request, in.readUTF());
           }
+          if (frame.head().kind() == SEEDED) {
+            return new Seeded(request);
+          }
+          if (frame.head().kind() == UNSEEDED) {
+            return new Unseeded(request);
+          }
           long storeVersion = in.readLong();
           if (frame.head().kind() == PULLED) {
             Optional<StreamCursor> cursor =
                 in.readBoolean() ? Optional.of(in.readCursor()) : Optional.empty();
-            List<BlockValue> changed = new ArrayList<>();
-            for (int left = in.readInt(); left > 0; left--) {
-              changed.add(new BlockValue(in.readName(), in.readLong(), in.arrays.next()));
-            }
-            return new Pulled(request, changed, storeVersion, cursor);
+            return new Pulled(request, in.readBlocks(), storeVersion, cursor);
           }
           requireKind(frame, PUSHED);
           boolean duplicate = in.readBoolean();
@@ -223,6 +248,14 @@ final class MessageFormat {
       }
     }
 
+    void writeBlocks(List<BlockValue> blocks) throws IOException {
+      writeInt(blocks.size());
+      for (BlockValue block : blocks) {
+        writeVersion(block.name(), block.version());
+        arrays.add(block.values());
+      }
+    }
+
     void writeOutcome(Outcome.Trained outcome) throws IOException {
       writeDouble(outcome.loss());
       writeInt(outcome.minibatches());
@@ -260,6 +293,14 @@ final class MessageFormat {
         versions.put(readName(), readLong());
       }
       return versions;
+    }
+
+    List<BlockValue> readBlocks() throws IOException {
+      List<BlockValue> blocks = new ArrayList<>();
+      for (int left = readInt(); left > 0; left--) {
+        blocks.add(new BlockValue(readName(), readLong(), arrays.next()));
+      }
+      return blocks;
     }
 
     Outcome.Trained readOutcome() throws IOException {

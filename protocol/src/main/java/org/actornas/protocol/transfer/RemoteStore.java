@@ -19,6 +19,7 @@ import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Push;
+import org.actornas.protocol.WeightsProtocol.Seed;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,7 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
     return newReceiveBuilder()
         .onMessage(Pull.class, pull -> send("pull", MessageFormat.write(pull), pull.replyTo()))
         .onMessage(Push.class, push -> send("push", MessageFormat.write(push), push.replyTo()))
+        .onMessage(Seed.class, seed -> send("push", MessageFormat.write(seed), seed.replyTo()))
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
   }

@@ -11,6 +11,9 @@ import java.util.Arrays;
 @SuppressWarnings("ArrayRecordComponent")
 public record BlockValue(BlockName name, long version, float[] values) {
 
+  /** The version of a block that a worker or the store does not have. */
+  public static final long ABSENT = -1;
+
   /** Compares the values bit for bit. */
   @Override
   public boolean equals(Object other) {

@@ -11,6 +11,12 @@ import org.actornas.protocol.work.StreamCursor;
  */
 public final class OpenSupernet implements Supernet {
 
+  /** Stands for all blocks of the store, among the blocks that a task needs or a pull names. */
+  public static final BlockName EVERY_BLOCK = new BlockName("nas:*");
+
+  /** The block against which an engine checks itself. The initial values must include it. */
+  public static final BlockName DESCRIPTION = new BlockName("nas:description");
+
   @Override
   public Map<BlockName, BlockSize> blocks() {
     return Map.of();
@@ -23,7 +29,7 @@ public final class OpenSupernet implements Supernet {
 
   @Override
   public List<BlockName> touchedBy(List<Architecture> architectures) {
-    return List.of();
+    return List.of(EVERY_BLOCK);
   }
 
   @Override

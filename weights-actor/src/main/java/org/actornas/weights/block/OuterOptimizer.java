@@ -34,15 +34,20 @@ final class OuterOptimizer {
    *
    * @param scale returns the factor for a delta
    */
-  void add(Push push, Map<BlockName, BlockSize> sizes, Function<BlockDelta, Float> scale) {
+  void add(Push push, Function<BlockDelta, BlockSize> size, Function<BlockDelta, Float> scale) {
     // in parallel, because on one thread a gigabyte can take longer than a lease
     push.deltas().parallelStream()
         .forEach(
             delta ->
-                sums.computeIfAbsent(
-                        delta.name(), name -> new RoundSum(Objects.requireNonNull(sizes.get(name))))
+                sums.computeIfAbsent(delta.name(), name -> new RoundSum(size.apply(delta)))
                     .add(push.taskId(), delta.values(), scale.apply(delta)));
     pushes.put(push.taskId(), push.outcome());
+  }
+
+  /** Drops the momentum and the deltas of a block whose size has changed. */
+  void forget(BlockName name) {
+    moments.remove(name);
+    sums.remove(name);
   }
 
   /** The outcomes of the round's pushes, by task. */

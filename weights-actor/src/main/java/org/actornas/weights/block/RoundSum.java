@@ -25,7 +25,7 @@ final class RoundSum {
   private final SortedMap<Long, double[]> squares = new TreeMap<>();
 
   RoundSum(BlockSize size) {
-    this.columns = size.columns() == 1 ? size.rows() : size.columns();
+    this.columns = size.columns() == 1 ? Math.max(1, size.rows()) : size.columns();
     this.sum = new long[size.size()];
   }
 

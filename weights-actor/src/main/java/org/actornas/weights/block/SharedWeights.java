@@ -6,17 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
+import org.actornas.protocol.WeightsProtocol.Seed;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -26,18 +29,32 @@ import org.actornas.protocol.work.StreamCursor;
  * Pulls and snapshots do not see a round until it is merged. Not thread-safe.
  */
 public final class SharedWeights {
-  private final Map<BlockName, BlockSize> sizes;
+  /** The size of each block; empty for an {@link OpenSupernet}. */
+  private final Optional<Map<BlockName, BlockSize>> sizes;
+
   private final Map<BlockName, BlockValue> blocks;
   private final PushLedger ledger;
   private final OuterOptimizer optimizer;
   private final StalenessScaling scaling;
 
+  /** The replacements that wait for the end of the round. */
+  private final Map<BlockName, Replacement> waiting = new TreeMap<>();
+
+  private record Replacement(long taskId, BlockValue block) {}
+
   private SharedWeights(
-      Map<BlockName, BlockSize> sizes,
+      Optional<Map<BlockName, BlockSize>> sizes,
       Map<BlockName, BlockValue> blocks,
       WeightsSnapshot saved,
       StalenessScaling scaling) {
-    this.sizes = Map.copyOf(sizes);
+    for (BlockValue moment : saved.optimizer().moments()) {
+      BlockValue block = blocks.get(moment.name());
+      if (block == null || block.values().length != moment.values().length) {
+        throw new IllegalArgumentException(
+            "the momentum of %s fits no block".formatted(moment.name()));
+      }
+    }
+    this.sizes = sizes;
     this.blocks = blocks;
     this.ledger = new PushLedger(saved.version(), saved.lastPushes());
     this.optimizer = new OuterOptimizer(saved.optimizer());
@@ -69,14 +86,26 @@ public final class SharedWeights {
     if (!values.isEmpty()) {
       throw new IllegalArgumentException("the snapshot has unknown blocks: " + values.keySet());
     }
-    for (BlockValue moment : snapshot.optimizer().moments()) {
-      BlockSize size = sizes.get(moment.name());
-      if (size == null || size.size() != moment.values().length) {
-        throw new IllegalArgumentException(
-            "the momentum of %s fits no block".formatted(moment.name()));
-      }
+    return new SharedWeights(Optional.of(Map.copyOf(sizes)), blocks, snapshot, scaling);
+  }
+
+  /** Creates the weights of an {@link OpenSupernet}. The snapshot may have any blocks, or none. */
+  public static SharedWeights open(WeightsSnapshot snapshot, StalenessScaling scaling) {
+    Map<BlockName, BlockValue> blocks = new LinkedHashMap<>();
+    snapshot.blocks().forEach(block -> blocks.put(block.name(), block));
+    return new SharedWeights(Optional.empty(), blocks, snapshot, scaling);
+  }
+
+  /** Whether the store still waits for the initial values of a worker. */
+  public boolean needsSeed() {
+    return sizes.isEmpty() && blocks.isEmpty();
+  }
+
+  /** Takes the initial values, unless the store has some already. */
+  public void seed(List<BlockValue> initial) {
+    if (needsSeed()) {
+      initial.forEach(block -> blocks.put(block.name(), block));
     }
-    return new SharedWeights(sizes, blocks, snapshot, scaling);
   }
 
   /** How many pushes were applied. */
@@ -84,10 +113,17 @@ public final class SharedWeights {
     return ledger.version();
   }
 
+  /** Why a seed must be rejected; empty if it is valid. */
+  public Optional<String> faultOf(Seed seed) {
+    return seed.blocks().stream().anyMatch(block -> block.name().equals(OpenSupernet.DESCRIPTION))
+        ? Optional.empty()
+        : Optional.of("the initial values have no block " + OpenSupernet.DESCRIPTION);
+  }
+
   /** Why a pull must be rejected; empty if it can be answered. */
   public Optional<String> faultOf(Pull pull) {
     return pull.known().keySet().stream()
-        .filter(name -> !blocks.containsKey(name))
+        .filter(name -> !blocks.containsKey(name) && !name.equals(OpenSupernet.EVERY_BLOCK))
         .sorted()
         .findFirst()
         .map(name -> "there is no block " + name);
@@ -99,8 +135,10 @@ public final class SharedWeights {
    * @param known the blocks that the worker needs, each with the version that it has
    */
   public List<BlockValue> changedSince(Map<BlockName, Long> known) {
+    boolean needsAll = known.containsKey(OpenSupernet.EVERY_BLOCK);
     return blocks.values().stream()
-        .filter(block -> known.getOrDefault(block.name(), block.version()) != block.version())
+        .filter(block -> needsAll || known.containsKey(block.name()))
+        .filter(block -> known.getOrDefault(block.name(), BlockValue.ABSENT) != block.version())
         .toList();
   }
 
@@ -128,6 +166,12 @@ public final class SharedWeights {
         && ledger.isPast(push.taskId(), push.outcome().next().id())) {
       return Optional.of("a later task of the same cursor was pushed before");
     }
+    if (needsSeed()) {
+      return Optional.of("the store has no blocks yet");
+    }
+    if (sizes.isPresent() && !push.replacements().isEmpty()) {
+      return Optional.of("block %s has no delta".formatted(push.replacements().get(0).name()));
+    }
     return push.deltas().stream()
         .flatMap(delta -> faultOf(delta, push.source().inRound()).stream())
         .findFirst();
@@ -143,11 +187,23 @@ public final class SharedWeights {
       return Optional.of(
           "%d values for block %s of %d".formatted(delta.values().length, delta.name(), length));
     }
+    if (sizeOf(delta).size() != block.values().length) {
+      return Optional.of(
+          "rows of %d values for block %s of %d"
+              .formatted(delta.columns(), delta.name(), block.values().length));
+    }
     return delta.baseVersion() > block.version()
         ? Optional.of(
             "a delta on version %d of block %s, which is at %d"
                 .formatted(delta.baseVersion(), delta.name(), block.version()))
         : Optional.empty();
+  }
+
+  private BlockSize sizeOf(BlockDelta delta) {
+    int columns = Math.max(1, delta.columns());
+    return sizes.isPresent()
+        ? Objects.requireNonNull(sizes.get().get(delta.name()))
+        : new BlockSize(block(delta.name()).values().length / columns, columns);
   }
 
   private Optional<Outcome.Trained> outcomeOf(long taskId) {
@@ -172,14 +228,18 @@ public final class SharedWeights {
     if (first.isPresent()) {
       return new Pushed(push.request(), true, Map.of(), first.get(), version());
     }
+    List<BlockValue> replacements = push.replacements().stream().filter(this::isCurrent).toList();
     if (push.source().inRound()) {
-      optimizer.add(push, sizes, this::scaleOf);
+      optimizer.add(push, this::sizeOf, this::scaleOf);
+      replacements.forEach(
+          block ->
+              waiting.merge(block.name(), new Replacement(push.taskId(), block), this::winner));
       return new Pushed(push.request(), false, Map.of(), push.outcome(), version());
     }
-    Map<BlockName, Long> versions =
-        push.deltas().stream()
-            .filter(delta -> delta.baseVersion() == block(delta.name()).version())
-            .collect(Collectors.toMap(BlockDelta::name, delta -> delta.baseVersion() + 1));
+    Map<BlockName, Long> versions = new HashMap<>();
+    push.deltas().stream()
+        .filter(delta -> delta.baseVersion() == block(delta.name()).version())
+        .forEach(delta -> versions.put(delta.name(), delta.baseVersion() + 1));
     Map<BlockName, BlockValue> sums =
         push.sums().stream().collect(Collectors.toMap(BlockValue::name, sum -> sum));
     // in parallel, because on one thread a gigabyte can take longer than a lease
@@ -187,8 +247,31 @@ public final class SharedWeights {
         .map(delta -> added(delta, Optional.ofNullable(sums.get(delta.name()))))
         .toList()
         .forEach(block -> blocks.put(block.name(), block));
+    for (BlockValue block : replacements) {
+      replace(block);
+      versions.put(block.name(), block.version() + 1);
+    }
     ledger.record(push.taskId(), push.outcome());
     return new Pushed(push.request(), false, versions, push.outcome(), version());
+  }
+
+  /** Whether a replacement was made from the version that the store has. */
+  private boolean isCurrent(BlockValue replacement) {
+    BlockValue block = blocks.get(replacement.name());
+    return replacement.version() == (block == null ? BlockValue.ABSENT : block.version());
+  }
+
+  /** The highest task wins, so that the result does not depend on the order of arrival. */
+  private Replacement winner(Replacement earlier, Replacement later) {
+    return earlier.taskId() > later.taskId() && isCurrent(earlier.block()) ? earlier : later;
+  }
+
+  private void replace(BlockValue block) {
+    BlockValue before =
+        blocks.put(block.name(), new BlockValue(block.name(), block.version() + 1, block.values()));
+    if (before != null && before.values().length != block.values().length) {
+      optimizer.forget(block.name());
+    }
   }
 
   private BlockValue added(BlockDelta delta, Optional<BlockValue> sum) {
@@ -207,6 +290,12 @@ public final class SharedWeights {
       return Optional.empty();
     }
     optimizer.pushes().forEach(ledger::record);
+    for (Replacement replacement : waiting.values()) {
+      if (isCurrent(replacement.block())) {
+        replace(replacement.block());
+      }
+    }
+    waiting.clear();
     return Optional.of(optimizer.merge(blocks));
   }
 

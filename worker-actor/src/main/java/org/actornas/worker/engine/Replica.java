@@ -1,25 +1,20 @@
 package org.actornas.worker.engine;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.OpenSupernet;
 
 /**
  * The blocks in a worker's model, with their versions. The replica discards any block that may
  * differ from the store's copy. The worker then pulls the block again when a task needs it.
  */
 public final class Replica {
-  /**
-   * The placeholder version of a block that is not in the replica. The store always sends such a
-   * block.
-   */
-  private static final long NONE = -1;
 
-  private final Map<BlockName, BlockValue> held = new HashMap<>();
+  private final Map<BlockName, BlockValue> held = new LinkedHashMap<>();
 
   /**
    * Returns the local version of each block, to send with a pull. The store then sends only the
@@ -29,7 +24,10 @@ public final class Replica {
     Map<BlockName, Long> known = new LinkedHashMap<>();
     for (BlockName name : needed) {
       BlockValue block = held.get(name);
-      known.put(name, block == null ? NONE : block.version());
+      known.put(name, block == null ? BlockValue.ABSENT : block.version());
+    }
+    if (needed.contains(OpenSupernet.EVERY_BLOCK)) {
+      held.forEach((name, block) -> known.put(name, block.version()));
     }
     return known;
   }
@@ -45,6 +43,9 @@ public final class Replica {
    * @throws IllegalStateException if a block is not in the replica
    */
   public List<BlockValue> values(List<BlockName> needed) {
+    if (needed.contains(OpenSupernet.EVERY_BLOCK)) {
+      return List.copyOf(held.values());
+    }
     List<BlockValue> values = new ArrayList<>();
     for (BlockName name : needed) {
       BlockValue block = held.get(name);
@@ -67,7 +68,9 @@ public final class Replica {
     training.deltas().forEach(delta -> held.remove(delta.name()));
     for (BlockValue block : training.advanced()) {
       Long version = versions.get(block.name());
-      if (version != null) {
+      if (version == null) {
+        held.remove(block.name());
+      } else {
         held.put(block.name(), new BlockValue(block.name(), version, block.values()));
       }
     }

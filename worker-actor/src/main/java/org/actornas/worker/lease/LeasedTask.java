@@ -16,6 +16,7 @@ import org.actornas.worker.engine.Engine;
  * <pre>
  *   WAITING ---> PULLING ---> COMPUTING ---> (done)
  *                                 \---> PUSHING ---> (done), for shared training
+ *                PULLING ---> SEEDING ---> PULLING, if the store is empty
  * </pre>
  */
 public final class LeasedTask {
@@ -23,6 +24,7 @@ public final class LeasedTask {
   enum Stage {
     WAITING,
     PULLING,
+    SEEDING,
     COMPUTING,
     PUSHING
   }

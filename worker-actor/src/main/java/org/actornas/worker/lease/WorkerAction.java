@@ -51,6 +51,15 @@ public sealed interface WorkerAction {
   record Pull(long request, Map<BlockName, Long> known, OptionalInt cursor)
       implements WorkerAction {}
 
+  /**
+   * Ask the engine for its initial values. {@link WorkerCore#onInitialized} or {@link
+   * WorkerCore#onEngineFailed} receives the result.
+   */
+  record Initialize(LeasedTask task) implements WorkerAction {}
+
+  /** Offer initial values to the store. {@link WorkerCore#onAnswer} receives the answer. */
+  record Seed(long request, List<BlockValue> blocks) implements WorkerAction {}
+
   /** Push the result of training to the store. {@link WorkerCore#onAnswer} receives the answer. */
   record Push(long request, long taskId, Engine.Training training) implements WorkerAction {}
 
@@ -84,7 +93,7 @@ public sealed interface WorkerAction {
   /**
    * End the worker.
    *
-   * @param rejection the controller's reason for rejecting the worker, if any
+   * @param rejection why the worker does not fit the search, if that is the cause
    */
   record End(Optional<String> rejection) implements WorkerAction {}
 }

@@ -13,6 +13,8 @@ import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
+import org.actornas.protocol.WeightsProtocol.Seeded;
+import org.actornas.protocol.WeightsProtocol.Unseeded;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.WorkerProtocol.Dismissed;
 import org.actornas.protocol.WorkerProtocol.LeaseGranted;
@@ -21,6 +23,8 @@ import org.actornas.protocol.WorkerProtocol.StopEvaluation;
 import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
@@ -28,7 +32,9 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.DeviceMemoryException;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.Replica;
+import org.actornas.worker.engine.UnfitEngineException;
 import org.actornas.worker.lease.LeasedTask.Stage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -265,7 +271,7 @@ public final class WorkerCore {
       return;
     }
     long now = progress.getAsLong();
-    if (now != progressAtRenewal) {
+    if (now != progressAtRenewal || tasks.get(0).stage == Stage.SEEDING) {
       progressAtRenewal = now;
       tasks.forEach(task -> actions.add(new WorkerAction.Renew(task.lease.id())));
     }
@@ -333,7 +339,13 @@ public final class WorkerCore {
       compute(task, pulled);
     } else if (answer instanceof Pushed pushed) {
       replica.advance(task.training.orElseThrow(), pushed.versions());
+      task.training = Optional.empty(); // frees the deltas while the worker waits for a lease
       done(task, pushed.outcome().withoutCarry());
+    } else if (answer instanceof Unseeded) {
+      task.stage = Stage.SEEDING;
+      actions.add(new WorkerAction.Initialize(task));
+    } else if (answer instanceof Seeded) {
+      pull(task);
     } else if (answer instanceof Rejected rejected) {
       fail(task, "the store of weights rejects the request: " + rejected.reason(), null, false);
     }
@@ -381,6 +393,13 @@ public final class WorkerCore {
         });
   }
 
+  /** Offers the engine's initial values to the store. */
+  public void onInitialized(LeasedTask task, List<BlockValue> blocks) {
+    if (tasks.contains(task)) {
+      actions.add(new WorkerAction.Seed(store.open(task), blocks));
+    }
+  }
+
   public void onTrained(LeasedTask task, Engine.Training training) {
     if (!tasks.contains(task)) {
       return; // the worker has given the task back
@@ -406,13 +425,31 @@ public final class WorkerCore {
     if (!tasks.contains(task)) {
       return;
     }
+    Throwable root = root(failure);
     if (task.wasStoppedBy(failure)) {
       done(task, Outcome.Evaluated.of(List.of(task.atRung.orElseThrow().asLast())));
-    } else if (root(failure) instanceof CancellationException) {
-      giveBack(task.lease, "the computation was interrupted", true);
-      end(task);
+    } else if (root instanceof CancellationException) {
+      onInterrupted(task);
+    } else if (root instanceof UnfitEngineException) {
+      String reason = String.valueOf(root.getMessage());
+      tasks.forEach(each -> giveBack(each.lease, reason, true));
+      tasks.clear();
+      actions.add(new WorkerAction.End(Optional.of(reason)));
+    } else if (root instanceof ExplainedFailureException) {
+      fail(task, String.valueOf(root.getMessage()), null, false);
     } else {
-      fail(task, root(failure).toString(), failure, false);
+      fail(task, root.toString(), failure, false);
+    }
+  }
+
+  private void onInterrupted(LeasedTask task) {
+    String reason = "the computation was interrupted";
+    if (task.blocks.contains(OpenSupernet.EVERY_BLOCK)) {
+      // The engine's weights are undefined now, and the next task must not overtake this one.
+      fail(task, reason, null, true);
+    } else {
+      giveBack(task.lease, reason, true);
+      end(task);
     }
   }
 
