@@ -44,6 +44,16 @@ public interface Problem {
     return RemainingTime.Sizes.UNKNOWN;
   }
 
+  /** The sizes of the tasks of a search without a text, in any unit. */
+  default RemainingTime.Sizes sizes() {
+    return RemainingTime.Sizes.UNKNOWN;
+  }
+
+  /** The finals of a search without a text; empty if it has none. */
+  default Optional<FinalsPlan> finals() {
+    return Optional.empty();
+  }
+
   /** The finals of a search on a text; empty if it has none. */
   default Optional<FinalsPlan> finals(CorpusFacts corpus) {
     return Optional.empty();

@@ -30,6 +30,10 @@ public final class RemainingTime {
 
   private final double scoringWork;
   private final double retrainingWork;
+
+  /** The work of an epoch, which gives the speed if the engines count no work; otherwise 0. */
+  private final double epochWork;
+
   private @Nullable Duration lastEpoch;
   private Duration epochBegan = Duration.ZERO;
 
@@ -66,17 +70,28 @@ public final class RemainingTime {
    * @param retrainingWork the work needed to train candidates from scratch
    */
   public RemainingTime(double scoringWork, double retrainingWork) {
+    this(scoringWork, retrainingWork, 0);
+  }
+
+  private RemainingTime(double scoringWork, double retrainingWork, double epochWork) {
+    this.epochWork = epochWork;
     this.scoringWork = scoringWork;
     this.retrainingWork = retrainingWork;
   }
 
   /** Creates the estimate for a search that has all its candidates before it. */
   public static RemainingTime of(Problem problem, Optional<CorpusFacts> corpus) {
-    Sizes sizes = corpus.map(problem::sizes).orElse(Sizes.UNKNOWN);
-    SearchSettings.Candidates candidates = problem.schedule().candidates();
+    Sizes sizes = corpus.map(problem::sizes).orElseGet(problem::sizes);
+    SearchSettings schedule = problem.schedule();
+    SearchSettings.ControllerPhase steps = schedule.controller();
+    double epoch =
+        sizes.minibatch() * schedule.shared().minibatches()
+            + sizes.evaluation() * steps.steps() * steps.architecturesPerStep();
+    SearchSettings.Candidates candidates = schedule.candidates();
     return new RemainingTime(
         candidates.passes() * sizes.pass(),
-        candidates.retrained() * sizes.retraining() + sizes.finals());
+        candidates.retrained() * sizes.retraining() + sizes.finals(),
+        corpus.isEmpty() ? epoch : 0);
   }
 
   /**
@@ -90,7 +105,7 @@ public final class RemainingTime {
       return Optional.empty();
     }
     SearchSettings schedule = run.problem().schedule();
-    Sizes sizes = run.corpus().map(run.problem()::sizes).orElse(Sizes.UNKNOWN);
+    Sizes sizes = run.corpus().map(run.problem()::sizes).orElseGet(run.problem()::sizes);
     double millis = 1000 * run.epochs().get(run.epochs().size() - 1).seconds();
     double work =
         run.latest(Metric.MINIBATCHES) * sizes.minibatch()
@@ -160,7 +175,10 @@ public final class RemainingTime {
     if (use.isPresent()) {
       return use.get().remaining().orElse(null);
     }
-    double perUnit = (double) elapsed.toMillis() / Math.max(1, work);
+    double perUnit =
+        epochWork > 0
+            ? (lastEpoch == null ? 0 : lastEpoch.toMillis() / epochWork)
+            : (double) elapsed.toMillis() / Math.max(1, work);
     Phase phase = Phase.labelled(now.phase());
     if (phase.compareTo(Phase.DERIVATION) >= 0) {
       Duration left = restOfPhase(now, elapsed);

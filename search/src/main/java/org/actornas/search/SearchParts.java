@@ -200,7 +200,7 @@ public final class SearchParts {
             config.problem().objectives(),
             id -> supernet().orElseThrow().start(id),
             sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
-            corpusFacts().flatMap(problem::finals),
+            corpusFacts().flatMap(problem::finals).or(problem::finals),
             config.startingPoints()),
         new LeaseDesk.Rules(
             corpusHash(),

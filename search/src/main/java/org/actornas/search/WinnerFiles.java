@@ -60,7 +60,9 @@ final class WinnerFiles {
       fence.require();
       Disk.deleteAll(RunFile.WINNER_CHECKPOINT.in(run));
     }
-    copy(unpacked, RunFile.WINNER_CHECKPOINT);
+    if (Files.exists(RunFile.WINNER_CHECKPOINT.in(unpacked))) {
+      copy(unpacked, RunFile.WINNER_CHECKPOINT);
+    }
     copy(unpacked, RunFile.BEST);
     return true;
   }

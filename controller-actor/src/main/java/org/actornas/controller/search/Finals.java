@@ -48,13 +48,16 @@ public final class Finals {
   /**
    * The end of finals that have a winner.
    *
-   * @param yardstick empty if it diverged each time
+   * @param yardstick empty if there is none, or if it diverged each time
    * @param finalists the number of candidates that took part
    */
   public record Result(Finalist winner, Optional<Finalist> yardstick, int finalists) {}
 
   /** The state for a checkpoint. */
   record Snapshot(FinalsPlan plan, List<Finalist> all, List<Task.FinalsLeg> open, int round) {
+    Snapshot {
+      plan = plan.withYardstick(all.stream().anyMatch(Finalist::yardstick));
+    }
 
     /** Whether a saved state is older than the latest one of its finalist. */
     boolean outdates(String state) {
@@ -90,7 +93,9 @@ public final class Finals {
     }
     List<Finalist> all = new ArrayList<>();
     diverse(ranked, plan.finalists()).forEach(trial -> all.add(new Finalist(trial, false, 0, 0)));
-    all.add(new Finalist(ranked.get(0), true, 0, 0));
+    if (plan.yardstick()) {
+      all.add(new Finalist(ranked.get(0), true, 0, 0));
+    }
     return Optional.of(
         new Finals(objectives, new Snapshot(plan.among(ranked.size()), all, List.of(), 0)));
   }
@@ -148,7 +153,7 @@ public final class Finals {
   }
 
   private Optional<Finalist> yardstick() {
-    return Optional.of(all.get(plan.finalists())).filter(one -> !one.hasGivenUp());
+    return all.stream().filter(one -> one.yardstick() && !one.hasGivenUp()).findFirst();
   }
 
   /** Those that have not reached the goal of this round. */

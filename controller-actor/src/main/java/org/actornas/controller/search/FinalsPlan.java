@@ -1,6 +1,10 @@
 package org.actornas.controller.search;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
@@ -12,19 +16,39 @@ import java.util.stream.IntStream;
  * @param first the minibatches of a finalist in the first round
  * @param total the minibatches of a whole training
  * @param lease the most minibatches in one lease
+ * @param yardstick whether the problem has a standard model. A checkpoint shows this by its
+ *     finalists
  */
-public record FinalsPlan(int finalists, long first, long total, int lease) {
+@JsonIgnoreProperties("yardstick")
+public record FinalsPlan(int finalists, long first, long total, int lease, boolean yardstick) {
 
   /** A shorter round says too little about a finalist. */
   private static final int SHORTEST_ROUND = 50;
+
+  /** A plan with a yardstick. */
+  @JsonCreator
+  public FinalsPlan(
+      @JsonProperty("finalists") int finalists,
+      @JsonProperty("first") long first,
+      @JsonProperty("total") long total,
+      @JsonProperty("lease") int lease) {
+    this(finalists, first, total, lease, true);
+  }
 
   /**
    * What the user allows.
    *
    * @param budget the training of the finals, as a multiple of the search's shared training
    * @param halvingShare the share of the budget that chooses the winner
+   * @param minibatches the length of the winner's training, which replaces a budget above 0
    */
-  public record Limits(float budget, float halvingShare, int finalists, int lease) {}
+  public record Limits(
+      float budget, float halvingShare, int finalists, int lease, OptionalInt minibatches) {
+    /** Limits by the budget alone. */
+    public Limits(float budget, float halvingShare, int finalists, int lease) {
+      this(budget, halvingShare, finalists, lease, OptionalInt.empty());
+    }
+  }
 
   /**
    * Divides the budget. The winner and the yardstick each get half of what the halving leaves. A
@@ -35,26 +59,47 @@ public record FinalsPlan(int finalists, long first, long total, int lease) {
    * @return empty if there is no budget
    */
   public static Optional<FinalsPlan> of(Limits limits, double searched, long longest) {
+    return divide(limits, searched, longest, true);
+  }
+
+  /** Divides the budget of a problem that has no standard model. The winner gets its share too. */
+  public static Optional<FinalsPlan> withoutYardstick(Limits limits, double searched) {
+    return divide(limits, searched, Integer.MAX_VALUE, false);
+  }
+
+  private static Optional<FinalsPlan> divide(
+      Limits limits, double searched, long longest, boolean yardstick) {
     if (limits.budget() == 0) {
       return Optional.empty();
     }
-    double all = limits.budget() * searched;
+    int trainings = yardstick ? 2 : 1;
+    OptionalInt given = limits.minibatches();
+    double all =
+        given.isPresent()
+            ? (double) trainings * given.getAsInt() / (1 - limits.halvingShare())
+            : limits.budget() * searched;
     long halving = Math.round(limits.halvingShare() * all);
-    long total = Math.min(Math.max(1, (Math.round(all) - halving) / 2), longest);
+    long share = given.isPresent() ? given.getAsInt() : (Math.round(all) - halving) / trainings;
+    long total = Math.min(Math.max(1, share), longest);
     for (int count = limits.finalists(); count > 1; count--) {
       FinalsPlan unit = new FinalsPlan(count, 1, total, 1);
       long cost = unit.sum(unit.halvings(), unit::length);
       long first = Math.min(halving / cost, total >> unit.halvings());
       if (first >= SHORTEST_ROUND) {
-        return Optional.of(new FinalsPlan(count, first, total, limits.lease()));
+        return Optional.of(new FinalsPlan(count, first, total, limits.lease(), yardstick));
       }
     }
-    return Optional.of(new FinalsPlan(1, total, total, limits.lease()));
+    return Optional.of(new FinalsPlan(1, total, total, limits.lease(), yardstick));
   }
 
   /** The plan for a search that has only this many usable candidates. */
   public FinalsPlan among(long candidates) {
-    return new FinalsPlan((int) Math.max(1, Math.min(finalists, candidates)), first, total, lease);
+    return new FinalsPlan(
+        (int) Math.max(1, Math.min(finalists, candidates)), first, total, lease, yardstick);
+  }
+
+  FinalsPlan withYardstick(boolean has) {
+    return new FinalsPlan(finalists, first, total, lease, has);
   }
 
   /** The number of rounds before the last one. */
@@ -96,7 +141,7 @@ public record FinalsPlan(int finalists, long first, long total, int lease) {
 
   /** The minibatches of all finalists and the yardstick, if none diverges. */
   public long minibatches() {
-    return sum(halvings() + 1, this::length) + total;
+    return sum(halvings() + 1, this::length) + (yardstick ? total : 0);
   }
 
   /** The number of trials in the history, one for each lease of a finalist, if none diverges. */
