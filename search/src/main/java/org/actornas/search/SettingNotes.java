@@ -54,14 +54,18 @@ public final class SettingNotes {
           new Group(Keys.PROGRAM, PROGRAM, ", which runs no program"),
           new Group(
               Keys.COMMAND,
-              "evaluation.working-directory evaluation.link-paths evaluation.placeholders evaluation.step-name evaluation.gpus",
-              ", but only with kind = command"));
+              "evaluation.working-directory evaluation.link-paths evaluation.placeholders evaluation.step-name evaluation.gpus evaluation.keep-alive",
+              ", but only with kind = command"),
+          new Group(Keys.SUPERNET, "study.retrain-minibatches", ", but only with kind = supernet"));
 
   private static final String NETWORK =
       """
       policy.hidden-size policy.temperature policy.tanh-constant policy.initial-range
       policy.entropy-use policy.entropy-weight policy.max-importance-weight\
       """;
+
+  /** A factor on a supernet's learning rate that is further from 1 was probably meant as a rate. */
+  private static final float USUAL_FACTOR = 5;
 
   private final ResolvedConfig resolved;
   private final SearchConfig config;
@@ -111,10 +115,26 @@ public final class SettingNotes {
   private void addKind() {
     ProblemKind kind = config.evaluation().kind();
     String withKind = "with evaluation.kind = " + kind;
-    OF_SOME_KINDS.forEach(
-        group -> idle(!kind.reads(group.name), group.keys, withKind + group.reason));
+    if (kind.reads(Keys.SUPERNET)) {
+      addSupernet(withKind);
+    } else {
+      OF_SOME_KINDS.forEach(
+          group -> idle(!kind.reads(group.name), group.keys, withKind + group.reason));
+      idle(
+          !config.searchesCells(),
+          CELLS,
+          "with search-space.decisions, but only on recurrent cells");
+    }
     idle(
-        !config.searchesCells(), CELLS, "with search-space.decisions, but only on recurrent cells");
+        kind.reads(Keys.RETRAINING) && config.finals().budget() == 0,
+        "finals.minibatches",
+        "with finals.budget = 0, which turns the finals off");
+    idle(
+        kind.reads(Keys.RETRAINING)
+            && config.finals().budget() > 0
+            && config.finals().minibatches().isPresent(),
+        "finals.budget",
+        "with a number for finals.minibatches");
     idle(
         config.hasCommand()
             && config.evaluation().program().folders().working() == WorkingDirectory.START,
@@ -123,6 +143,35 @@ public final class SettingNotes {
     Path start = config.evaluation().program().folders().start();
     notes.addAll(paths(config, start));
     notes.addAll(TuningNotes.of(config));
+  }
+
+  private void addSupernet(String withKind) {
+    idle(
+        true,
+        "corpus model regularization evaluation.batch-size evaluation.split-streams",
+        withKind + ", because the program has its own model and data");
+    idle(
+        true,
+        "search-space.nodes search-space.node search-space.output search.reward-scale search.race-size",
+        withKind + ", but only on recurrent cells");
+    idle(
+        true,
+        "from-scratch study.retrain-epochs",
+        withKind + ". Set finals.minibatches or study.retrain-minibatches");
+    idle(true, "evaluation.attempts", withKind + ". Set workers.max-attempts");
+    idle(
+        true,
+        "evaluation.score evaluation.step-name evaluation.repeats evaluation.keep-alive",
+        withKind + ", but only with kind = command");
+    idle(true, "tensorflow.gpu-math", withKind + ", because the program does the computing");
+    float factor = config.search().shared().learningRate().initial();
+    if (factor < 1 / USUAL_FACTOR || factor > USUAL_FACTOR) {
+      notes.add(
+          new SettingNote(
+              "search.learning-rate.initial",
+              "%s, this is a factor, so the program trains at %s times its own learning rate. The usual value is 1"
+                  .formatted(withKind, factor)));
+    }
   }
 
   private void addStrategy() {
@@ -190,7 +239,8 @@ public final class SettingNotes {
     if (key.equals("nas.from-scratch.hidden-size") && inheritsHiddenSize()) {
       return false;
     }
-    return Stream.of("reference.conf", "added-keys.conf", "preset/").noneMatch(source::startsWith);
+    return Stream.of("reference.conf", "added-keys.conf", "supernet-defaults.conf", "preset/")
+        .noneMatch(source::startsWith);
   }
 
   /** Whether a key of the shared model also sets the size of the cells that train from scratch. */
@@ -260,7 +310,7 @@ public final class SettingNotes {
                     visible
                         .map(ids -> "CUDA_VISIBLE_DEVICES is " + ids)
                         .orElse("this machine has a GPU"),
-                    config.evaluation().kind().reads(Keys.PROGRAM)
+                    config.hasCommand() || config.evaluation().kind().reads(Keys.PROGRAM)
                         ? ", so the program gets an empty CUDA_VISIBLE_DEVICES and sees no GPU"
                         : "")));
   }

@@ -425,12 +425,14 @@ public final class ConfigSources {
   }
 
   private Config merged() {
-    return options
-        .withFallback(assignments)
-        .withFallback(file)
-        .withFallback(preset)
-        .withFallback(stored)
-        .withFallback(REFERENCE);
+    Config given =
+        options
+            .withFallback(assignments)
+            .withFallback(file)
+            .withFallback(preset)
+            .withFallback(stored);
+    return given.withFallback(
+        ProgramDefaults.below(given, resolving.appendResolver(new HiddenDefaults())));
   }
 
   /**

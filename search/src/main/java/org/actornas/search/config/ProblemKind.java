@@ -27,6 +27,8 @@ public abstract class ProblemKind {
     PROGRAM,
     /** The user's command and its folders. */
     COMMAND,
+    /** A command that trains the user's own model. It has other defaults. */
+    SUPERNET,
     /** A strategy of the Java program that runs the search. */
     JAVA
   }

@@ -2,6 +2,8 @@ package org.actornas.search.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -21,6 +23,17 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
 
   private static final String STRATEGY = "nas.run.strategy";
   private static final String EPOCHS = "nas.search.epochs";
+
+  /** Returns the defaults for the kind that the user's unresolved sources name. */
+  static Config below(Config given, ConfigResolveOptions resolving) {
+    Config all = given.withFallback(ConfigSources.REFERENCE);
+    SettingsReader reader = new SettingsReader(all.resolve(resolving), new ArrayList<>());
+    return SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.SUPERNET)).isPresent()
+        ? ConfigFactory.parseResources(
+                ProgramDefaults.class.getClassLoader(), "supernet-defaults.conf")
+            .withFallback(ConfigSources.REFERENCE)
+        : ConfigSources.REFERENCE;
+  }
 
   /** Changes the resolved configuration of all sources. Its mistakes are reported later. */
   Config over(Config merged) {

@@ -41,14 +41,16 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
   public ResolvedConfig withWorkers(int cores) {
     SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
     SearchConfig.Workers workers = settings.workers();
-    boolean sharesWeights = settings.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS);
+    boolean fillsCores =
+        settings.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)
+            && !settings.hasCommand();
     ResolvedConfig next =
         merged.getAnyRef("nas.workers.devices").toString().contains(Key.AUTO)
             ? with("nas.workers.devices", workers.devices().stream().map(Device::text).toList())
             : this;
     return next.with(
         "nas.workers.count",
-        sharesWeights
+        fillsCores
             ? workers.countToFill(threads, cores)
             : new TrialResources(settings, cores).count());
   }

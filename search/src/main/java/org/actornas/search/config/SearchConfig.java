@@ -84,7 +84,7 @@ public record SearchConfig(
 
   /** Additional keys that affect the results when a search trains candidates from scratch. */
   private static final List<String> RETRAINING =
-      List.of("nas.from-scratch", "nas.study.retrain-epochs");
+      List.of("nas.from-scratch", "nas.study.retrain-epochs", "nas.study.retrain-minibatches");
 
   /** The key that says when a search ends. A resumed search may change its value. */
   private static final String SEARCH_LIMIT = "nas.search.epochs";
@@ -94,6 +94,7 @@ public record SearchConfig(
       Set.of(
           "nas.evaluation.timeout",
           "nas.evaluation.attempts",
+          "nas.evaluation.keep-alive",
           "nas.evaluation.gpus",
           "nas.evaluation.cores",
           "nas.evaluation.max-output",
@@ -173,24 +174,40 @@ public record SearchConfig(
   /**
    * How architectures are evaluated.
    *
-   * @param batch the number of parallel streams in the minibatch from which a reward is computed
-   * @param splitStreams the number of parallel streams used to score a whole split
    * @param program how the user's program runs. The command is empty unless the kind reads it
    * @param compareFromStep the step at which early stopping first compares an architecture with the
    *     others. A value of 0 disables early stopping
    * @param repeats how often a program evaluates each architecture; 0 for whenever it is proposed
+   * @param keepsAlive whether one process of the command serves many trials
    */
   public record Evaluation(
       ProblemKind kind,
-      int batch,
-      int splitStreams,
+      ValidationStreams streams,
       ProgramSettings program,
       int compareFromStep,
       int repeats,
-      TrialSettings trial) {}
+      TrialSettings trial,
+      boolean keepsAlive) {
+    public int batch() {
+      return streams.batch();
+    }
+
+    public int splitStreams() {
+      return streams.split();
+    }
+  }
+
+  /**
+   * The numbers of parallel streams of the validation text.
+   *
+   * @param batch in the minibatch from which a reward is computed
+   * @param split when a whole split is scored
+   */
+  public record ValidationStreams(int batch, int split) {}
 
   /** A study's settings for training from scratch and for permutation tests. */
-  public record Study(int retrainedCells, int retrainEpochs, int permutations) {}
+  public record Study(
+      int retrainedCells, int retrainEpochs, int retrainMinibatches, int permutations) {}
 
   /**
    * The worker settings. {@code count} and {@code devices} apply only to this process. The other

@@ -281,8 +281,10 @@ final class SearchKeys {
           record(
               SearchConfig.Evaluation.class,
               KIND,
-              whole("evaluation.batch-size", 1, MAX_SIZE),
-              whole("evaluation.split-streams", 1, MAX_SIZE),
+              record(
+                  SearchConfig.ValidationStreams.class,
+                  whole("evaluation.batch-size", 1, MAX_SIZE),
+                  whole("evaluation.split-streams", 1, MAX_SIZE)),
               record(
                   ProgramSettings.class,
                   command("evaluation.command"),
@@ -303,18 +305,21 @@ final class SearchKeys {
                   text("evaluation.step-name", "a name, such as epoch", name -> !name.isBlank()),
                   choice("evaluation.score", TrialSettings.Score.class),
                   whole("evaluation.gpus", 1, 1024),
-                  whole("evaluation.cores", 0, 4096))),
+                  whole("evaluation.cores", 0, 4096)),
+              flag("evaluation.keep-alive")),
           SCRATCH,
           record(
               FinalsPlan.Limits.class,
               real("finals.budget", Range.NOT_NEGATIVE),
               real("finals.halving-share", Range.BELOW_ONE),
               whole("finals.candidates", 1, 1024),
-              whole("finals.minibatches-per-lease", 50)),
+              whole("finals.minibatches-per-lease", 50),
+              Key.wholeOrAuto("finals.minibatches", 1, 1_000_000_000)),
           record(
               SearchConfig.Study.class,
               whole("study.retrained-cells", 0),
               whole("study.retrain-epochs", 1),
+              whole("study.retrain-minibatches", 1),
               whole("study.permutations", 1)),
           WORKERS,
           record(
@@ -352,6 +357,7 @@ final class SearchKeys {
     ClusterKeys.compare(reader);
     settings.ifPresent(all -> BudgetKeys.check(all, reader));
     settings.ifPresent(all -> StartWith.check(all, reader));
+    settings.ifPresent(all -> SearchRules.checkPlaceholders(all, reader));
     reader.rejectUnknownKeys();
     return settings;
   }

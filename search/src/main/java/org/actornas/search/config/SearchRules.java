@@ -16,6 +16,8 @@ import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.search.config.ProblemKind.Keys;
+import org.actornas.search.text.Printable;
+import org.actornas.worker.program.CommandTemplate;
 
 /** Validation rules that involve two search configuration keys. */
 final class SearchRules {
@@ -49,13 +51,24 @@ final class SearchRules {
         "evaluation.command",
         "evaluation.kind",
         (List<String> command, ProblemKind kind) -> command.isEmpty() == !kind.reads(Keys.COMMAND),
-        "does not fit nas.evaluation.kind = %s: set a command only with kind = command, which requires one");
+        "does not fit nas.evaluation.kind = %s: set a command only with kind = command or supernet, each of which requires one");
     keys.compare(
         "search-space.decisions",
         "evaluation.kind",
         (List<Decision> decisions, ProblemKind kind) ->
             decisions.isEmpty() || !kind.reads(Keys.CORPUS),
         "does not fit nas.evaluation.kind = %s, which is for recurrent cells. Set it to command, with a program that evaluates these decisions");
+    keys.compare(
+        "search-space.decisions",
+        "evaluation.kind",
+        (List<Decision> decisions, ProblemKind kind) ->
+            !decisions.isEmpty() || !kind.reads(Keys.SUPERNET),
+        "expected the decisions of your model with nas.evaluation.kind = %s, such as [{ name = kernel, choices = [3, 5, 7] }]");
+    keys.compare(
+        "evaluation.compare-from-step",
+        "evaluation.kind",
+        (Integer from, ProblemKind kind) -> from == 0 || !kind.reads(Keys.SUPERNET),
+        "expected 0 with nas.evaluation.kind = %s: a trial trains nothing, so it can't be stopped early");
     keys.compare(
         "run.strategy",
         "evaluation.kind",
@@ -95,9 +108,10 @@ final class SearchRules {
         "evaluation.repeats",
         "evaluation.kind",
         (Integer repeats, ProblemKind kind) ->
-            repeats <= 1 || kind.reads(Keys.COMMAND) || kind.reads(Keys.JAVA),
-        "expected 1 with nas.evaluation.kind = %s: only your own program or Java method can be"
-            + " repeated");
+            repeats <= 1
+                || (kind.reads(Keys.COMMAND) && kind.reads(Keys.PROGRAM))
+                || kind.reads(Keys.JAVA),
+        "expected 1 with nas.evaluation.kind = %s: only trials of kind = command or java can be repeated");
     // the reward of a report follows the first objective
     String onlyFirst =
         "the name reward is only for the first objective. Print this number under another name";
@@ -165,5 +179,27 @@ final class SearchRules {
         "workers.retry-delay",
         (Duration longest, Duration first) -> longest.compareTo(first) >= 0,
         "expected at least nas.workers.retry-delay, which is %s");
+  }
+
+  /** Rejects placeholders in a command that starts once for many architectures. */
+  static void checkPlaceholders(SearchConfig config, SettingsReader keys) {
+    SearchConfig.Evaluation evaluation = config.evaluation();
+    boolean isSupernet = evaluation.kind().reads(Keys.SUPERNET);
+    if (!(isSupernet || evaluation.keepsAlive())
+        || !evaluation.trial().placeholders()
+        || config.searchesCells()) {
+      return;
+    }
+    List<String> passed =
+        new CommandTemplate(evaluation.program().command(), config.writtenSpace().decisions())
+            .passed();
+    if (!passed.isEmpty()) {
+      keys.reject(
+          "evaluation.command",
+          "{%s} can't be filled in with nas.evaluation.%s, because one process serves many architectures. Let the program get its choices from the package actornas. If the braces are its own, set evaluation.placeholders = false"
+              .formatted(
+                  Printable.of(passed.get(0)),
+                  isSupernet ? "kind = supernet" : "keep-alive = true"));
+    }
   }
 }

@@ -18,7 +18,7 @@ public final class TrialResources {
     this.allGpus = workers.devices().stream().filter(Device::isGpu).distinct().toList();
     this.gpus = config.hasCommand() ? config.evaluation().trial().gpus() : 1;
     this.cores =
-        config.evaluation().kind().reads(ProblemKind.Keys.PROGRAM)
+        config.hasCommand() || config.evaluation().kind().reads(ProblemKind.Keys.PROGRAM)
             ? config.evaluation().trial().cores()
             : 0;
   }
