@@ -112,6 +112,18 @@ public final class ProblemKinds {
     }
   }
 
+  /** Each worker keeps the user's program running, which trains a model with shared weights. */
+  public static final class UsersSupernet extends ProblemKind {
+    public UsersSupernet() {
+      super("supernet", Keys.SHARED_WEIGHTS, Keys.RETRAINING, Keys.COMMAND, Keys.SUPERNET);
+    }
+
+    @Override
+    public Problem problem(SearchConfig config) {
+      return new SupernetProblem(config);
+    }
+  }
+
   /** The Java program that starts the search supplies the evaluator. */
   public static final class Java extends ProblemKind {
     public Java() {

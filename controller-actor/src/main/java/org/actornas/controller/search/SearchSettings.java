@@ -117,6 +117,12 @@ public record SearchSettings(
         budget);
   }
 
+  /** Returns the settings for an engine that scores each candidate on all validation data. */
+  public SearchSettings withoutRaces() {
+    Candidates single = new Candidates(candidates.count(), 1, candidates.retrained());
+    return new SearchSettings(epochs, shared, controller, asynchrony, memory, single, budget);
+  }
+
   boolean usesSharedWeights() {
     return shared.minibatches() > 0;
   }

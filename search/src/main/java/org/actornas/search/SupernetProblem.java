@@ -1,0 +1,76 @@
+package org.actornas.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.controller.search.FinalsPlan;
+import org.actornas.controller.search.SearchSettings;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.Problem;
+import org.actornas.runs.RemainingTime;
+import org.actornas.runs.Workload;
+import org.actornas.search.config.SearchConfig;
+
+/** Finds the best architecture in a user's model whose weights all architectures share. */
+record SupernetProblem(SearchConfig config) implements Problem {
+  private static final Objectives LOSS =
+      new Objectives(new Objective("loss", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
+
+  /** The usual cost of an evaluation, in minibatches of training. */
+  private static final int EVALUATION = 2;
+
+  /** A guess at the minibatches of the validation data, which only the program knows. */
+  private static final int VALIDATION = 50;
+
+  @Override
+  public SearchSpace space() {
+    return config.writtenSpace();
+  }
+
+  @Override
+  public Objectives objectives() {
+    return config.goals().over(LOSS);
+  }
+
+  @Override
+  public SearchSettings schedule() {
+    return config.search().withoutRaces();
+  }
+
+  @Override
+  public Map<String, String> identity() {
+    return config.settings(
+        List.of(
+            "nas.evaluation.kind", "nas.evaluation.command", "nas.objectives", "nas.constraints"));
+  }
+
+  @Override
+  public Workload load() {
+    return new SupernetWorkload(config, config.study().retrainMinibatches());
+  }
+
+  @Override
+  public RemainingTime.Sizes sizes() {
+    return new RemainingTime.Sizes(
+        1,
+        EVALUATION,
+        VALIDATION,
+        config.study().retrainMinibatches(),
+        (double) finals().map(FinalsPlan::minibatches).orElse(0L));
+  }
+
+  @Override
+  public Optional<FinalsPlan> finals() {
+    SearchSettings search = config.search();
+    return FinalsPlan.withoutYardstick(
+        config.finals(), (double) search.epochs() * search.shared().minibatches());
+  }
+
+  @Override
+  public Presentation presentation() {
+    return new SupernetPresentation(String.join(" ", config.evaluation().program().command()));
+  }
+}
