@@ -1,0 +1,52 @@
+"""The interface between the loop of requests and a framework."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import AbstractContextManager
+from typing import Any, Protocol
+
+from .recipe import Choices
+
+
+class Learner(Protocol):
+    """A model with the state of its training, seen as named blocks."""
+
+    weights: dict[str, Any]
+    """The tensors whose changes the store merges."""
+
+    facts: dict[str, str]
+
+    def layout(self) -> dict[str, str]:
+        """Looks up the model's tensors again, and returns the type and shape of each."""
+
+    def blocks(self) -> list[str]:
+        """Returns the names of all blocks."""
+
+    def read(self, name: str) -> memoryview:
+        """Returns a block's bytes, which are valid until the model changes."""
+
+    def write(self, name: str, data: bytearray) -> None:
+        """Replaces a block."""
+
+    def train(self, choices: Choices, batch: Any, rate: float) -> float:
+        """Takes one step and returns its loss, which is not finite if the step was skipped."""
+
+    def evaluating(self, choices: Choices, calibration: Iterable[Any]) -> AbstractContextManager[None]:
+        """Prepares the model for `evaluate` and `export`, and restores it afterwards."""
+
+    def evaluate(self, choices: Choices, batch: Any) -> Any:
+        """Returns the result of the user's function."""
+
+    def export(self, choices: Choices, path: str) -> None:
+        """Writes the architecture's weights as safetensors."""
+
+
+def signature(tensor: Any) -> str:
+    """Returns a text such as `float32[16, 64]`."""
+    return f"{type_name(tensor)}{list(tensor.shape)}"
+
+
+def type_name(tensor: Any) -> str:
+    """Returns the name of the element type, which is the same in NumPy and PyTorch."""
+    return str(tensor.dtype).removeprefix("torch.")

@@ -1,0 +1,222 @@
+# mypy: disable-error-code="import-not-found"
+"""Trains a torch.nn.Module."""
+
+from __future__ import annotations
+
+import functools
+import math
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import torch
+
+from .learner import signature
+from .recipe import Choices, Recipe, as_number
+from .torch_batch_norm import Calibration
+from .torch_optimizer import OptimizerState, Parameters
+from .torch_tensors import assign, bytes_of, from_bytes, to_device, worker_device
+from .weights_file import check_types, write_weights
+
+
+class TorchLearner:
+    """A Learner whose trainable parameters are weights. The rest of the state_dict is state."""
+
+    def __init__(self, recipe: Recipe, model: Any) -> None:
+        if recipe.optimizer is None:
+            raise TypeError("optimizer is missing. Add optimizer=lambda parameters: torch.optim.Adam(parameters, 1e-3)")
+        _check(model)
+        self._recipe = recipe
+        self._device = worker_device()
+        self._model = model.to(self._device)
+        self._modules = list(model.modules())
+        frozen = [m for m in self._modules if model.training and not m.training and hasattr(m, "running_mean")]
+        model.train()
+        for module in frozen:
+            module.eval()
+        self._tensors: dict[str, Any] = {}
+        self.layout()
+        self.weights = {name: tensor for name, tensor in self._tensors.items() if tensor.requires_grad}
+        self._doubles = [weight for weight in self.weights.values() if weight.dtype == torch.float64]
+        self._round()
+        self._initial_statistics = {
+            name: buffer.clone()
+            for name, buffer in model.named_buffers()
+            if buffer.is_floating_point() and buffer.dim() in (1, 2) and name in self._tensors
+        }
+        # An embedding with max_norm changes its weights in the forward pass.
+        self._renormed = [
+            module
+            for module in self._modules
+            if isinstance(module, (torch.nn.Embedding, torch.nn.EmbeddingBag)) and module.max_norm is not None
+        ]
+        self._parameters = Parameters(model)
+        self._optimizer = recipe.optimizer(self._parameters)
+        self._state = OptimizerState(self._optimizer, self._parameters)
+        # As a hook, the check also guards a step that the user wrote.
+        self._optimizer.register_step_pre_hook(functools.partial(_check_and_clip, recipe.max_gradient_norm))
+        self._clear_gradients()
+        self.facts = {"optimizer": type(self._optimizer).__name__}
+
+    def layout(self) -> dict[str, str]:
+        # A module may replace a buffer instead of changing it. A tied tensor is a block under its first name.
+        first: dict[Any, str] = {}
+        layout = {}
+        for name, tensor in self._model.state_dict(keep_vars=True).items():
+            owner = first.setdefault(tensor, name)
+            layout[name] = signature(tensor) if owner == name else f"tied to {owner}"
+        self._tensors = {name: tensor for tensor, name in first.items() if tensor.numel()}
+        return layout
+
+    def blocks(self) -> list[str]:
+        return [*self._tensors, *self._state.blocks()]
+
+    def read(self, name: str) -> memoryview:
+        if name not in self._tensors:
+            return self._state.read(name)
+        tensor = self._tensors[name]
+        return bytes_of(tensor.float() if name in self.weights else tensor)
+
+    def write(self, name: str, data: bytearray) -> None:
+        if name in self._tensors:
+            tensor = self._tensors[name]
+            assign(tensor, from_bytes(data, torch.float32 if name in self.weights else tensor.dtype, tensor.shape))
+        else:
+            self._state.write(name, data)
+
+    def train(self, choices: Choices, batch: Any, rate: float) -> float:
+        before = self._snapshot()
+        self._state.set_rate(rate)
+        try:
+            loss = self._step(choices, to_device(batch, self._device))
+        except _GradientNotFinite:
+            loss = math.nan
+        self._clear_gradients()
+        if not math.isfinite(loss):
+            _restore(before)
+        self._round()
+        return loss
+
+    @contextmanager
+    def evaluating(self, choices: Choices, calibration: Iterable[Any]) -> Iterator[None]:
+        before = self._snapshot()
+        modes = [module.training for module in self._modules]
+        restored = {module.weight for module in self._renormed}
+        versions = {name: weight._version for name, weight in self.weights.items() if weight not in restored}
+        self._model.eval()
+        with torch.no_grad():
+            self._calibrate(choices, calibration)
+            yield
+        self._model.train()
+        for module, mode in zip(self._modules, modes):
+            if module.training != mode:
+                module.training = mode
+        _restore(before)
+        self._clear_gradients()
+        for name, version in versions.items():
+            if self.weights[name]._version != version:
+                raise RuntimeError(f"evaluate or extract changed the weight {name}. Change a copy instead.")
+
+    def evaluate(self, choices: Choices, batch: Any) -> Any:
+        return self._recipe.evaluate(self._model, choices, to_device(batch, self._device))
+
+    def export(self, choices: Choices, path: str) -> None:
+        module = self._recipe.extract(self._model, choices) if self._recipe.extract else self._model
+        if not isinstance(module, torch.nn.Module):
+            raise TypeError(f"extract returned {module!r:.80}. It must return a torch.nn.Module.")
+        write_weights(path, module.state_dict(), bytes_of)
+
+    def _step(self, choices: Choices, batch: Any) -> float:
+        if self._recipe.step:
+            return as_number(self._recipe.step(self._model, choices, batch, self._optimizer), "The result of step")
+        assert self._recipe.loss
+        loss = self._recipe.loss(self._model, choices, batch)
+        number = as_number(loss, "The result of loss")
+        if math.isfinite(number):
+            if not getattr(loss, "requires_grad", False):
+                raise TypeError("The result of loss has no gradient. Return the tensor, without .item() or .detach().")
+            loss.backward()
+            self._optimizer.step()
+        return number
+
+    def _calibrate(self, choices: Choices, batches: Iterable[Any]) -> None:
+        # Statistics that training has never moved are frozen, in whatever way the user froze them.
+        moved = [
+            self._tensors[name]
+            for name, initial in self._initial_statistics.items()
+            if not torch.equal(self._tensors[name], initial)
+        ]
+        if not moved:
+            return
+        calibration = Calibration(moved, self._recipe.batch_size)
+        for batch in batches:
+            with calibration:
+                self.evaluate(choices, batch)
+            if not calibration.calls:
+                return
+
+    def _snapshot(self) -> list[tuple[Any, str, Any, Any]]:
+        """Copies the tensors of the state_dict that a forward pass may change."""
+        return [
+            (module._buffers, name, buffer, buffer.clone())
+            for module in self._modules
+            for name, buffer in module._buffers.items()
+            if buffer is not None and name not in module._non_persistent_buffers_set
+        ] + [(module._parameters, "weight", module.weight, module.weight.detach().clone()) for module in self._renormed]
+
+    def _clear_gradients(self) -> None:
+        # With a gradient of zero, momentum and weight decay would move the blocks that an architecture does not use.
+        for parameter in self._parameters:
+            parameter.grad = None
+
+    def _round(self) -> None:
+        """Drops the bits that the store lacks, so that a restart changes nothing."""
+        for weight in self._doubles:
+            assign(weight, weight.detach().float())
+
+
+class _GradientNotFinite(Exception):
+    """Ends a step before the optimizer has changed anything."""
+
+
+def _check_and_clip(max_norm: float | None, optimizer: Any, *_: Any) -> None:
+    used = [p for group in optimizer.param_groups for p in group["params"] if p.grad is not None]
+    if not used:
+        return
+    if max_norm is None:
+        # A sum is finite only if all of its terms are, and it needs no copy.
+        gradients = (p.grad._values() if p.grad.is_sparse else p.grad for p in used)
+        total = torch.stack([gradient.sum(dtype=torch.float32) for gradient in gradients]).sum()
+    else:
+        total = torch.nn.utils.clip_grad_norm_(used, max_norm)
+    if not math.isfinite(total.item()):
+        raise _GradientNotFinite
+
+
+def _restore(snapshot: list[tuple[Any, str, Any, Any]]) -> None:
+    for owner, name, tensor, values in snapshot:
+        assign(tensor, values)
+        owner[name] = tensor
+
+
+def _check(model: Any) -> None:
+    tensors = model.state_dict(keep_vars=True)
+    check_types(tensors)
+    own = {*model.parameters(), *model.buffers()}
+    for name, tensor in tensors.items():
+        if torch.nn.parameter.is_lazy(tensor):
+            raise ValueError(
+                f"{name} is lazy and has no shape yet. Call the model once in the function that builds it."
+            )
+        if tensor not in own or tensor.layout != torch.strided:
+            raise TypeError(f"{name} in the state_dict must be a dense parameter or buffer.")
+        if tensor.requires_grad and tensor.is_complex():
+            raise TypeError(f"The weight {name} is complex. Store real numbers, and use torch.view_as_complex.")
+    listed = set(tensors.values())
+    for name, parameter in model.named_parameters():
+        if parameter.requires_grad and parameter not in listed:
+            raise ValueError(f"The state_dict lacks {name}. It must have all trainable parameters.")
+    if not any(tensor.requires_grad for tensor in listed):
+        raise ValueError(
+            "The model has no trainable parameters. Keep layers in a ModuleList or ModuleDict, not a list."
+        )

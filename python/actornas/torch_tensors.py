@@ -1,0 +1,61 @@
+# mypy: disable-error-code="import-not-found"
+"""Moves PyTorch's tensors between bytes and devices, without NumPy."""
+
+from __future__ import annotations
+
+import ctypes
+import os
+from collections.abc import Mapping
+from typing import Any
+
+import torch
+
+
+def worker_device() -> Any:
+    """Returns the device that the worker was given."""
+    name = os.environ.get("NAS_DEVICE", "cpu")
+    if not name.startswith("gpu"):
+        return torch.device("cpu")
+    if not torch.cuda.is_available():
+        raise RuntimeError(
+            f"The worker has {name}, but PyTorch {torch.__version__} finds no GPU. Install a CUDA build."
+        )
+    # CUDA shows only the worker's GPUs, and numbers them from 0.
+    return torch.device("cuda", 0)
+
+
+def to_device(batch: Any, device: Any) -> Any:
+    """Moves all tensors of a batch, and turns NumPy's numeric arrays into tensors."""
+    if hasattr(batch, "to"):
+        return batch.to(device)
+    if hasattr(batch, "dtype") and batch.dtype.kind in "biufc":
+        return torch.as_tensor(batch, device=device)
+    if isinstance(batch, Mapping):
+        return {key: to_device(part, device) for key, part in batch.items()}
+    if isinstance(batch, (tuple, list)):
+        return getattr(batch, "_make", type(batch))([to_device(part, device) for part in batch])
+    return batch
+
+
+def bytes_of(tensor: Any) -> memoryview:
+    """Returns the elements in row-major order. A contiguous tensor in main memory is not copied."""
+    dense = tensor.detach().cpu().resolve_conj().contiguous()
+    if not dense.numel():
+        return memoryview(b"")
+    memory: Any = (ctypes.c_ubyte * (dense.numel() * dense.element_size())).from_address(dense.data_ptr())
+    memory.owner = dense  # keeps the memory alive as long as the view
+    return memoryview(memory).cast("B")
+
+
+def from_bytes(data: bytearray | memoryview, dtype: Any, shape: Any) -> Any:
+    """Returns a tensor that shares the memory of `data`."""
+    return (torch.frombuffer(data, dtype=dtype) if len(data) else torch.empty(0, dtype=dtype)).reshape(shape)
+
+
+def assign(tensor: Any, values: Any) -> None:
+    """Overwrites a tensor in place, even one that `expand` made."""
+    target = tensor.detach()
+    for dimension, stride in enumerate(target.stride()):
+        if stride == 0 and target.numel():
+            target, values = target.narrow(dimension, 0, 1), values.narrow(dimension, 0, 1)
+    target.copy_(values)
