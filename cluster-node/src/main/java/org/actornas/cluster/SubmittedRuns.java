@@ -59,7 +59,7 @@ final class SubmittedRuns {
 
   /**
    * The minimum size of the buffer in which workers' pushes wait for the weights store. The buffer
-   * is enlarged if necessary to hold two maximum-size pushes.
+   * is enlarged if necessary to hold two maximum-size pushes, if their size is known.
    */
   private static final long LEAST_TRANSFER_MEMORY = 256L << 20;
 
@@ -368,8 +368,11 @@ final class SubmittedRuns {
   /** The settings for weight transfers between nodes. */
   TransferSettings transfer(SearchParts parts) {
     ClusterConfig.Tls tls = node.cluster().access().tls();
+    long memory = Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.cursorBytes()));
     return new TransferSettings(
-        Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.cursorBytes())),
+        memory,
+        // a message of unknown size must fit beside the blocks that it replaces
+        parts.hasOpenSupernet() ? Runtime.getRuntime().maxMemory() / 2 : memory,
         TRANSFER_PIECE_TIMEOUT,
         parts.workerSettings().answerTimeout(),
         TRANSFER_RETRY,

@@ -118,13 +118,13 @@ final class WorkerHostCore {
     return List.of(Action.RETRY_LATER); // the corpus may be mounted later
   }
 
-  /** Handles the controller's rejection of the crew. */
+  /** Handles a crew whose text or program differs from the search's. */
   List<Action> onRejected(Assigned search, String reason) {
     if (!assigned.equals(Optional.of(search))) {
       return List.of();
     }
     failure =
-        "refused: %s. Copy the search's text to this node; it tries again by itself"
+        "refused: %s. Copy the search's files to this node; it tries again by itself"
             .formatted(reason);
     return List.of(Action.RETRY_LATER);
   }

@@ -29,8 +29,8 @@ import org.actornas.worker.Worker;
 
 /**
  * Starts the workers of a process. The crew restarts any worker that ends before the search is
- * over, unless the controller rejected that worker. After {@link Drain} or {@link SearchOver}, the
- * crew ends when its last worker has ended.
+ * over, unless that worker was rejected. After {@link Drain} or {@link SearchOver}, the crew ends
+ * when its last worker has ended.
  */
 public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
 
@@ -39,7 +39,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
    *
    * @param name the prefix of the workers' names: {@code name-1}, {@code name-2} ...
    * @param natives the models of the workers. Each worker closes its own model
-   * @param rejections receives a message when the controller has rejected all workers
+   * @param rejections receives a message when all workers are rejected
    */
   public record Partners(
       String name,
@@ -71,7 +71,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
   }
 
   /**
-   * The controller has rejected all workers.
+   * All workers are {@linkplain Worker.Rejection rejected}.
    *
    * @param reason why the last worker was rejected
    */
@@ -88,7 +88,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
 
   private record Start(int number) implements Command {}
 
-  /** The controller has rejected a worker. */
+  /** A worker was rejected. */
   record RejectionArrived(Worker.Rejection worker) implements Command {}
 
   private final SearchParts parts;

@@ -44,6 +44,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -128,6 +129,22 @@ class WorkerTest {
     push.replyTo().tell(new Pushed(push.request(), true, Map.of(), push.outcome(), 10));
     controller.expectMessage(
         new WorkDone(TRAINING.id(), "worker-1", push.outcome().withoutCarry(), Duration.ZERO));
+  }
+
+  @Test
+  void an_empty_store_is_seeded_from_the_engines_thread_and_then_pulled() {
+    worker.tell(new LeaseGranted(TRAINING));
+    WeightsProtocol.Pull pull = store.expectMessageClass(WeightsProtocol.Pull.class);
+    pull.replyTo().tell(new WeightsProtocol.Unseeded(pull.request()));
+    nextCall().run();
+
+    WeightsProtocol.Seed seed = store.expectMessageClass(WeightsProtocol.Seed.class);
+    seed.replyTo().tell(new WeightsProtocol.Seeded(seed.request()));
+    List<BlockValue> pulled = answerPull();
+    nextCall().run();
+
+    assertThat(seed.blocks()).isEqualTo(engine.initialValues());
+    assertThat(engine.installed).isEqualTo(pulled);
   }
 
   @Test
@@ -367,6 +384,11 @@ class WorkerTest {
     private boolean fails;
     private Runnable during = () -> {};
     private boolean isClosed;
+
+    @Override
+    public List<BlockValue> initialValues() {
+      return List.of(new BlockValue(OpenSupernet.DESCRIPTION, 0, new float[] {3}));
+    }
 
     @Override
     public void install(List<BlockValue> blocks) {

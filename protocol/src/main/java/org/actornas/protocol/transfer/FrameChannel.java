@@ -25,11 +25,16 @@ import java.util.zip.CRC32C;
  * preceding bytes of its head or array. A head has at most {@value #MAX_HEAD} bytes.
  */
 final class FrameChannel implements Closeable {
-  static final int MAX_HEAD = 1 << 20;
+  /** The most bytes that are moved at once. A peer has a time limit for each such piece. */
+  static final int PIECE_BYTES = 1 << 20;
+
+  /** Enough for 200,000 blocks whose names have 255 bytes. */
+  private static final int MAX_HEAD = 64 << 20;
+
   private static final int PREFIX = Byte.BYTES + Long.BYTES + 2 * Integer.BYTES;
 
   /** Arrays are copied through the buffer in pieces of at most this many floats. */
-  private static final int PIECE = MAX_HEAD / Float.BYTES;
+  private static final int PIECE = PIECE_BYTES / Float.BYTES;
 
   /** The longest array that every JVM allows. */
   private static final int MAX_LENGTH = Integer.MAX_VALUE - 8;
@@ -41,7 +46,7 @@ final class FrameChannel implements Closeable {
 
   FrameChannel(Connection connection) {
     this.connection = connection;
-    this.buffer = connection.newBuffer(MAX_HEAD + Integer.BYTES);
+    this.buffer = connection.newBuffer(PIECE_BYTES + Integer.BYTES);
     this.floats = buffer.duplicate().order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer();
   }
 
@@ -57,17 +62,19 @@ final class FrameChannel implements Closeable {
     if (bytes > MAX_HEAD) {
       throw new ProtocolException("a message has too many blocks: " + head.lengths().length);
     }
-    buffer.clear();
-    buffer.put(head.kind()).putLong(head.request());
-    buffer.putInt(head.fields().length).putInt(head.lengths().length);
+    ByteBuffer whole = ByteBuffer.allocate((int) bytes);
+    whole.put(head.kind()).putLong(head.request());
+    whole.putInt(head.fields().length).putInt(head.lengths().length);
     for (int length : head.lengths()) {
-      buffer.putInt(length);
+      whole.putInt(length);
     }
-    buffer.put(head.fields());
+    whole.put(head.fields());
     crc.reset();
-    crc.update(buffer.flip());
-    buffer.limit((int) bytes).putInt((int) crc.getValue());
-    connection.write(buffer.flip());
+    crc.update(whole.flip());
+    whole.limit((int) bytes).putInt((int) crc.getValue());
+    for (int sent = 0; sent < bytes; sent += PIECE_BYTES) {
+      connection.write(whole.slice(sent, Math.min(PIECE_BYTES, (int) bytes - sent)));
+    }
   }
 
   private static long headBytes(int fieldBytes, int arrays) {
@@ -110,21 +117,37 @@ final class FrameChannel implements Closeable {
       throw new ProtocolException(
           "a message with %d bytes of fields and %d arrays".formatted(fieldBytes, arrays));
     }
-    connection.read(buffer.limit((int) headBytes(fieldBytes, arrays)));
+    ByteBuffer whole = completeHead((int) headBytes(fieldBytes, arrays));
     crc.reset();
-    crc.update(buffer.flip().limit(buffer.limit() - Integer.BYTES));
-    requireCrc(buffer.limit(buffer.limit() + Integer.BYTES).getInt());
-    buffer.position(PREFIX);
+    crc.update(whole.flip().limit(whole.limit() - Integer.BYTES));
+    requireCrc(whole.limit(whole.limit() + Integer.BYTES).getInt());
+
+    whole.position(PREFIX);
     int[] lengths = new int[arrays];
     for (int i = 0; i < arrays; i++) {
-      lengths[i] = buffer.getInt();
+      lengths[i] = whole.getInt();
       if (lengths[i] < 0 || lengths[i] > MAX_LENGTH) {
         throw new ProtocolException("an array of " + lengths[i] + " floats");
       }
     }
     byte[] fields = new byte[fieldBytes];
-    buffer.get(fields);
+    whole.get(fields);
     return Optional.of(new Frame.Head(kind, request, fields, lengths));
+  }
+
+  /**
+   * Reads the rest of the head whose prefix is in the buffer. Memory grows only as bytes arrive,
+   * because the length may be damaged.
+   */
+  private ByteBuffer completeHead(int bytes) throws IOException {
+    ByteBuffer whole = ByteBuffer.allocate(Math.min(bytes, PIECE_BYTES)).put(buffer.flip());
+    while (whole.position() < bytes) {
+      if (whole.position() == whole.capacity()) {
+        whole = ByteBuffer.allocate(Math.min(bytes, 2 * whole.capacity())).put(whole.flip());
+      }
+      connection.read(whole.limit(Math.min(whole.capacity(), whole.position() + PIECE_BYTES)));
+    }
+    return whole;
   }
 
   /**

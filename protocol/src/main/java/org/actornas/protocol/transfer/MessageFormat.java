@@ -43,9 +43,9 @@ import org.actornas.protocol.work.StreamCursor;
  * 3 Pulled    storeVersion:int64 hasCursor:bool [cursor] blocks
  * 4 Pushed    storeVersion:int64 duplicate:bool outcome blocks
  * 5 Rejected  reason:UTF
- * 32 Seed     blocks
- * 33 Seeded
- * 34 Unseeded
+ * 9 Seed      blocks
+ * 10 Seeded
+ * 11 Unseeded
  *
  * blocks  := count:int32 { name:UTF version:int64 }*
  * deltas  := count:int32 { name:UTF version:int64 columns:int32 }*
@@ -62,9 +62,9 @@ final class MessageFormat {
   private static final byte PULLED = 3;
   private static final byte PUSHED = 4;
   private static final byte REJECTED = 5;
-  private static final byte SEED = 32;
-  private static final byte SEEDED = 33;
-  private static final byte UNSEEDED = 34;
+  private static final byte SEED = 9; // 6 to 8 are for copies of folders
+  private static final byte SEEDED = 10;
+  private static final byte UNSEEDED = 11;
 
   private MessageFormat() {}
 
@@ -200,7 +200,7 @@ final class MessageFormat {
   static Rejected tooLarge(Frame.Head head, long limit) {
     return new Rejected(
         head.request(),
-        "a message with %d bytes of weights is larger than the transfer memory of %d bytes"
+        "a message with %d bytes of weights is larger than the transfer memory of %d bytes. Give the nodes a larger heap, as in NAS_JAVA_OPTS=-Xmx8g"
             .formatted(head.arrayBytes(), limit));
   }
 

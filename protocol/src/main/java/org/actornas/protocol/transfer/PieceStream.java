@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class PieceStream {
   private static final byte PIECE = 8;
-  private static final int PIECE_BYTES = FrameChannel.MAX_HEAD / 2;
+  private static final int PIECE_BYTES = FrameChannel.PIECE_BYTES / 2;
 
   private PieceStream() {}
 

@@ -160,9 +160,9 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
         frames
             .receiveHead()
             .orElseThrow(() -> new EOFException("the store's node closed the connection"));
-    if (head.arrayBytes() > settings.memoryBytes()) {
+    if (head.arrayBytes() > settings.largestBytes()) {
       frames.skipArrays(head);
-      return MessageFormat.tooLarge(head, settings.memoryBytes());
+      return MessageFormat.tooLarge(head, settings.largestBytes());
     }
     Answer answer = MessageFormat.readAnswer(frames.receiveArrays(head));
     LogEvent.WEIGHTS_TRANSFERRED.log(

@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Limits of transfers. Both ends use the same limits.
+ * Limits of transfers.
  *
  * @param memoryBytes the server's memory limit for pending pushes. Further pushes wait until memory
- *     is free. Both ends reject a message that is larger than this limit. The limit must therefore
- *     be at least the size of all shared weights, at 4 bytes per value
+ *     is free. A push that is larger than this limit waits until it is the only one
+ * @param largestBytes the size above which this end rejects a message. The limit must be at least
+ *     the size of all shared weights, at 4 bytes per value
  * @param pieceTimeout how long a peer may take for one piece of a message, at most 1 MiB, before
  *     the server closes the connection. The server may take up to twice as long to notice. A worker
  *     also uses this value as its connect timeout
@@ -19,7 +20,19 @@ import java.util.Optional;
  */
 public record TransferSettings(
     long memoryBytes,
+    long largestBytes,
     Duration pieceTimeout,
     Duration giveUp,
     Duration retryDelay,
-    Optional<TlsContexts> tls) {}
+    Optional<TlsContexts> tls) {
+
+  /** Limits with which each message must fit into the memory for pushes. */
+  public TransferSettings(
+      long memoryBytes,
+      Duration pieceTimeout,
+      Duration giveUp,
+      Duration retryDelay,
+      Optional<TlsContexts> tls) {
+    this(memoryBytes, memoryBytes, pieceTimeout, giveUp, retryDelay, tls);
+  }
+}

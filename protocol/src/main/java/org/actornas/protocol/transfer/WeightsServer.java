@@ -220,11 +220,11 @@ public final class WeightsServer implements AutoCloseable {
 
   private Answer answer(FrameChannel frames, Frame.Head head)
       throws IOException, InterruptedException {
-    if (head.arrayBytes() > settings.memoryBytes()) {
+    if (head.arrayBytes() > settings.largestBytes()) {
       frames.skipArrays(head);
-      return MessageFormat.tooLarge(head, settings.memoryBytes());
+      return MessageFormat.tooLarge(head, settings.largestBytes());
     }
-    int needed = kibibytes(head.arrayBytes());
+    int needed = kibibytes(Math.min(head.arrayBytes(), settings.memoryBytes()));
     if (needed > 0) { // pulls skip the semaphore, so that they do not queue behind pushes
       memory.acquire(needed);
     }

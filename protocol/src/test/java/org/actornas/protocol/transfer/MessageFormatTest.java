@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
@@ -21,6 +22,8 @@ import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
+import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,8 @@ class MessageFormatTest {
                 0,
                 Optional.of(SampleWeights.OUTCOME.next())),
             SampleWeights.pushed(3),
+            new WeightsProtocol.Seeded(6),
+            new WeightsProtocol.Unseeded(7),
             new Pushed(4, true, Map.of(), SampleWeights.OUTCOME, 9),
             new Rejected(5, "kein Block \u00fc"));
 
@@ -190,5 +195,40 @@ class MessageFormatTest {
       sending.join();
       return received;
     }
+  }
+
+  @Test
+  void a_seed_of_thousands_of_blocks_with_long_names_arrives() throws IOException {
+    List<BlockValue> blocks =
+        IntStream.range(0, 12_000)
+            .mapToObj(
+                i -> new BlockValue(new BlockName("n".repeat(250) + i), 0, new float[] {(float) i}))
+            .toList();
+    WeightsProtocol.Seed seed = new WeightsProtocol.Seed(3, blocks, WORKER);
+
+    assertThat(MessageFormat.readRequest(sent(MessageFormat.write(seed))).apply(WORKER))
+        .isEqualTo(seed);
+  }
+
+  @Test
+  void a_push_carries_every_bit_of_its_replacements_and_no_sums() throws IOException {
+    List<BlockDelta> deltas = List.of(new BlockDelta(SampleWeights.EDGE, 3, new float[6], 2));
+    BlockValue sum = new BlockValue(SampleWeights.EDGE, 3, new float[6]);
+    BlockValue state = new BlockValue(new BlockName("state"), -1, SampleWeights.oddFloats());
+    Push push =
+        new Push(
+            1,
+            new WeightsProtocol.Source(1, "w", false),
+            deltas,
+            List.of(sum, state),
+            SampleWeights.OUTCOME,
+            WORKER);
+
+    Push arrived = (Push) MessageFormat.readRequest(sent(MessageFormat.write(push))).apply(WORKER);
+
+    assertThat(arrived.deltas()).isEqualTo(deltas);
+    assertThat(arrived.sums()).containsExactly(state);
+    assertThat(SampleWeights.bits(arrived.sums().get(0).values()))
+        .isEqualTo(SampleWeights.bits(state.values()));
   }
 }

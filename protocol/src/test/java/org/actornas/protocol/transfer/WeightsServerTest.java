@@ -55,10 +55,13 @@ class WeightsServerTest {
   }
 
   private WeightsAddress listen(long memory, Duration pieceTimeout) throws IOException {
+    return listen(settings(memory, pieceTimeout));
+  }
+
+  private WeightsAddress listen(TransferSettings settings) throws IOException {
     WeightsAddress any = new WeightsAddress("localhost", 0, Loopback.KEY);
     WeightsServer server =
-        WeightsServer.listen(
-            KIT.system(), store.ref(), any, settings(memory, pieceTimeout), Loopback.NO_COPIES);
+        WeightsServer.listen(KIT.system(), store.ref(), any, settings, Loopback.NO_COPIES);
     servers.add(server);
     return server.address();
   }
@@ -268,5 +271,23 @@ class WeightsServerTest {
           PATIENCE,
           () -> assertThatIOException().isThrownBy(() -> Loopback.connect(address).close()));
     }
+  }
+
+  @Test
+  void allowed_messages_that_are_larger_than_the_memory_pass_one_at_a_time() throws IOException {
+    WeightsAddress address =
+        listen(
+            new TransferSettings(1024, MEBIBYTE, PATIENCE, PATIENCE, PATIENCE, Optional.empty()));
+    WeightsProtocol.Seed seed =
+        new WeightsProtocol.Seed(1, SampleWeights.pulled(1, 1000).changed(), worker.ref());
+    remote(address).tell(seed);
+    remote(address).tell(seed);
+
+    WeightsProtocol.Seed first = store.expectMessageClass(WeightsProtocol.Seed.class, PATIENCE);
+    store.expectNoMessage();
+    first.replyTo().tell(new WeightsProtocol.Seeded(1));
+
+    worker.expectMessage(PATIENCE, new WeightsProtocol.Seeded(1));
+    store.expectMessageClass(WeightsProtocol.Seed.class, PATIENCE);
   }
 }
