@@ -261,4 +261,29 @@ class RunStorageTest {
       assertThat(storage.takeSaved().orElseThrow().weights().blocks()).isEqualTo(blocks);
     }
   }
+
+  @Test
+  void a_checkpoint_keeps_an_empty_store_and_every_bit_of_a_block() throws IOException {
+    int signallingNan = 0x7f800001;
+    BlockValue state =
+        new BlockValue(
+            new BlockName("state"), 0, new float[] {Float.intBitsToFloat(signallingNan)});
+    BlockValue empty = new BlockValue(new BlockName("empty"), 0, new float[0]);
+
+    assertThat(savedAndRead(List.of())).isEmpty();
+    List<BlockValue> read = savedAndRead(List.of(empty, state));
+
+    assertThat(read).containsExactly(empty, state);
+    assertThat(Float.floatToRawIntBits(read.get(1).values()[0])).isEqualTo(signallingNan);
+  }
+
+  private List<BlockValue> savedAndRead(List<BlockValue> blocks) throws IOException {
+    try (RunStorage storage = open()) {
+      storage.save(
+          snapshot(Phase.SHARED), POLICY, BUFFER, WeightsSnapshot.untrained(blocks), false);
+    }
+    try (RunStorage storage = open()) {
+      return storage.takeSaved().orElseThrow().weights().blocks();
+    }
+  }
 }
