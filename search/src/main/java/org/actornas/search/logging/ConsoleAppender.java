@@ -3,8 +3,13 @@ package org.actornas.search.logging;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.event.KeyValuePair;
 
 /**
  * Prints application events at or above a given level, and errors from libraries. Akka's warnings
@@ -15,6 +20,9 @@ final class ConsoleAppender extends AppenderBase<ILoggingEvent> {
   private final Level least;
   private final Set<String> shownElsewhere;
   private final Consumer<String> sink;
+
+  /** The task and the reason of each worker's last failure in this process. */
+  private final Map<String, List<String>> failures = new HashMap<>();
 
   ConsoleAppender(
       ConsoleLine form, Level least, Set<String> shownElsewhere, Consumer<String> sink) {
@@ -29,7 +37,8 @@ final class ConsoleAppender extends AppenderBase<ILoggingEvent> {
     Level wanted = RunLogging.isOwn(event) ? least : Level.ERROR;
     if (event.getLevel().isGreaterOrEqual(wanted)
         && !shownElsewhere.contains(event.getMessage())
-        && !isFailureOfActor(event)) {
+        && !isFailureOfActor(event)
+        && !repeatsFailure(event)) {
       sink.accept(form.of(event));
     }
   }
@@ -43,5 +52,24 @@ final class ConsoleAppender extends AppenderBase<ILoggingEvent> {
     return RunLogging.isOwn(event)
         && event.getThrowableProxy() != null
         && !JsonLines.isInCatalogue(event);
+  }
+
+  /** Whether the console has shown this failure. Worker and controller both log each attempt. */
+  private boolean repeatsFailure(ILoggingEvent event) {
+    boolean isFailure = "worker-failed".equals(event.getMessage());
+    if (!isFailure && !"lease-lost".equals(event.getMessage())) {
+      return false;
+    }
+    String worker = value(event, "worker");
+    List<String> failure = List.of(value(event, "task"), value(event, "reason"));
+    return failure.equals(isFailure ? failures.put(worker, failure) : failures.get(worker));
+  }
+
+  private static String value(ILoggingEvent event, String key) {
+    return Objects.requireNonNullElse(event.getKeyValuePairs(), List.<KeyValuePair>of()).stream()
+        .filter(pair -> pair.key.equals(key))
+        .map(pair -> String.valueOf(pair.value))
+        .findFirst()
+        .orElse("");
   }
 }

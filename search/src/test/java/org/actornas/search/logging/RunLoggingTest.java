@@ -206,4 +206,20 @@ class RunLoggingTest {
     assertThat(files).isGreaterThan(1);
     assertThat(Set.copyOf(numbers).size()).isEqualTo(numbers.size()).isEqualTo(events);
   }
+
+  @Test
+  void the_console_shows_a_repeated_failure_once_and_the_file_each_time() throws Exception {
+    try (RunLogging logging = open(Level.INFO, 1 << 20)) {
+      for (String reason : List.of("broken", "broken", "otherwise")) {
+        LogEvent.WORKER_FAILED.log(OWN, "w", 7L, reason);
+        LogEvent.LEASE_LOST.log(OWN, 7L, 1, "w", reason);
+      }
+      LogEvent.LEASE_LOST.log(OWN, 7L, 1, "w", "gone");
+    }
+
+    assertThat(console)
+        .extracting(line -> line.replaceFirst(".*reason=", ""))
+        .containsExactly("broken", "otherwise", "gone");
+    assertThat(written()).hasSize(7);
+  }
 }
