@@ -51,7 +51,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
    *
    * @param storage the files of the run; the recorder closes them
    * @param saved the last checkpoint without its weights; empty for a new search
-   * @param history a program's evaluations up to the checkpoint; empty with shared weights
+   * @param history a program's evaluations up to the checkpoint; empty without a program
    * @param policy the strategy's learned state, restored from the checkpoint or an earlier run. It
    *     is empty if the strategy starts untrained
    * @param buffer the content of the memory buffer, from the checkpoint or from an earlier run
@@ -110,7 +110,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
           parts.corpusFacts().get().write(storage.fence());
         }
         List<Trial> history =
-            parts.supernet().isEmpty()
+            parts.supernet().isEmpty() || parts.config().hasCommand()
                 ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of();
         if (wider.isPresent()) {

@@ -201,7 +201,8 @@ public final class SearchParts {
             id -> supernet().orElseThrow().start(id),
             sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
             corpusFacts().flatMap(problem::finals).or(problem::finals),
-            config.startingPoints()),
+            config.startingPoints(),
+            config.hasCommand()),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),

@@ -33,6 +33,7 @@ import org.actornas.protocol.work.WorkerDescription;
 public final class ControllerCore<W> {
   private final SearchState state;
   private final boolean samplesOnDemand;
+  private final boolean hasCommand;
   private final Budget budget;
   private final Endings endings;
   private final LeaseDesk<W> desk;
@@ -75,6 +76,7 @@ public final class ControllerCore<W> {
     this.log = log;
     this.now = now;
     this.state = settings.newSearch();
+    this.hasCommand = settings.subject().hasCommand();
     this.budget = settings.search().budget();
     this.samplesOnDemand = !settings.search().usesSharedWeights();
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
@@ -133,7 +135,9 @@ public final class ControllerCore<W> {
 
     @Override
     public void exhausted(Leases.Lost lost, String reason) {
-      if (lost.task() instanceof Task.ScratchTraining) {
+      if (hasCommand && !samplesOnDemand) {
+        fail(reason + ". Correct the program, and resume the search");
+      } else if (lost.task() instanceof Task.ScratchTraining) {
         // Fail only this task, because failing the search would discard its result.
         Objective objective = state.objectives().main();
         Report diverged = objective.report(objective.worst(), 0);
@@ -466,7 +470,7 @@ public final class ControllerCore<W> {
       effects.history().forEach(line -> log.candidate(retrained.taskId(), line, objective));
       checkpoints.request(); // save now, because training from scratch is expensive to repeat
     } else if (event instanceof SearchEvent.FinalistTrained trained) {
-      log.finalist(trained, objective);
+      log.finalist(trained, objective, hasCommand);
       checkpoints.request();
     }
     effects.stale().forEach(log::rewardStale);
@@ -577,6 +581,8 @@ public final class ControllerCore<W> {
     SearchEnd how = endings.finished();
     if (how instanceof SearchEnd.Completed && state.coverage().isComplete()) {
       log.spaceExhausted(state);
+    } else if (how instanceof SearchEnd.Completed) {
+      state.whyNoWinner().ifPresent(log::winnerMissing);
     }
     end(how);
   }

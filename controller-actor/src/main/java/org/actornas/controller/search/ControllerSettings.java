@@ -46,13 +46,25 @@ public record ControllerSettings(
    *
    * @param starts the supernet's new cursor for each id. Only shared training asks for one
    * @param guessing the value of the objective that mere guessing reaches; empty if it is unknown
+   * @param hasCommand whether a user's command computes the results. Its rewards have no known
+   *     scale, and the user can mend its failures
    */
   public record Subject(
       Objectives objectives,
       IntFunction<StreamCursor> starts,
       OptionalDouble guessing,
       Optional<FinalsPlan> finals,
-      List<StartingPoint> startWith) {
+      List<StartingPoint> startWith,
+      boolean hasCommand) {
+    /** A problem without a command. */
+    public Subject(
+        Objectives objectives,
+        IntFunction<StreamCursor> starts,
+        OptionalDouble guessing,
+        Optional<FinalsPlan> finals,
+        List<StartingPoint> startWith) {
+      this(objectives, starts, guessing, finals, startWith, false);
+    }
 
     /** A problem without settings that run first. */
     public Subject(

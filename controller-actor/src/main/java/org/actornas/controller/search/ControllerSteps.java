@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -43,11 +44,17 @@ final class ControllerSteps {
    * Turns reports into what the policy learns from.
    *
    * @param repeats how many consecutive evaluations of a step have the same architecture
+   * @param drift whether rewards have no known scale, and change as shared weights train. Each is
+   *     then ranked among the latest ones that the policy has learned from
    */
-  record Rewards(Objectives objectives, float entropyWeight, int repeats) {
-    /** Whether a reward is replaced with its rank, which needs results that stay comparable. */
+  record Rewards(Objectives objectives, float entropyWeight, int repeats, boolean drift) {
+    Rewards(Objectives objectives, float entropyWeight, int repeats) {
+      this(objectives, entropyWeight, repeats, false);
+    }
+
+    /** Whether a reward is replaced with its rank. */
     boolean areRanked() {
-      return objectives.span() == Objectives.Span.SEARCH;
+      return drift || objectives.span() == Objectives.Span.SEARCH;
     }
 
     /** Returns {@code reward + entropyWeight * entropy}. A reward of NaN counts as 0. */
@@ -82,7 +89,10 @@ final class ControllerSteps {
 
   ControllerSteps(Rewards rewards, Asynchrony asynchrony) {
     this.rewards = rewards;
-    this.ranks = new RewardRanks(rewards.objectives());
+    this.ranks =
+        rewards.drift()
+            ? RewardRanks.ofRecent(rewards.objectives())
+            : new RewardRanks(rewards.objectives());
     this.asynchrony = asynchrony;
   }
 
@@ -123,9 +133,9 @@ final class ControllerSteps {
     for (int k = 0; k < outcome.size(); k++) {
       double entropy = step.drawn.entropies().get(k);
       Report report = outcome.reports().get(k);
-      if (rewards.areRanked()) {
+      if (rewards.areRanked() && !rewards.drift()) {
         ranks.add(report);
-      } else if (!report.hasFailed()) {
+      } else if (!rewards.areRanked() && !report.hasFailed()) {
         report = report.rewarded(rewards.of(report.reward(), entropy));
       }
       history.add(
@@ -166,15 +176,22 @@ final class ControllerSteps {
         due.stream().mapToLong(step -> step.staleness(policyVersion)).max().orElseThrow();
     List<Results> results = new ArrayList<>();
     Baseline updated = baseline;
+    RewardRanks among = rewards.drift() ? ranks.with(reportsOf(due)) : ranks;
     for (Step step : due) {
-      Ready one = ready(step, updated, staleness);
+      Ready one = ready(step, updated, staleness, among);
       results.add(one.results());
       updated = one.baseline();
     }
     return Optional.of(new Ready(Results.joined(results), staleness, updated));
   }
 
-  private Ready ready(Step step, Baseline baseline, long staleness) {
+  private static List<Report> reportsOf(List<Step> rewarded) {
+    return rewarded.stream()
+        .flatMap(step -> step.outcome.orElseThrow().reports().stream())
+        .toList();
+  }
+
+  private Ready ready(Step step, Baseline baseline, long staleness, RewardRanks among) {
     Outcome.Evaluated outcome = step.outcome.orElseThrow();
     List<Integer> firsts = // the first evaluation of each architecture
         IntStream.iterate(0, k -> k < outcome.size(), k -> k + rewards.repeats()).boxed().toList();
@@ -184,7 +201,7 @@ final class ControllerSteps {
         earned,
         i ->
             rewards.of(
-                rewards.areRanked() ? ranks.of(reports.get(i)) : reports.get(i).reward(),
+                rewards.areRanked() ? among.of(reports.get(i)) : reports.get(i).reward(),
                 step.drawn.entropies().get(firsts.get(i))));
     Baseline updated = baseline.next(Arrays.stream(earned).average().orElseThrow());
     List<Double> advantages = Arrays.stream(earned).map(updated::advantage).boxed().toList();
@@ -221,8 +238,19 @@ final class ControllerSteps {
 
   /** Removes the next steps, because the policy has learned from them. */
   void updated(int count) {
-    (asynchrony.isOverlapped() ? rewarded : steps)
-        .stream().limit(count).toList().forEach(this::remove);
+    List<Step> learned =
+        (asynchrony.isOverlapped() ? rewarded : steps).stream().limit(count).toList();
+    if (rewards.drift()) { // not on arrival, whose order depends on the speed of the workers
+      reportsOf(learned).forEach(ranks::add);
+    }
+    learned.forEach(this::remove);
+  }
+
+  /** Begins a phase, in which shared weights may give other rewards. */
+  void enterPhase() {
+    if (rewards.drift()) {
+      ranks.outdate();
+    }
   }
 
   /**
@@ -286,8 +314,17 @@ final class ControllerSteps {
         rewarded.stream().map(step -> step.task.id()).toList());
   }
 
-  void restore(Snapshot snapshot, List<Trial> history) {
-    history.forEach(line -> ranks.add(line.result()));
+  /**
+   * Restores a snapshot.
+   *
+   * @param inPhase the number of trials that the policy has learned from in this phase
+   */
+  void restore(Snapshot snapshot, List<Trial> history, int inPhase) {
+    if (rewards.drift()) {
+      restoreRecent(snapshot, history, inPhase);
+    } else {
+      history.forEach(line -> ranks.add(line.result()));
+    }
     Map<Long, Step> byTask = new HashMap<>();
     for (SavedStep saved : snapshot.steps()) {
       Step step = new Step(saved.task(), saved.drawn());
@@ -296,5 +333,19 @@ final class ControllerSteps {
       byTask.put(saved.task().id(), step);
     }
     snapshot.rewarded().forEach(task -> rewarded.addLast(Objects.requireNonNull(byTask.get(task))));
+  }
+
+  private void restoreRecent(Snapshot snapshot, List<Trial> history, int inPhase) {
+    List<Long> waiting = snapshot.steps().stream().map(step -> step.task().step()).toList();
+    List<Report> learned =
+        history.stream()
+            .filter(line -> line.stage() == Phase.CONTROLLER && !waiting.contains(line.step()))
+            .sorted(Comparator.comparingLong(Trial::step))
+            .map(Trial::result)
+            .toList();
+    int earlier = Math.max(0, learned.size() - inPhase);
+    learned.subList(0, earlier).forEach(ranks::add);
+    ranks.outdate();
+    learned.subList(earlier, learned.size()).forEach(ranks::add);
   }
 }

@@ -1,7 +1,6 @@
 package org.actornas.controller.search;
 
 import java.util.Optional;
-import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 
 /** Decides with which result a search ends. */
@@ -43,11 +42,19 @@ final class Endings {
     return new SearchEnd.Failed(
         settings.usesSharedWeights()
             ? "the search diverged: none of its %d candidates has a finite %s. %s"
-                .formatted(
-                    state.scored().size(),
-                    state.objectives().main().name(),
-                    Remedy.DIVERGED_SEARCH.sentence())
+                .formatted(state.scored().size(), state.objectives().main().name(), advice())
             : "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search");
+  }
+
+  private String advice() {
+    String failure =
+        state.scored().stream()
+            .map(trial -> trial.result().failure())
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .map(text -> text.replaceFirst("\\.?$", ". "))
+            .orElse("");
+    return failure + SearchHealth.remedy(state.objectives()).sentence();
   }
 
   /** The end of a search that the user stops. */

@@ -66,13 +66,27 @@ final class FinalStages {
     } else if (event instanceof SearchEvent.FinalistTrained trained) {
       return finals
           .filter(begun -> begun.isOpen(trained.task().id()))
-          .map(begun -> begun.finish(trained, nextTask));
+          .map(begun -> begun.finish(trained, nextTask, subject.hasCommand()));
     }
     return Optional.empty();
   }
 
   Optional<Finals.Result> result() {
     return finals.flatMap(Finals::result);
+  }
+
+  /** Says why a finished search has no winner although it should have finals. */
+  Optional<String> whyNoWinner() {
+    if (subject.finals().isEmpty() || result().isPresent()) {
+      return Optional.empty();
+    }
+    if (finals.isPresent()) {
+      return Optional.of("each finalist has diverged or failed, so there is no trained model");
+    }
+    return scored().stream().map(Trial::result).anyMatch(subject.objectives()::accepts)
+        ? Optional.empty()
+        : Optional.of(
+            "no final candidate meets the constraints, so none is trained from scratch. Search with wider bounds or more epochs");
   }
 
   List<Task> openTasks() {

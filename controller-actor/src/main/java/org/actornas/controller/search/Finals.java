@@ -174,6 +174,15 @@ public final class Finals {
    * @param nextTask the number of the first task that follows
    */
   Effects finish(SearchEvent.FinalistTrained event, long nextTask) {
+    return finish(event, nextTask, false);
+  }
+
+  /**
+   * Ends a task.
+   *
+   * @param failsIfDiverged whether a failed report means divergence, as that of a program does
+   */
+  Effects finish(SearchEvent.FinalistTrained event, long nextTask, boolean failsIfDiverged) {
     Task.FinalsLeg task = Objects.requireNonNull(open.remove(event.task().id()));
     Finalist before = task.finalist();
     Trial earlier = before.trial();
@@ -187,7 +196,8 @@ public final class Finals {
     Finalist after =
         objectives.succeeded(trial)
             ? new Finalist(trial, before.yardstick(), before.restarts(), task.until())
-            : new Finalist(trial, before.yardstick(), before.restarts() + 1, 0);
+            : new Finalist(
+                failsIfDiverged ? earlier : trial, before.yardstick(), before.restarts() + 1, 0);
     all.replaceAll(one -> one.number() == after.number() ? after : one);
     if (round == plan.halvings() && !after.yardstick() && after.done() == 0) {
       contenders()
@@ -232,12 +242,14 @@ public final class Finals {
     return report.numbers().stream().filter(one -> names.contains(one.name()));
   }
 
-  /** The history has only the objectives and constraints, as for the other stages. */
+  /** A cell's line has only the objectives and constraints, as for the other stages. */
   private Trial line(Trial trial) {
     Report all = trial.result();
     Report only = objectives.main().report(objectives.of(trial), all.reward());
     List<Report.NamedNumber> numbers =
-        Stream.concat(only.numbers().stream(), tradeOffs(all)).toList();
+        objectives.main().equals(Objective.PERPLEXITY)
+            ? Stream.concat(only.numbers().stream(), tradeOffs(all)).toList()
+            : all.numbers();
     return trial.with(new Report(all.reward(), numbers, all.failure(), false, round));
   }
 

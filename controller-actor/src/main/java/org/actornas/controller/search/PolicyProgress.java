@@ -112,6 +112,7 @@ final class PolicyProgress {
 
   void enterPhase() {
     updatesInPhase = 0;
+    steps.enterPhase();
   }
 
   /**
@@ -141,7 +142,8 @@ final class PolicyProgress {
     updatesInPhase = snapshot.updatesInPhase();
     stepsInSearch = snapshot.stepsInSearch();
     updatesInSearch = snapshot.updatesInSearch();
-    steps.restore(snapshot.steps(), history);
+    steps.restore(
+        snapshot.steps(), history, updatesInPhase * settings.controller().architecturesPerStep());
   }
 
   Baseline baseline() {

@@ -2,7 +2,9 @@ package org.actornas.controller.search;
 
 import java.util.OptionalDouble;
 import org.actornas.controller.search.EpochStatistics.Sum;
+import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 
 /**
  * Warns when cells of a search diverge, and when its policy collapses. The warning is not repeated
@@ -34,6 +36,13 @@ public final class SearchHealth {
   /** Whether a policy with this entropy samples the same cell at least 90 % of the time. */
   public static boolean hasCollapsed(double entropy) {
     return entropy < COLLAPSED;
+  }
+
+  /** The advice for a search that diverges. Only the cell has the keys of {@code nas.model}. */
+  static Remedy remedy(Objectives objectives) {
+    return objectives.main().equals(Objective.PERPLEXITY)
+        ? Remedy.DIVERGED_SEARCH
+        : Remedy.DIVERGED_SUPERNET;
   }
 
   void epochEnded(EpochSummary epoch) {

@@ -167,7 +167,7 @@ public final class SearchLog {
         trial.architecture().text());
   }
 
-  void finalist(SearchEvent.FinalistTrained event, Objective objective) {
+  void finalist(SearchEvent.FinalistTrained event, Objective objective, boolean failsIfDiverged) {
     Task.FinalsLeg task = event.task();
     long number = task.finalist().number();
     double value = objective.of(event.report());
@@ -178,9 +178,13 @@ public final class SearchLog {
         event.worker(),
         task.until(),
         new NamedNumber(objective.name(), value));
-    if (!Double.isFinite(value) && !event.report().hasFailed()) {
+    if (!Double.isFinite(value) && (failsIfDiverged || !event.report().hasFailed())) {
       log(LogEvent.FINALIST_DIVERGED, task.id(), number, task.until(), task.finalist().restarts());
     }
+  }
+
+  void winnerMissing(String reason) {
+    log(LogEvent.WINNER_MISSING, reason);
   }
 
   void rewardStale(StaleStep stale) {
@@ -221,7 +225,7 @@ public final class SearchLog {
         objectives.main().equals(Objective.PERPLEXITY)
             ? Optional.of((int) guessing.orElse(0)) // the size of the vocabulary
             : known("guessing", guessing.orElse(Double.NaN)),
-        Remedy.DIVERGED_SEARCH.text());
+        SearchHealth.remedy(objectives).text());
   }
 
   void cellsDiverged(int epoch, EpochStatistics statistics) {

@@ -76,7 +76,11 @@ public final class SearchState {
     this.policy =
         new PolicyProgress(
             settings,
-            new ControllerSteps.Rewards(objectives, rewardEntropyWeight, coverage.repeats()));
+            new ControllerSteps.Rewards(
+                objectives,
+                rewardEntropyWeight,
+                coverage.repeats(),
+                subject.hasCommand() && settings.usesSharedWeights()));
     this.finals = new FinalStages(settings.candidates(), subject);
     this.best = new BestTrial(objectives);
     this.phase = firstPhase();
@@ -432,10 +436,11 @@ public final class SearchState {
     statistics = snapshot.statistics();
     training.restore(snapshot.phases().training());
     policy.restore(snapshot.phases().policy(), history);
-    coverage.restore(objectives, history, running());
-    best.restore(snapshot.best(), history);
+    List<Trial> lasting = settings.usesSharedWeights() ? List.of() : history;
+    coverage.restore(objectives, lasting, running());
+    best.restore(snapshot.best(), lasting);
     halving.restore(snapshot.rungs());
-    spending.started(BudgetUse.trialsIn(history, coverage.repeats()) + runningTrials());
+    spending.started(BudgetUse.trialsIn(lasting, coverage.repeats()) + runningTrials());
     spending.review(snapshot.effort().time(), best.get(), objectives);
     if (epochsDone() == epoch && epoch < settings.mostEpochs() && !isExhausted()) {
       beginNextEpoch();
@@ -513,6 +518,10 @@ public final class SearchState {
   /** The scored candidates, in the order of the history. */
   public List<Trial> scored() {
     return finals.scored();
+  }
+
+  Optional<String> whyNoWinner() {
+    return finals.whyNoWinner();
   }
 
   Optional<Finals.Result> finalsResult() {

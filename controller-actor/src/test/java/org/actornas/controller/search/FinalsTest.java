@@ -2,9 +2,11 @@ package org.actornas.controller.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -220,5 +222,51 @@ class FinalsTest {
         List.of(
             new Report.NamedNumber("perplexity", perplexity),
             new Report.NamedNumber("time", time)));
+  }
+
+  @Test
+  void without_a_yardstick_the_winner_gets_its_share() {
+    FinalsPlan plan =
+        FinalsPlan.withoutYardstick(new FinalsPlan.Limits(1, 0.25f, 8, 500), 4000).orElseThrow();
+
+    assertThat(plan.total()).isEqualTo(3000);
+    assertThat(plan.minibatches()).isBetween(3500L, 4000L);
+  }
+
+  @Test
+  void a_given_number_of_minibatches_replaces_the_budget() {
+    FinalsPlan.Limits limits = new FinalsPlan.Limits(1, 0.3f, 8, 500, OptionalInt.of(777));
+
+    assertThat(FinalsPlan.withoutYardstick(limits, 1).orElseThrow().total()).isEqualTo(777);
+    assertThat(FinalsPlan.withoutYardstick(limits, 1).orElseThrow().finalists()).isEqualTo(4);
+    assertThat(FinalsPlan.of(limits, 1e6, 20_000).orElseThrow().total()).isEqualTo(777);
+  }
+
+  @Test
+  void a_programs_finalist_starts_again_and_keeps_all_numbers_through_checkpoints()
+      throws Exception {
+    Objectives own =
+        new Objectives(new Objective("perplexity", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
+    Finals finals =
+        Finals.among(List.of(candidate(0, 0)), own, PLAN.withYardstick(false)).orElseThrow();
+    JsonMapper json = new JsonMapper();
+    long next = finals.plan(0).size();
+    while (!finals.openTasks().isEmpty()) {
+      Task.FinalsLeg task = finals.openTasks().get(0);
+      Report report = next == 1 ? Report.failed("not finite") : timed(30, 40);
+      history.addAll(
+          finals
+              .finish(new SearchEvent.FinalistTrained(task, "w", report), next++, true)
+              .history());
+      Finals.Snapshot saved = finals.snapshot();
+      FinalsPlan plan = json.readValue(json.writeValueAsString(saved.plan()), FinalsPlan.class);
+      finals = new Finals(own, new Finals.Snapshot(plan, saved.all(), saved.open(), saved.round()));
+    }
+
+    assertThat(json.writeValueAsString(PLAN)).doesNotContain("yardstick");
+    assertThat(finals.done()).isEqualTo(1000).isEqualTo(finals.total());
+    assertThat(finals.result().orElseThrow().winner().restarts()).isEqualTo(1);
+    assertThat(history.get(0).result().failure()).isEqualTo("not finite");
+    assertThat(history.get(history.size() - 1).result().number("time")).isEqualTo(40);
   }
 }

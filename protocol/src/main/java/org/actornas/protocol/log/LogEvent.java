@@ -260,6 +260,10 @@ public enum LogEvent implements Labelled {
       List.of("task", "candidate", "minibatches", "restarts"),
       "A finalist is no better than guessing. It starts again with a lower learning rate, unless it"
           + " has had three `restarts`. `candidate` is -1 for the LSTM."),
+  WINNER_MISSING(
+      Level.WARN,
+      List.of("reason"),
+      "The search ends without a trained model, because no final candidate meets the constraints or no finalist could be trained."),
   REWARD_STALE(
       Level.INFO,
       List.of("task", "step", "staleness"),
