@@ -27,6 +27,7 @@ import org.actornas.search.WarmStart;
 import org.actornas.search.Widening;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.worker.program.ProgramSettings;
@@ -167,6 +168,13 @@ public final class SearchBuilder {
   private Search start(ResolvedConfig config, long started)
       throws SearchFailedException, IOException {
     SearchConfig.Run named = config.settings().run();
+    ProblemKind kind = config.settings().evaluation().kind();
+    if (kind.reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+      throw new SearchFailedException(
+          SearchFailedException.Reason.CONFIGURATION,
+          "nas.evaluation.kind is %s, but an Evaluator has no shared weights. Start this search with nas run"
+              .formatted(kind));
+    }
     if (named.strategy() == StrategyName.JAVA && own.isEmpty()) {
       throw new SearchFailedException(
           SearchFailedException.Reason.CONFIGURATION,

@@ -95,7 +95,7 @@ public final class WarmStart {
     boolean isComparable = config.problem().objectives().span() == Objectives.Span.SEARCH;
     if (hasPopulation && !isComparable) {
       throw new IOException(
-          "the strategy %s needs a program that evaluates the architectures: rewards under the shared weights of two searches cannot be compared"
+          "the strategy %s learns from earlier results, but rewards under the shared weights of two searches cannot be compared. Only a policy can be taken over, such as that of enas"
               .formatted(strategy.label()));
     }
     boolean takesResults = hasPopulation || (strategy.hasPolicy() && isComparable);

@@ -86,12 +86,15 @@ public final class Widening {
 
   private static void requireWider(Path run, SearchSpace earlier, SearchConfig now)
       throws IOException, SearchFailedException {
+    if (now.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          KEY
+              + " has changed, but the shared weights fit only the earlier decisions. Keep them, or start a new search");
+    }
     WiderSpace wider = new WiderSpace(earlier, now.space());
     List<Architecture> tried = tried(run, earlier);
-    Optional<String> obstacle =
-        now.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)
-            ? Optional.of("the shared weights fit only the earlier one")
-            : wider.loss(tried);
+    Optional<String> obstacle = wider.loss(tried);
     if (obstacle.isEmpty()
         && !readsAs(run, now.space(), tried.stream().map(wider::translate).toList())) {
       obstacle =

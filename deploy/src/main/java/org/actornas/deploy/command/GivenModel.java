@@ -37,6 +37,9 @@ final class GivenModel {
     Path best = best();
     Path run = best.resolveSibling("");
     boolean isInRun = best.endsWith(RunFile.BEST.fileName()) && GivenRun.isRun(run);
+    if (isInRun && !Files.exists(best.resolve(ExportedModel.GRAPH_FILE))) {
+      SupernetRuns.reject(run);
+    }
     if (isInRun && !Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       throw untrained(run);
     }

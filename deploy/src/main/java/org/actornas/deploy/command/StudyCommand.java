@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
 @Command(
     description = {
       "Run the paper's experiment: search with each strategy and seed, train cells of each search"
-          + " from scratch, and write one report. If a program evaluates the architectures, nothing"
+          + " from scratch, and write one report. Without shared weights, nothing"
           + " is trained.",
       "By default, it compares random, enas and enas-memory with the seed of the configuration,"
           + " and for your own program also predictor.",

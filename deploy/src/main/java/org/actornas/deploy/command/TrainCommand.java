@@ -133,6 +133,9 @@ final class TrainCommand implements Callable<Integer> {
           ExitCode.USAGE, "--token-times needs --json, and --architecture with a file or text");
     }
     Path run = run();
+    if (isBest() && run != null) {
+      SupernetRuns.reject(run);
+    }
     if (isBest() && run != null && showsEarlierResult(run)) {
       return ExitCode.OK.code();
     }

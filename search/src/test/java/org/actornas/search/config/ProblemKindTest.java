@@ -10,6 +10,6 @@ class ProblemKindTest {
     assertThatThrownBy(() -> new ConfigSources().assignment("evaluation.kind=curve").resolve())
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining(
-            "expected one of shared, scratch, command, java; further kinds come from the class path");
+            "expected one of shared, scratch, command, java, supernet; further kinds come from the class path");
   }
 }

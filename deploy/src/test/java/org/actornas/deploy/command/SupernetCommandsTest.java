@@ -1,0 +1,199 @@
+package org.actornas.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.actornas.api.Decision;
+import org.actornas.api.Evaluation;
+import org.actornas.api.SearchBuilder;
+import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.search.config.Runs;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands, on the supernet of a program whose one weight counts its training. */
+class SupernetCommandsTest {
+  private static final String PYTHON = "/usr/bin/python3";
+  private static final String PROGRAM =
+      """
+      import actornas, numpy as np
+
+      def step(model, choices, batch, rate):
+          model["w"] += 1
+          return 1.0
+
+      def evaluate(model, choices, batch):
+          size = choices["layers"] * choices.get("units", 0)
+          loss = 1 / (1 + size) + 1 / (1 + model["w"][0])
+          return {"loss": loss, "perplexity": loss, "reward": -loss, "size": size, "steps": model["w"][0]}
+
+      data = (np.zeros((64, 1)),)
+      actornas.supernet(
+          model=lambda: {"w": np.zeros(1, np.float32)}, step=step, evaluate=evaluate, train=data, valid=data)
+      """;
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void requireNumPy() throws Exception {
+    assumeTrue(
+        Files.isExecutable(Path.of(PYTHON))
+            && new ProcessBuilder(PYTHON, "-c", "import numpy").start().waitFor() == 0,
+        "needs NumPy");
+  }
+
+  @BeforeEach
+  void writeFiles() throws IOException {
+    Path program = Files.writeString(folder.resolve("net.py"), PROGRAM);
+    Files.writeString(
+        folder.resolve("net.conf"),
+        """
+        nas {
+          search-space.decisions = [
+            { name = layers, choices = [0, 1, 2] }
+            { name = units, min = 8, max = 64, when = { layers = [1, 2] } }
+          ]
+          evaluation { kind = supernet, command = ["%s", "%s"] }
+          search { epochs = 2, shared-minibatches = 10, controller-steps = 8, final-samples = 8 }
+          memory-buffer { samples-per-epoch = 10, reconstruct-samples = 5 }
+          finals.minibatches = 33
+          study { retrain-minibatches = 7, permutations = 9 }
+          workers.retry-delay = 10 ms
+        }
+        """
+            .formatted(PYTHON, program));
+  }
+
+  private Ended nas(String command, String id, String... options) {
+    return SmallSearch.plain(
+        Stream.concat(
+                Stream.of(
+                    command,
+                    "--config=" + folder.resolve("net.conf"),
+                    "--out=" + folder,
+                    "--run-id=" + id),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private static void succeeds(Ended ended) {
+    assertThat(ended.code()).as(ended.err()).isZero();
+  }
+
+  private String run(String id) {
+    return folder.resolve(id).toString();
+  }
+
+  private List<Trial> trials(String id, Phase stage) throws Exception {
+    return Runs.at(folder.resolve(id)).read().history().stream()
+        .filter(trial -> trial.stage() == stage)
+        .toList();
+  }
+
+  private List<Double> steps(String id, Phase stage) throws Exception {
+    return trials(id, stage).stream().map(trial -> trial.result().number("steps")).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"name=reward,goal=max", "name=perplexity,goal=min"})
+  void trainings_from_scratch_have_the_given_lengths_whatever_the_objective_is_called(
+      String objective) throws Exception {
+    succeeds(
+        nas(
+            "run",
+            "a",
+            "--strategy=random",
+            "--set=objectives=[{" + objective + "}]",
+            "--set=search.retrained-cells=3"));
+
+    assertThat(steps("a", Phase.RETRAINING)).containsExactly(7.0, 7.0, 7.0);
+    assertThat(steps("a", Phase.FINALS)).containsExactly(33.0);
+    assertThat(folder.resolve("a/best/weights.safetensors")).isNotEmptyFile();
+    for (Ended refused :
+        List.of(
+            SmallSearch.plain("train", run("a")),
+            SmallSearch.plain("generate", run("a")),
+            SmallSearch.plain("score", run("a"), run("net.py")),
+            SmallSearch.plain("export", run("a"), "--format=json"))) {
+      assertThat(refused.code()).isEqualTo(ExitCode.UNREADABLE_RUN.code());
+      assertThat(refused.err()).contains("this command needs a recurrent cell");
+    }
+  }
+
+  @Test
+  void a_broken_program_is_explained_twice_and_its_search_can_be_resumed_and_extended()
+      throws Exception {
+    Files.writeString(folder.resolve("net.py"), "import missing_library");
+    Ended broken = nas("run", "a", "--strategy=evolution");
+
+    assertThat(broken.code()).isEqualTo(ExitCode.SEARCH_FAILED.code());
+    assertThat(broken.err().lines())
+        .filteredOn(line -> line.contains("missing_library"))
+        .hasSize(2);
+
+    Files.writeString(
+        folder.resolve("net.py"),
+        PROGRAM.replace("return 1.0", "return 1 / (30 - int(model['w'][0]))"));
+    assertThat(SmallSearch.plain("resume", run("a")).err())
+        .contains("(train-finalist)", "Correct the program");
+
+    Files.writeString(folder.resolve("net.py"), PROGRAM);
+    succeeds(SmallSearch.plain("resume", run("a")));
+    assertThat(
+            SmallSearch.plain(
+                    "resume",
+                    run("a"),
+                    "--epochs=3",
+                    "--set=search-space.decisions=[{name=layers,choices=[1]}]")
+                .err())
+        .contains("fit only the earlier decisions");
+    succeeds(SmallSearch.plain("resume", run("a"), "--epochs=3", "--set=finals.minibatches=44"));
+
+    assertThat(steps("a", Phase.CONTROLLER)).hasSize(24).containsOnly(10.0, 20.0, 30.0);
+    assertThat(steps("a", Phase.FINALS)).endsWith(44.0);
+    assertThat(folder.resolve("a/best-of-finals-1/weights.safetensors")).isNotEmptyFile();
+  }
+
+  @Test
+  void a_search_says_that_no_candidate_meets_the_constraints() {
+    Ended ended = nas("run", "a", "--strategy=random", "--set=constraints=[{name=size,min=999}]");
+
+    succeeds(ended);
+    assertThat(ended.err()).contains("no final candidate meets the constraints");
+  }
+
+  @Test
+  void a_study_retrains_candidates_and_its_policy_can_start_another_search() throws Exception {
+    succeeds(nas("study", "s", "--strategies=random,enas-memory"));
+    succeeds(nas("run", "warm", "--epochs=1", "--warm-start=" + run("s/enas-memory-1")));
+
+    assertThat(steps("s/random-1", Phase.RETRAINING)).containsOnly(7.0);
+    assertThat(folder.resolve("s/report.html")).content().contains("Kendall");
+    assertThat(trials("warm", Phase.CONTROLLER).get(0).origin().entropy())
+        .isNotEqualTo(trials("s/enas-memory-1", Phase.CONTROLLER).get(0).origin().entropy());
+  }
+
+  @Test
+  void the_java_api_rejects_shared_weights() {
+    SearchBuilder builder =
+        new SearchBuilder((choices, steps) -> Evaluation.reward(1), Decision.of("x", 1, 2))
+            .folder(folder.resolve("a"))
+            .set("evaluation.kind", "supernet")
+            .set("evaluation.command", "sh");
+
+    assertThatThrownBy(builder::start).hasMessageContaining("Start this search with nas run");
+    assertThat(folder.resolve("a")).doesNotExist();
+  }
+}

@@ -1,0 +1,116 @@
+package org.actornas.search.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.runs.Problem;
+import org.actornas.runs.RemainingTime;
+import org.actornas.search.SettingNote;
+import org.actornas.search.SettingNotes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SupernetKeysTest {
+  private static final String TEXT =
+      Configs.text("{ name = x, min = 1, max = 9 }", "[sh]")
+          .replace("kind = command", "kind = supernet");
+
+  @TempDir private Path folder;
+
+  private static ResolvedConfig config(String assignments) throws InvalidConfigException {
+    ConfigSources sources = new ConfigSources().text(TEXT, "submitted");
+    Stream.of(assignments.split(" ", -1)).forEach(sources::assignment);
+    return sources.resolve();
+  }
+
+  @Test
+  void the_defaults_of_the_kind_reach_runs_and_nodes_and_yield_to_the_user() throws Exception {
+    ResolvedConfig config = config("search.controller-steps=200");
+
+    for (SearchConfig settings : Configs.everywhere(folder, config)) {
+      assertThat(settings.search().controller().steps()).isEqualTo(200);
+      assertThat(settings.search().shared().learningRate().initial()).isEqualTo(1);
+      assertThat(settings.evaluation().program().timeout()).hasMinutes(10);
+      assertThat(settings.workers().count()).isEqualTo(1);
+      assertThat(settings.problem().objectives().main().name()).isEqualTo("loss");
+      assertThat(settings.problem().schedule().candidates().areEstimated()).isFalse();
+    }
+    assertThat(config.runText()).contains("minibatches-per-lease = 25");
+    assertThat(config("evaluation.cores=2").withWorkers(8).settings().workers().count())
+        .isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          search-space.decisions=[]      | expected the decisions of your model
+          evaluation.command=[]          | requires one
+          run.strategy=darts             | needs gradients
+          evaluation.compare-from-step=1 | stopped early
+          evaluation.repeats=2           | expected 1
+          budget.time=1h                 | takes no budget
+          start-with=[{x=1}]             | shared weights
+          evaluation.command=sh,a,{x}    | filled in with nas.evaluation.kind = supernet
+          evaluation.command=sh,a,{x} evaluation.kind=command evaluation.keep-alive=true | filled in with nas.evaluation.keep-alive
+          """)
+  void a_key_that_cannot_work_is_rejected(String assignments, String message) {
+    assertThatThrownBy(() -> config(assignments)).hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          evaluation.timeout=2h evaluation.cores=1 evaluation.max-output=2MiB | []
+          evaluation.command=sh,a,{x} evaluation.placeholders=false           | []
+          finals.minibatches=9 study.retrain-minibatches=9 | []
+          finals.minibatches=9 finals.budget=2             | [finals.budget]
+          model.batch-size=9 from-scratch.epochs=2         | [model.batch-size, from-scratch.epochs]
+          evaluation.attempts=9 search.race-size=2         | [search.race-size, evaluation.attempts]
+          search.learning-rate.initial=0.001               | [search.learning-rate.initial]
+          """)
+  void only_keys_without_their_expected_effect_get_a_note(String assignments, String keys)
+      throws Exception {
+    assertThat(
+            SettingNotes.ofEvaluation(config(assignments)).stream()
+                .map(SettingNote::setting)
+                .toList())
+        .hasToString(keys);
+  }
+
+  @Test
+  void a_resumed_search_may_change_whether_its_program_stays_alive() throws Exception {
+    SearchConfig alive = config("evaluation.kind=command evaluation.keep-alive=true").settings();
+
+    assertThat(alive.evaluation().keepsAlive()).isTrue();
+    assertThat(alive.searchOf(""))
+        .isEqualTo(config("evaluation.kind=command").settings().searchOf(""));
+  }
+
+  @Test
+  void the_remaining_time_includes_the_finals_at_the_speed_of_the_last_epoch() throws Exception {
+    Problem problem =
+        config("finals.minibatches=2800 finals.candidates=1 search.final-samples=1")
+            .settings()
+            .problem();
+    RemainingTime time = RemainingTime.of(problem, Optional.empty());
+    time.epochEnded(Duration.ofSeconds(10), Duration.ofSeconds(10));
+    Standing now =
+        new Standing(2, 2, Phase.SHARED.label(), 0, 200, 1, 0, problem.objectives(), List.of());
+
+    assertThat(time.estimate(now, Duration.ofSeconds(10), 0))
+        .isBetween(Duration.ofSeconds(110), Duration.ofSeconds(111));
+  }
+}
