@@ -20,6 +20,9 @@ class Learner(Protocol):
     def layout(self) -> dict[str, str]:
         """Looks up the model's tensors again, and returns the type and shape of each."""
 
+    def addresses(self) -> dict[str, int]:
+        """Returns where the model's tensors are in memory, by the names of their blocks."""
+
     def blocks(self) -> list[str]:
         """Returns the names of all blocks."""
 

@@ -35,6 +35,9 @@ class NumpyLearner:
     def layout(self) -> dict[str, str]:
         return {name: signature(array) for name, array in self._arrays.items()}
 
+    def addresses(self) -> dict[str, int]:
+        return {name: self._arrays[name].ctypes.data for name in self.blocks()}
+
     def blocks(self) -> list[str]:
         return [name for name, array in self._arrays.items() if array.size]
 

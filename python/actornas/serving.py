@@ -94,8 +94,9 @@ class Server:
         self._seed = 0
         self._layout: dict[str, str] = {}
         self._digests: dict[str, bytes] = {}
-        # The first reset replaces this model. So a function that reuses weights fails now, and not in the finals.
         self._learner = self._build()
+        self._progress()
+        self._borrowed = _common_blocks(self._learner, self._build())
 
     def handle(self, message: Mapping[str, Any]) -> None:
         """Takes a block, or answers a request."""
@@ -134,17 +135,12 @@ class Server:
 
     def _reset(self, seed: int) -> dict[str, Any]:
         self._progress()
-        old = weakref.WeakValueDictionary(self._learner.weights)
-        del self._learner
-        if old:
-            gc.collect()
         self._seed = seed
-        learner = self._learner = self._build()
-        for name, weight in learner.weights.items():
-            if old.get(name) is weight:
-                raise ValueError(f"model returned the same {name} twice. It must build new weights at each call.")
+        self._replace_model()
+        learner = self._learner
         self._layout = learner.layout()
-        self._digests = {name: _digest(learner.read(name)) for name in learner.blocks()}
+        # All state counts as changed: a frozen random tensor may differ in the process that continues a finalist.
+        self._digests = {name: _digest(learner.read(name)) for name in learner.weights}
         layout = _digest(repr(sorted(self._layout.items())).encode()).hex()[:12]
         return {
             "weights": {name: list(weight.shape) or [1] for name, weight in learner.weights.items()},
@@ -154,6 +150,17 @@ class Server:
                 "parameters and buffers": f"{len(self._layout)} tensors, types and shapes {layout}",
             },
         }
+
+    def _replace_model(self) -> None:
+        """Builds an untrained model, even if training has changed pretrained tensors that it uses without a copy."""
+        for name, data in self._borrowed.items():
+            if _digest(self._learner.read(name)) != _digest(data):
+                self._learner.write(name, data)
+        old = weakref.WeakValueDictionary(self._learner.weights)
+        del self._learner
+        if old:
+            gc.collect()
+        self._learner = self._build()
 
     def _receive(self, name: str, size: int) -> None:
         data = bytearray(size)
@@ -229,6 +236,14 @@ class Server:
         if time.monotonic() - self._last_progress >= _PROGRESS_SECONDS:
             self._channel.send("progress")
             self._last_progress = time.monotonic()
+
+
+def _common_blocks(first: Learner, second: Learner) -> dict[str, bytearray]:
+    """Copies the blocks that two models keep in the same memory."""
+    for name, weight in second.weights.items():
+        if first.weights.get(name) is weight:
+            raise ValueError(f"model returned the same {name} twice. It must build new weights at each call.")
+    return {name: bytearray(second.read(name)) for name, _ in first.addresses().items() & second.addresses().items()}
 
 
 def _digest(data: bytes | bytearray | memoryview) -> bytes:

@@ -10,6 +10,7 @@ from typing import Any
 
 from .randomness import rows, seed_all
 
+_READINGS = 8
 _SAMPLED_ROWS = 32
 _SAMPLED_NUMBERS = 20_000
 
@@ -67,20 +68,23 @@ class Split:
         return self.take(rows(seed, step, self.size, batch_size))
 
     def whole(self, seed: int, batch_size: int) -> Iterator[tuple[Any, int]]:
-        """Yields all rows in order, as batches with their sizes."""
+        """Yields all rows, as batches with their sizes."""
+        # Data is often sorted by class, and a batch of one class misleads whatever uses the batch's statistics.
+        order = rows(0, 0, self.size, self.size)
         for step, start in enumerate(range(0, self.size, batch_size)):
             seed_all(seed, step)
-            chosen = list(range(start, min(start + batch_size, self.size)))
+            chosen = order[start : start + batch_size]
             yield self.take(chosen), len(chosen)
 
     def fingerprint(self) -> str:
-        """Describes a sample of the rows. Parts that change with the seed, like augmented images, do not count."""
+        """Describes a sample of the rows. Columns that change between readings, like augmented images, are ignored."""
         chosen = rows(0, 0, self.size, _SAMPLED_ROWS)
         readings = []
-        for step in range(2):
+        for step in range(_READINGS):
             seed_all(0, step)
-            readings.append(list(_summaries(self.take(chosen))))
-        stable = [first for first, second in zip(*readings) if first == second]
+            columns = _columns(self.take(chosen), len(chosen))
+            readings.append([tuple(_summaries(column, _SAMPLED_NUMBERS)) for column in columns])
+        stable = [versions[0] for versions in zip(*readings) if len(set(versions)) == 1]
         return f"{self.size} rows, sample {hashlib.sha256(repr(stable).encode()).hexdigest()[:12]}"
 
 
@@ -88,17 +92,24 @@ def _is_array(value: Any) -> bool:
     return hasattr(value, "dtype") and hasattr(value, "reshape")
 
 
-def _summaries(batch: Any) -> Iterator[str]:
+def _columns(batch: Any, count: int) -> list[Any]:
+    """Splits a batch into parts that span all rows, because augmentation may spare any single row."""
+    if isinstance(batch, Mapping):
+        return [batch[key] for key in sorted(batch, key=str)]
+    return list(batch) if isinstance(batch, (tuple, list)) and len(batch) != count else [batch]
+
+
+def _summaries(batch: Any, most: int) -> Iterator[str]:
     if _is_array(batch):
         flat = batch.reshape(-1)
-        numbers = flat[:: len(flat) // _SAMPLED_NUMBERS + 1].tolist()
+        numbers = flat[:: len(flat) // most + 1].tolist()
         # Processors differ in the last bits of computed data, so floats count only through a rounded sum.
         total = sum((i % 97 + 1) * max(x, -x / 2) for i, x in enumerate(numbers) if isinstance(x, float))
         yield f"{tuple(batch.shape)} {total:.4g} {[x for x in numbers if isinstance(x, int)]}"
     elif isinstance(batch, Mapping):
-        yield from _summaries([batch[key] for key in sorted(batch, key=str)])
+        yield from _summaries([batch[key] for key in sorted(batch, key=str)], most)
     elif isinstance(batch, (tuple, list)):
         for part in batch:
-            yield from _summaries(part)
+            yield from _summaries(part, most // len(batch) + 1)
     elif isinstance(batch, (int, float)):
         yield f"{batch:.4g}"

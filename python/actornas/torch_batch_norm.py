@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import Any
 
 import torch
@@ -15,8 +14,10 @@ class Calibration(torch.overrides.TorchFunctionMode):
     It intercepts the function and not the modules, because supernets call it on slices with their own flags.
     """
 
-    def __init__(self, buffers: Iterable[Any], batch_size: int) -> None:
+    def __init__(self, buffers: list[Any], batch_size: int) -> None:
         super().__init__()
+        self._buffers = buffers
+        self._other_means: list[Any] = []
         self._storages = {_storage(buffer) for buffer in buffers}
         self._batch_size = batch_size
         self.calls: dict[tuple[int, int], int] = {}
@@ -34,7 +35,18 @@ class Calibration(torch.overrides.TorchFunctionMode):
                     mean.zero_()
                     variance.fill_(1)
                 kwargs = {**kwargs, "training": True, "momentum": 1 / self.calls[key]}
+            elif mean is not None and not probe:
+                self._other_means.append(mean)
         return function(*args, **kwargs)
+
+    def reject_copies(self) -> None:
+        """Raises an error if a call used a copy of the buffers, which calibration cannot reach."""
+        for mean in self._other_means:
+            if mean.any() and any(torch.equal(buffer[: len(mean)].to(mean), mean) for buffer in self._buffers):
+                raise RuntimeError(
+                    "evaluate uses a copy of the statistics of batch normalization, so they cannot be computed again. "
+                    "Call the model itself, or pass calibration_batches=0 to keep the shared statistics."
+                )
 
 
 def _storage(tensor: Any) -> int:

@@ -15,7 +15,14 @@ from .learner import signature
 from .recipe import Choices, Recipe, as_number
 from .torch_batch_norm import Calibration
 from .torch_optimizer import OptimizerState, Parameters
-from .torch_tensors import assign, bytes_of, from_bytes, to_device, worker_device
+from .torch_tensors import (
+    assign,
+    bytes_of,
+    checksum,
+    from_bytes,
+    to_device,
+    worker_device,
+)
 from .weights_file import check_types, write_weights
 
 
@@ -68,6 +75,9 @@ class TorchLearner:
         self._tensors = {name: tensor for tensor, name in first.items() if tensor.numel()}
         return layout
 
+    def addresses(self) -> dict[str, int]:
+        return {name: tensor.data_ptr() for name, tensor in self._tensors.items()}
+
     def blocks(self) -> list[str]:
         return [*self._tensors, *self._state.blocks()]
 
@@ -101,8 +111,7 @@ class TorchLearner:
     def evaluating(self, choices: Choices, calibration: Iterable[Any]) -> Iterator[None]:
         before = self._snapshot()
         modes = [module.training for module in self._modules]
-        restored = {module.weight for module in self._renormed}
-        versions = {name: weight._version for name, weight in self.weights.items() if weight not in restored}
+        marks = self._marks()
         self._model.eval()
         with torch.no_grad():
             self._calibrate(choices, calibration)
@@ -113,8 +122,8 @@ class TorchLearner:
                 module.training = mode
         _restore(before)
         self._clear_gradients()
-        for name, version in versions.items():
-            if self.weights[name]._version != version:
+        for name, mark in self._marks().items():
+            if mark != marks[name]:
                 raise RuntimeError(f"evaluate or extract changed the weight {name}. Change a copy instead.")
 
     def evaluate(self, choices: Choices, batch: Any) -> Any:
@@ -153,7 +162,13 @@ class TorchLearner:
             with calibration:
                 self.evaluate(choices, batch)
             if not calibration.calls:
+                calibration.reject_copies()
                 return
+
+    def _marks(self) -> dict[str, tuple[int, int]]:
+        """Returns numbers that change with each parameter. Its version alone misses edits through .data."""
+        restored = {module.weight for module in self._renormed}
+        return {name: (p._version, checksum(p)) for name, p in self._parameters.named.items() if p not in restored}
 
     def _snapshot(self) -> list[tuple[Any, str, Any, Any]]:
         """Copies the tensors of the state_dict that a forward pass may change."""

@@ -55,6 +55,8 @@ class OptimizerState:
     def set_rate(self, rate: float) -> None:
         """Gives each group that multiple of its initial learning rate."""
         for group, initial in zip(self._optimizer.param_groups, self._initial):
+            if "initial_lr" in group:
+                raise ValueError("The optimizer has a scheduler. Remove it, and set search.learning-rate instead.")
             if initial.get("lr") is not None:
                 group["lr"] = initial["lr"] * rate
 

@@ -47,6 +47,12 @@ def bytes_of(tensor: Any) -> memoryview:
     return memoryview(memory).cast("B")
 
 
+def checksum(tensor: Any) -> int:
+    """Adds the elements' bits as integers, which needs no copy and gives the same sum in any order."""
+    bits = {1: torch.int8, 2: torch.int16, 4: torch.int32, 8: torch.int64}[tensor.element_size()]
+    return int(tensor.detach().view(bits).sum(dtype=bits))
+
+
 def from_bytes(data: bytearray | memoryview, dtype: Any, shape: Any) -> Any:
     """Returns a tensor that shares the memory of `data`."""
     return (torch.frombuffer(data, dtype=dtype) if len(data) else torch.empty(0, dtype=dtype)).reshape(shape)

@@ -1,7 +1,9 @@
 """A supernet in PyTorch."""
 
+import copy
 import functools
 import math
+import random
 import tempfile
 import unittest
 import weakref
@@ -182,11 +184,11 @@ class TrainingTest(unittest.TestCase):
             self.assertEqual(program.train(0, scale=math.inf)["dropped"], 1)
             self.assertEqual(program.sent, [])
 
-    def test_the_old_model_is_freed_before_the_next_is_built(self):
-        alive = weakref.WeakSet()
+    def test_a_trained_model_is_freed_before_the_next_is_built(self):
+        alive, counts = weakref.WeakSet(), []
 
         def build():
-            self.assertEqual(len(alive), 0)
+            counts.append(len(alive))
             model = Net()
             model.cycle = [model]
             alive.add(model)
@@ -195,6 +197,53 @@ class TrainingTest(unittest.TestCase):
         program = worker(model=build)
         program.train(0)
         program.ask("reset", seed=2)
+        self.assertEqual(counts[-1], 0)
+
+    def test_a_reset_undoes_the_training_of_tensors_that_outlive_the_model(self):
+        vectors, backbone = X.numpy().copy(), nn.BatchNorm1d(4).requires_grad_(False)
+        program = worker(
+            model=lambda: nn.Sequential(nn.Embedding.from_pretrained(torch.from_numpy(vectors), False), backbone),
+            loss=lambda model, *_: model(torch.arange(9))[0].sum(),
+        )
+        untrained = dict(program.store)
+        for _ in range(2):
+            program.train(0)
+            program.store.clear()
+            program.ask("reset", seed=1)
+            program.ask("dump")
+            self.assertEqual(program.store, untrained)
+
+    def test_a_scheduler_is_rejected(self):
+        def warming(parameters):
+            return optim.lr_scheduler.LambdaLR(optim.Adam(parameters), lambda step: step / 100).optimizer
+
+        with self.assertRaisesRegex(ValueError, "has a scheduler"):
+            worker(optimizer=warming).train(0)
+
+    def test_a_finalist_keeps_a_constant_that_the_seed_does_not_determine(self):
+        def build(value):
+            model = Net()
+            model.scalar.requires_grad_(False).fill_(value)
+            return model
+
+        first, second = worker(model=lambda: build(1)), worker(model=lambda: build(2))
+        first.ask("reset", seed=1)
+        first.train(0)
+        self.assertNotIn("optional.bias", first.sent)
+        second.give({name: first.store[name] for name in first.sent})
+        self.assertEqual(second.evaluate(), first.evaluate())
+
+    def test_facts_ignore_augmentation_that_spares_some_rows(self):
+        class Flipped(TensorDataset):
+            source = random.Random(1)
+
+            def __getitem__(self, row):
+                return X[row].flip(0) if self.source.random() < 0.03 else X[row], row
+
+        for collate in None, list, lambda rows: tuple(zip(*rows)):
+            with self.subTest(collate):
+                facts = {worker(train=Flipped(X), collate=collate).description["facts"]["train data"] for _ in range(9)}
+                self.assertEqual(len(facts), 1)
 
     def test_all_forms_of_data_give_the_same_batches(self):
         expected = worker().train(0, 9)
@@ -233,6 +282,9 @@ class TrainingTest(unittest.TestCase):
             "return statement missing": {"loss": lambda *_: None},
             "has no gradient": {"loss": lambda *arguments: loss(*arguments).item()},
             "changed the weight scalar": {"evaluate": lambda model, *_: {"x": model.scalar.add_(1)}},
+            "changed the weight transposed": {"evaluate": lambda m, *_: {"x": m.transposed.data[0, 1].zero_()}},
+            "changed the weight frozen": {"evaluate": lambda model, *_: {"x": model.frozen.zero_()}},
+            "copy of the statistics": {"evaluate": lambda model, *rest: {"x": loss(copy.deepcopy(model), *rest)}},
             "extract returned None": {"extract": lambda *_: None},
             "mask was .* is now": {"step": lambda model, *_: setattr(model, "mask", torch.ones(1)) or 0},
         }.items():
@@ -275,6 +327,25 @@ class BatchNormTest(unittest.TestCase):
         for name, width in ("plain", 4), ("borrowed", 3), ("sliced", 2):
             torch.testing.assert_close(weights[f"{name}.running_mean"][:width], 10 * X.mean(0)[:width])
         self.assertEqual(weights["frozen.running_mean"].tolist(), [0] * 4)
+
+    def test_a_copy_beside_the_model_and_another_network_are_allowed(self):
+        for evaluate in (
+            lambda model, *rest: {"x": loss(copy.deepcopy(model), *rest) + loss(model, *rest)},
+            lambda *_: {"x": nn.BatchNorm1d(4).eval()(X).mean()},
+        ):
+            program = worker(evaluate=evaluate)
+            program.train(0)
+            self.assertGreater(program.evaluate()["x"], 0)
+
+    def test_data_that_is_sorted_by_class_suits_a_norm_without_statistics(self):
+        signs = torch.tensor([[-1.0]] * 64 + [[1.0]] * 64)
+        program = worker(
+            model=lambda: nn.BatchNorm1d(1, track_running_stats=False),
+            evaluate=lambda model, choices, x: {"accuracy": ((model(x) > 0) == (x > 0)).float().mean()},
+            valid=signs,
+            eval_batch_size=32,
+        )
+        self.assertEqual(program.evaluate(), {"accuracy": 1})
 
     def test_the_shared_statistics_are_restored(self):
         self.program.evaluate(scale=10)
