@@ -97,6 +97,9 @@ public final class ProgramWorkload implements Workload {
             RunFile.EVALUATIONS.in(seat.run()),
             environment(config, device),
             progress);
+    if (config.hasCommand() && config.evaluation().keepsAlive()) {
+      program.keepAlive();
+    }
     if (seat.copier().isPresent()) {
       return new PortableProgram(
           program,

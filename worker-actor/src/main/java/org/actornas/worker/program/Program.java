@@ -10,15 +10,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
@@ -46,18 +43,25 @@ public final class Program implements EvaluationMethod {
   static final String STDOUT = "stdout.txt";
   static final String STDERR = "stderr.txt";
 
+  private static final String CHANNEL = "NAS_CHANNEL";
   private static final String TIMED_OUT = "The program was killed because it ran longer than";
-
-  /** How far from the end of stderr a message can be the cause of a failure, in lines. */
-  private static final int TRACEBACK = 30;
 
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
-  private static final Duration LAST_OUTPUT = Duration.ofSeconds(10);
-  private static final int LONGEST_QUOTE = 300;
 
-  /** Matches terminal colour codes and control characters. */
-  private static final Pattern CONTROL = Pattern.compile("\u001B\\[[\\d;]*[A-Za-z]|\\p{Cntrl}");
+  /**
+   * A process that serves many trials.
+   *
+   * @param home the folder of its first trial. The links there stay, because the process may have
+   *     made their paths absolute
+   */
+  private record Kept(
+      Process process,
+      ProcessFamily family,
+      TrialChannel channel,
+      MarkedStream stdout,
+      MarkedStream stderr,
+      Path home) {}
 
   private final ProgramSettings settings;
   private final CommandTemplate template;
@@ -69,6 +73,8 @@ public final class Program implements EvaluationMethod {
   private final Watchdog watchdog;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(DaemonThreads.named("program-output"));
+  private boolean keepsAlive;
+  private @Nullable Kept idle;
   private boolean hasRun;
   private boolean closed;
   private @Nullable Runnable killRunning;
@@ -112,6 +118,11 @@ public final class Program implements EvaluationMethod {
     this.watchdog = new Watchdog(commands.resolve(Watchdog.COMMAND));
   }
 
+  /** Lets one process serve many trials from now on, if the program connects to its channel. */
+  public void keepAlive() {
+    keepsAlive = true;
+  }
+
   /** The folder in which the program evaluates an architecture. */
   Path folder(String name) {
     return folder.resolve(name);
@@ -143,6 +154,7 @@ public final class Program implements EvaluationMethod {
     String top = "check-" + name.replace('/', '-');
     delete(folder(top));
     Report result = run(top + "/" + name, architectureJson, (step, report) -> {}, once);
+    takeIdle().ifPresent(this::dismiss);
     if (!result.hasFailed() || hasTimedOut(result)) {
       delete(folder(top));
     }
@@ -202,7 +214,9 @@ public final class Program implements EvaluationMethod {
                             .formatted(changed)));
         return result;
       } finally {
-        filled.unlink(own);
+        if (!isHome(own)) {
+          filled.unlink(own);
+        }
       }
     } catch (IOException e) {
       throw unwritable(own, e);
@@ -215,56 +229,144 @@ public final class Program implements EvaluationMethod {
   private Report attempt(
       Launch filled, ProcessBuilder builder, Path own, StepListener steps, ProgramSettings limits)
       throws IOException, InterruptedException {
+    AttemptOutput output =
+        new AttemptOutput(own, settings.maxOutput(), OutputReading.of(scoring, steps));
+    OptionalInt exitCode =
+        keepsAlive
+            ? inKeptProcess(builder, own, output, limits.timeout(), steps)
+            : inNewProcess(builder, output, limits.timeout());
+    var unused = output.awaitEnd();
+    requireOpen();
+    return exitCode.isPresent()
+        ? output.result(exitCode.getAsInt(), filled)
+        : output.failed(
+            "%s %s s, the evaluation.timeout".formatted(TIMED_OUT, limits.timeoutSeconds()));
+  }
+
+  /** Returns the exit code; empty if the time is up. */
+  private OptionalInt inNewProcess(ProcessBuilder builder, AttemptOutput output, Duration timeout)
+      throws IOException, InterruptedException {
+    builder.environment().remove(CHANNEL);
     ProcessFamily family = ProcessFamily.create(builder.environment());
-    Path errorFile = own.resolve(STDERR);
-    OutputReading reading = OutputReading.of(scoring, steps);
-    AtomicReference<String> lastError = new AtomicReference<>();
-    AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
-    CountDownLatch unread = new CountDownLatch(2);
     boolean isAlone = false;
-    boolean ended;
     Process process = start(builder, family);
     try {
-      process.getOutputStream().close();
-      Path outputFile = own.resolve(STDOUT);
-      read(process.getInputStream(), outputFile, unread, reading.stdout());
-      read(
-          process.getErrorStream(),
-          errorFile,
-          unread,
-          line -> {
-            lastError.set(line);
-            sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
-            reading.stderr().accept(line);
-          });
-      Duration brief = Collections.min(List.of(ProcessFamily.BRIEF, limits.timeout()));
+      read(output, process.getInputStream(), process.getErrorStream());
+      Duration brief = Collections.min(List.of(ProcessFamily.BRIEF, timeout));
       isAlone = waitFor(process, brief) && family.hasEndedWith(process);
-      ended = waitFor(process, limits.timeout().minus(brief));
+      return waitFor(process, timeout.minus(brief))
+          ? OptionalInt.of(process.exitValue())
+          : OptionalInt.empty();
     } finally {
       if (!isAlone) {
         family.end(process, progress);
       }
       forget();
     }
-    // Use a timeout, because an unkillable process can hold the streams open.
-    var unused = unread.await(LAST_OUTPUT.toMillis(), TimeUnit.MILLISECONDS);
-    requireOpen();
-    Report result =
-        ended
-            ? result(process, reading)
-            : Report.failed(
-                "%s %s s, the evaluation.timeout".formatted(TIMED_OUT, limits.timeoutSeconds()));
-    return result.hasFailed()
-        ? Report.failed(
-            result.failure()
-                + quote(
-                    own,
-                    Objects.requireNonNullElse(lastError.get(), ""),
-                    ended && process.exitValue() == 0)
-                + (ended && sinceNotFound.get() < TRACEBACK
-                    ? filled.adviceOnMissingFile(Objects.requireNonNullElse(lastError.get(), ""))
-                    : ""))
-        : result;
+  }
+
+  /** Returns the exit code, which is 0 if the process stays alive; empty if the time is up. */
+  private OptionalInt inKeptProcess(
+      ProcessBuilder builder, Path own, AttemptOutput output, Duration timeout, StepListener steps)
+      throws IOException, InterruptedException {
+    Kept kept = takeOrStart(builder, own);
+    Process process = kept.process();
+    boolean stays = false;
+    try {
+      read(output, kept.stdout(), kept.stderr());
+      Path working = Objects.requireNonNull(builder.directory()).toPath();
+      boolean isDone = kept.channel().serve(process, own, working, timeout);
+      boolean isStopped = Thread.interrupted();
+      stays = isDone && output.awaitEnd() && keep(kept);
+      if (isStopped) {
+        throw new InterruptedException();
+      }
+      if (stays) {
+        return OptionalInt.of(0);
+      }
+      kept.channel().close();
+      if (!waitFor(process, kept.channel().left())) {
+        return OptionalInt.empty();
+      }
+      if (process.exitValue() == 0 && (isDone || !kept.channel().isConnected())) {
+        keepsAlive = false;
+        steps.doubted(
+            "evaluation.keep-alive has no effect, because "
+                + (isDone
+                    ? "the command redirects stdout or stderr"
+                    : "the program does not loop over actornas.trials()"));
+      }
+      return OptionalInt.of(process.exitValue());
+    } finally {
+      if (!stays) {
+        end(kept);
+        launch.link(own); // for the next attempt
+      }
+    }
+  }
+
+  private Kept takeOrStart(ProcessBuilder builder, Path own) throws IOException {
+    Optional<Kept> old = takeIdle();
+    if (old.isPresent()) {
+      if (old.get().process().isAlive()) {
+        return old.get();
+      }
+      end(old.get());
+      launch.link(own);
+    }
+    ProcessFamily family = ProcessFamily.create(builder.environment());
+    TrialChannel channel = new TrialChannel(progress);
+    builder.environment().put(CHANNEL, channel.path().toString());
+    try {
+      Process process = start(builder, family);
+      return new Kept(
+          process,
+          family,
+          channel,
+          new MarkedStream(process.getInputStream()),
+          new MarkedStream(process.getErrorStream()),
+          own);
+    } catch (IOException | CancellationException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private synchronized boolean keep(Kept kept) {
+    idle = closed ? null : kept;
+    return !closed;
+  }
+
+  private synchronized Optional<Kept> takeIdle() {
+    Optional<Kept> kept = Optional.ofNullable(idle);
+    idle = null;
+    return kept;
+  }
+
+  private synchronized boolean isHome(Path own) {
+    return idle != null && idle.home().equals(own);
+  }
+
+  /** Gives an idle process the time to run the code after its loop. */
+  private void dismiss(Kept kept) {
+    kept.channel().close();
+    try {
+      var unused = waitFor(kept.process(), TrialChannel.GRACE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    end(kept);
+  }
+
+  private void end(Kept kept) {
+    kept.family().end(kept.process(), progress);
+    kept.channel().close();
+    forget();
+    try {
+      launch.unlink(kept.home());
+    } catch (IOException e) {
+      // The links cost no space.
+    }
   }
 
   private synchronized Process start(ProcessBuilder builder, ProcessFamily family)
@@ -274,6 +376,7 @@ public final class Program implements EvaluationMethod {
     Process process = builder.start();
     watchdog.watch(process, family);
     killRunning = () -> family.end(process, () -> {});
+    process.getOutputStream().close();
     return process;
   }
 
@@ -292,19 +395,10 @@ public final class Program implements EvaluationMethod {
     return new CancellationException("The evaluation was cancelled.");
   }
 
-  private synchronized void read(
-      InputStream stream, Path file, CountDownLatch unread, Consumer<String> lines)
+  private synchronized void read(AttemptOutput output, InputStream stdout, InputStream stderr)
       throws IOException {
     requireOpen();
-    Runnable output = new ProgramOutput(stream, new OutputFile(file, settings.maxOutput()), lines);
-    threads.execute(
-        () -> {
-          try {
-            output.run();
-          } finally {
-            unread.countDown();
-          }
-        });
+    output.read(stdout, stderr, threads);
   }
 
   /** Returns false if the time is up. */
@@ -320,27 +414,11 @@ public final class Program implements EvaluationMethod {
     return process.waitFor(left.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private static Report result(Process process, OutputReading reading) {
-    int code = process.exitValue();
-    return code == 0 ? reading.result().get() : Report.failed(ProgramExit.explain(code));
-  }
-
-  /** Returns an error message suffix with the last line of stderr, and the files to look at. */
-  private static String quote(Path own, String lastLine, boolean lacksOnlyResult) {
-    Path errorFile = own.resolve(STDERR);
-    String output = lacksOnlyResult ? " Its output is in %s.".formatted(own.resolve(STDOUT)) : "";
-    String text = CONTROL.matcher(lastLine).replaceAll("").strip();
-    if (text.isEmpty()) {
-      return lacksOnlyResult ? "." + output : ". Its stderr is empty: %s.".formatted(errorFile);
-    }
-    String end = text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "..." : text;
-    return " (%s ends with: %s).".formatted(errorFile, end) + output;
-  }
-
   /** Ends the running program and its descendants, and prevents further evaluations. */
   @Override
   public synchronized void close() {
     closed = true;
+    takeIdle().ifPresent(this::dismiss);
     if (killRunning != null) {
       killRunning.run();
     }
