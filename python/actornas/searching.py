@@ -1,0 +1,160 @@
+"""Starts or continues a search from Python."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import sys
+import tempfile
+import zlib
+from collections.abc import Callable, Mapping, Sequence
+from datetime import timedelta
+from pathlib import Path
+from types import CodeType
+from typing import Any
+
+from . import configuration
+from .function import COMMAND, FunctionServer
+from .launcher import ConfigurationError, NasProcess, SearchError
+from .results import Trials, load
+
+# The path of a socket has at most 104 bytes.
+_LONGEST_FOLDER = 70
+
+
+def search(
+    objective: Callable[[dict[str, Any]], object] | str | Sequence[str | os.PathLike[str]],
+    space: Mapping[str, object] | Sequence[Mapping[str, object]],
+    *,
+    evaluations: int | None = None,
+    time: str | float | timedelta | None = None,
+    target: float | None = None,
+    epochs: int | None = None,
+    objectives: Mapping[str, str] | None = None,
+    constraints: Mapping[str, Mapping[str, float]] | None = None,
+    supernet: bool = False,
+    workers: int | None = None,
+    strategy: str | None = None,
+    seed: int | None = None,
+    name: str | None = None,
+    settings: Mapping[str, object] | None = None,
+    quiet: bool = False,
+) -> Trials:
+    """Runs a search, and returns its trials. After Ctrl-C or a crash, the same call continues it.
+
+    Args:
+        objective: A command, or a function that takes the choices and returns a loss or a dict of numbers.
+        space: The decisions, as in `{"units": [8, 16], "lr": {"min": 1e-4, "max": 1.0, "log": True}}`.
+        evaluations: The budget of trials.
+        time: The budget of time, in seconds or as in `"2h"`.
+        target: The value of the first objective that ends the search.
+        epochs: The length of a supernet's search.
+        objectives: The numbers that count, as in `{"accuracy": "max"}`.
+        constraints: Their limits, as in `{"params": {"max": 1e6}}`.
+        supernet: Whether the command calls `actornas.supernet`.
+        workers: How many trials run at once. With more than one, a function runs in forks of this process.
+        strategy: How architectures are chosen, such as `"random"`.
+        seed: The seed of the search.
+        name: The run's folder in `runs/`. An existing run is continued.
+        settings: Any other keys, as in `{"evaluation.timeout": "2h"}`.
+        quiet: Whether to print nothing.
+
+    Raises:
+        ConfigurationError: An argument is wrong.
+        SearchError: The search has failed.
+    """
+    keys: dict[str, Any] = {"evaluation.kind": "supernet" if supernet else "command"}
+    if callable(objective):
+        keys |= {"evaluation.keep-alive": True, "evaluation.working-directory": "start", "workers.count": 1}
+    if any(limit is not None for limit in (evaluations, time, target)):
+        # replaces the whole budget of an earlier call
+        keys |= {"budget.evaluations": 0, "budget.time": 0, "budget.target": "none"}
+    given = {
+        "evaluation.command": COMMAND if callable(objective) else objective,
+        "search-space.decisions": configuration.decisions(space),
+        "objectives": configuration.goals(objectives) if objectives else None,
+        "constraints": configuration.limits(constraints) if constraints else None,
+        "budget.evaluations": evaluations,
+        "budget.time": timedelta(seconds=time) if isinstance(time, (int, float)) else time,
+        "budget.target": target,
+        "search.epochs": epochs,
+        "workers.count": workers,
+        "run.strategy": strategy,
+        "run.seed": seed,
+        "run.id": name,
+    }
+    keys |= configuration.flat(settings or {}) | {key: value for key, value in given.items() if value is not None}
+    if not space:
+        raise ConfigurationError('The space is empty. It must be like {"units": [8, 16]}.')
+    if callable(objective) and keys["evaluation.kind"] != "command":
+        raise ConfigurationError('A supernet needs a command, such as [sys.executable, "net.py"], not a function.')
+    runs = Path(keys.get("run.directory", "runs")).absolute()
+    folder = runs / str(keys.pop("run.id", None) or _name(objective, keys, runs))
+    try:
+        _run(objective, keys, runs, folder, quiet)
+    except KeyboardInterrupt:
+        if callable(objective) and not quiet:
+            print("To continue, repeat the call of search(). nas resume cannot run a function.", file=sys.stderr)
+        raise
+    return load(folder)
+
+
+def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, quiet: bool) -> None:
+    resumes = (folder / "config.conf").exists()
+    if resumes and not quiet:
+        print(f"continuing the search in {folder}", file=sys.stderr)
+    with contextlib.ExitStack() as stack:
+        parent = None if len(os.fsencode(tempfile.gettempdir())) <= _LONGEST_FOLDER else "/tmp"
+        scratch = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="actornas-", dir=parent)))
+        file = scratch / "search.conf"
+        file.write_text(configuration.hocon(keys), encoding="utf-8")
+        server = None
+        if callable(objective):
+            names = [one["name"] for one in keys.get("objectives", ())] or ["loss"]
+            server = stack.enter_context(contextlib.closing(FunctionServer(objective, names, scratch)))
+        run = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
+        nas = NasProcess(["run", run, f"--config={file}"], server.variables if server else {}, scratch, quiet)
+        stack.callback(nas.close)
+        if not quiet and keys["evaluation.kind"] == "command":
+            nas.show_count(folder / "history.jsonl")
+        if server:
+            server.serve(nas, forks=keys["workers.count"] != 1)
+        try:
+            nas.wait()
+        except ConfigurationError as error:
+            if not re.match(r"the run in .* is complete[.:]", str(error)):
+                # The user has never seen the file.
+                message = re.sub(re.escape(str(file)) + r"(: ?\d+)?", "search()", str(error))
+                raise ConfigurationError(re.sub(r"the (\w+) in line \d+", r"one \1", message)) from None
+        except SearchError as error:
+            raise SearchError(f"{error}{_last_failure(folder)}") from None
+
+
+def _last_failure(folder: Path) -> str:
+    with contextlib.suppress(SearchError):
+        trials = load(folder)
+        if trials and trials[-1]["failure"]:
+            return f"\nThe last trial: {trials[-1]['failure']}"
+    return ""
+
+
+def _name(objective: object, keys: Mapping[str, object], runs: Path) -> str:
+    """Returns the name of the interrupted run of the same call, or else a new one."""
+    fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
+    call = configuration.hocon(fixed) + _fingerprint(getattr(objective, "__code__", None))
+    label = re.sub(r"[^A-Za-z0-9]+", "-", getattr(objective, "__name__", "")).strip("-")[:30] or "search"
+    stem = f"{label}-{zlib.crc32(call.encode()):08x}-"
+    numbers = [run.name.removeprefix(stem) for run in runs.glob(stem + "*")]
+    last = max((int(number) for number in numbers if number.isdecimal()), default=0)
+    with contextlib.suppress(SearchError):
+        if last and load(runs / f"{stem}{last}").state == "unfinished":
+            return f"{stem}{last}"
+    return f"{stem}{last + 1}"
+
+
+def _fingerprint(code: object) -> str:
+    """Describes a function's code in the same way in every process and notebook cell."""
+    if isinstance(code, CodeType):
+        return repr((code.co_code, code.co_names, [_fingerprint(one) for one in code.co_consts]))
+    return repr(sorted(map(repr, code)) if isinstance(code, frozenset) else code)

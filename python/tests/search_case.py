@@ -1,0 +1,36 @@
+"""The base of tests that run the nas in NAS_HOME."""
+
+import contextlib
+import os
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+
+class SearchCase(unittest.TestCase):
+    """Runs in an empty folder, and checks that no process remains there."""
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory(prefix="a search ")
+        self.addCleanup(folder.cleanup)
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(folder.name)
+        self.folder = Path.cwd()
+
+    def tearDown(self):
+        self.assertEqual(self.processes(), [])
+
+    def processes(self):
+        found = []
+        for process in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if int(process.name) != os.getpid() and (process / "cwd").readlink().is_relative_to(self.folder):
+                    found.append((process / "cmdline").read_text()[:200])
+        return found
+
+    def wait_until(self, condition):
+        deadline = time.monotonic() + 60
+        while not condition():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.05)

@@ -1,0 +1,68 @@
+"""Tests search() and load(). slow_search.py has the tests that wait for signals and time limits."""
+
+import os
+import signal
+from datetime import datetime
+from unittest import mock
+
+import actornas
+from search_case import SearchCase
+
+
+class SearchTest(SearchCase):
+    def test_a_closure_runs_in_this_process_and_its_trials_keep_their_types(self):
+        values = [1, 1.0, "1", "-O2 ${HOME} é", None, True, [64, 32], {"a.b": 1e-05}]
+        seen = []
+        variables = dict(os.environ)
+
+        def objective(choices):
+            seen.append(choices["value"])
+            return 1 / len(choices["value"])
+
+        trials = actornas.search(objective, {"value": values}, settings={"evaluation": {"attempts": 1}}, quiet=True)
+
+        self.assertCountEqual(map(repr, seen), map(repr, values))
+        self.assertEqual(repr([trial["value"] for trial in trials]), repr(seen))
+        self.assertEqual((trials.best.choices, trials.best.numbers), ({"value": values[3]}, {"loss": 1 / 13}))
+        self.assertIsInstance(trials[0]["started"], datetime)
+        self.assertIsNone(trials[seen.index(None)]["loss"])
+        self.assertIn("TypeError", trials[seen.index(None)]["failure"])
+        self.assertEqual(dict(os.environ), variables)
+
+    def test_several_workers_are_forks_whose_crash_costs_one_trial(self):
+        def objective(choices):
+            print("size is", choices["n"])
+            if choices["n"] == 2:
+                os.kill(os.getpid(), signal.SIGKILL)
+            return choices["n"] / 10, choices["n"]
+
+        goals = {"objectives": {"acc": "max", "cost": "min"}, "constraints": {"cost": {"max": 4}}}
+        trials = actornas.search(objective, {"n": range(1, 6)}, workers=2, name="forks", quiet=True, **goals)
+
+        self.assertEqual([one.choices["n"] for one in trials.front], [4, 3, 1])
+        self.assertEqual([one["n"] for one in trials if "SIGKILL" in str(one["failure"])], [2])
+        output = self.folder / f"runs/forks/evaluations/{trials.best.trial}/stdout.txt"
+        self.assertEqual(output.read_text(), 'size is 4\n{"acc": 0.4, "cost": 4}\n')
+
+    def test_a_mistake_that_nas_finds_is_an_exception_with_its_message(self):
+        with self.assertRaisesRegex(actornas.ConfigurationError, "evaluation.timeout") as raised:
+            actornas.search(len, {"n": [1, 2]}, settings={"evaluation.timout": "1s"}, quiet=True)
+        self.assertNotIn("search.conf", str(raised.exception))
+        self.assertEqual(os.listdir(), [])
+
+    def test_arguments_of_a_wrong_form_are_explained(self):
+        for message, arguments in {
+            "ambiguous": {"space": {"n": (1, 5)}},
+            "no JSON value": {"space": {"n": [len, max]}},
+            "is the text": {"space": {"n": "1,2"}},
+            "is empty": {"space": {}},
+            "objectives is": {"objectives": ["acc"]},
+            "constraints is": {"constraints": {"params": 5}},
+            "needs a command": {"supernet": True},
+        }.items():
+            with self.assertRaisesRegex(actornas.ConfigurationError, message):
+                actornas.search(len, **{"space": {"n": [1, 2]}, **arguments})
+
+    def test_a_missing_nas_is_explained(self):
+        with mock.patch.dict(os.environ, NAS_HOME="."):
+            self.assertRaisesRegex(actornas.SearchError, "has no nas", actornas.load, "run")
