@@ -70,9 +70,9 @@ due() {
     echo missing
     return
   fi
-  # includes folders, because deleting a file changes its folder
+  # includes folders, because deleting a file changes its folder; but not Python's, which an import changes too
   find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/src/main "$root/deploy/src/assembly" \
-    -newer "$reference" -print | head -n 1
+    "$root"/python/actornas/*.py "$root/python/pyproject.toml" -newer "$reference" -print | head -n 1
 }
 
 # succeeds if this script or Maven has built a jar since the classes were archived

@@ -36,6 +36,16 @@ class BuildScriptTest {
         touch $home/lib/tensorflow-core-native-1-linux-x86_64$suffix.jar deploy/target/deploy-1.jar
         """);
     sh("mkdir -p deploy/src/main deploy/src/assembly; touch pom.xml deploy/pom.xml");
+    sh("mkdir -p python/actornas; touch python/pyproject.toml python/actornas/trial.py");
+  }
+
+  @Test
+  void a_change_of_the_python_package_causes_a_build_but_an_import_does_not() throws Exception {
+    assertThat(
+            sh("./mvnw; touch -t 209901010000 python/actornas/__pycache__ python/actornas; ./nas"))
+        .doesNotContain("building");
+    assertThat(sh("touch -t 209901010000 python/actornas/trial.py; ./nas"))
+        .contains("the sources have changed");
   }
 
   @Test
