@@ -345,6 +345,7 @@ paths:
   /api/output:
     get:
       summary: The last 64 KiB of a trial's stdout and stderr
+      description: For a user's supernet, the files are those of the four newest workers, whatever the line.
       parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/line"}]
       responses:
         "200":
@@ -719,7 +720,7 @@ components:
           description: >-
             all objectives, as people see them. If none is configured and the program prints only losses, this has the
             loss, while objective and its values are the reward
-        by_program: {type: boolean, description: whether a program evaluates the architectures}
+        by_program: {type: boolean, description: whether a program evaluates the architectures without shared weights}
         objective:
           description: null if the run can't be read
           anyOf: [{$ref: "#/components/schemas/Objective"}, {type: "null"}]
@@ -792,8 +793,15 @@ components:
             value: {$ref: "#/components/schemas/Number", description: of the objective}
         trained:
           type: [object, "null"]
-          description: the best cell after training from scratch
-          properties: {valid_perplexity: {type: number}, test_perplexity: {type: number}}
+          description: the best architecture after training from scratch. A cell has the perplexities, a user's supernet the other keys
+          properties:
+            valid_perplexity: {type: number}
+            test_perplexity: {type: number}
+            finalists: {type: integer}
+            minibatches: {type: integer}
+            numbers:
+              type: array
+              items: {type: object, properties: {name: {type: string}, value: {$ref: "#/components/schemas/Number"}}}
         notes:
           type: array
           description: the verdict so far

@@ -29,6 +29,8 @@ public enum RunFile {
   BEST_ARCHITECTURE(BEST + "/architecture.json"),
   BEST_SVG(BEST + "/cell.svg"),
   BEST_DOT(BEST + "/cell.dot"),
+  /** The trained weights of the winner, in a search of a user's supernet. */
+  WINNER_WEIGHTS(BEST + "/weights.safetensors"),
   TRAINING_RESULT(BEST + "/result.json");
 
   private final String path;

@@ -61,7 +61,7 @@ public record Note(String kind, String text) {
 
   private static List<Note> aboutTrials(RunSnapshot record) {
     List<Note> notes = new ArrayList<>();
-    failures(record.history()).ifPresent(text -> notes.add(bad(text)));
+    failures(record.history(), "evaluations").ifPresent(text -> notes.add(bad(text)));
     record
         .ranking()
         .best()
@@ -84,9 +84,14 @@ public record Note(String kind, String text) {
     List<Note> notes = new ArrayList<>();
     Summary.Samples samples = Summary.Samples.of(record);
     String noun = record.presentation().noun();
+    // a user's space is often so small that candidates repeat
+    boolean isUsual = record.presentation().program().isPresent() && samples.distinct() > 1;
     Doubts.repetition(samples.scored(), samples.distinct(), noun)
-        .ifPresent(text -> notes.add(bad(text)));
-    if (samples.failed() > 0) {
+        .ifPresent(text -> notes.add(new Note(isUsual ? "info" : "bad", sentence(text))));
+    Optional<String> failures = failures(record.candidates().toList(), "final candidates");
+    if (failures.isPresent() && record.presentation().program().isPresent()) {
+      notes.add(bad(failures.get()));
+    } else if (samples.failed() > 0) {
       notes.add(
           bad(
               "%d of %d %ss have an infinite %s. The mean leaves them out."
@@ -111,17 +116,18 @@ public record Note(String kind, String text) {
         : Optional.empty();
   }
 
-  private static Optional<String> failures(List<Trial> trials) {
+  private static Optional<String> failures(List<Trial> trials, String noun) {
     List<Report> failed = trials.stream().map(Trial::result).filter(Report::hasFailed).toList();
     if (failed.isEmpty()) {
       return Optional.empty();
     }
     String last = failed.get(failed.size() - 1).failure();
     return Optional.of(
-        "The program failed in %d of %d evaluations. %s"
+        "The program failed in %d of %d %s. %s"
             .formatted(
                 failed.size(),
                 trials.size(),
+                noun,
                 last.isEmpty() ? "The log says why." : "The last time: " + last));
   }
 

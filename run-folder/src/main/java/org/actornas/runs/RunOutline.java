@@ -39,8 +39,16 @@ public record RunOutline(
    *
    * @param trials the {@linkplain RunSnapshot#trials trials} of a program. With shared weights,
    *     they are not all read
+   * @param isTrained whether the best architecture has won the finals
    */
-  public record Reached(double best, long trials) {}
+  public record Reached(double best, long trials, boolean isTrained) {
+    static Reached of(Objectives objectives, Ranking ranking, long trials) {
+      return new Reached(
+          RunOutline.best(objectives, ranking),
+          trials,
+          ranking.best().map(Ranking.Entry::trial).filter(objectives::isWinner).isPresent());
+    }
+  }
 
   public static RunOutline of(RunSnapshot record, Instant now) {
     Plan plan = record.plan();
@@ -51,7 +59,7 @@ public record RunOutline(
         record.objectives(),
         record.shown(),
         record.epochs(),
-        new Reached(best(record.objectives(), record.ranking()), record.trials()),
+        Reached.of(record.objectives(), record.ranking(), record.trials()),
         RemainingTime.of(record, now));
   }
 
@@ -69,8 +77,9 @@ public record RunOutline(
         objectives,
         ShownObjectives.of(objectives, results),
         epochs,
-        new Reached(
-            best(objectives, objectives.rank(objectives.deciding(results, epochs.size()))),
+        Reached.of(
+            objectives,
+            objectives.rank(objectives.deciding(results, epochs.size())),
             RunSnapshot.trials(results)),
         Optional.empty());
   }

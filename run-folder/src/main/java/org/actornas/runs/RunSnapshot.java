@@ -77,6 +77,7 @@ public record RunSnapshot(
   public Optional<Double> finalsDone() {
     return corpus
         .flatMap(problem()::finals)
+        .or(problem()::finals)
         .filter(any -> scoringLeft() <= 0)
         .map(
             all ->

@@ -163,8 +163,10 @@ public final class FinishedRun {
     try {
       if (!new WinnerFiles(fence).install(completed.finals().get())) {
         doubts.add(
-            "The winner's weights in %s are lost. nas train trains it again."
-                .formatted(RunStorage.copies(fence.run())));
+            "The winner's weights in %s are lost.%s"
+                .formatted(
+                    RunStorage.copies(fence.run()),
+                    presentation.program().isEmpty() ? " nas train trains it again." : ""));
       }
       return completed.finals().map(FinalsResult::of);
     } catch (IOException e) {
@@ -231,13 +233,17 @@ public final class FinishedRun {
     if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       files.put("trained model", RunFile.BEST.in(run));
     }
+    files.put("weights", RunFile.WINNER_WEIGHTS.in(run));
     files.put("Pareto front", RunFile.FRONT.in(run));
     files.put("epochs", RunFile.EPOCHS.in(run));
     files.put("history", RunFile.HISTORY.in(run));
     files.put("TensorBoard", RunFile.CURVES.in(run));
-    best.ifPresent(
-        architecture ->
-            files.put("output of the best", RunStorage.evaluation(run, architecture.step())));
+    if (problem.objectives().span() == Objectives.Span.SEARCH) {
+      best.ifPresent(
+          trial -> files.put("output of the best", RunStorage.evaluation(run, trial.step())));
+    } else if (presentation.program().isPresent()) {
+      files.put("program output", RunFile.EVALUATIONS.in(run));
+    }
     files.put("log", RunFile.LOGS.in(run));
     files.values().removeIf(file -> !Files.exists(file));
     return files;

@@ -8,19 +8,24 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Run;
 
 /**
- * The end of what a trial's program has printed.
+ * The end of what a user's program has printed.
  *
  * @param message why there are no files; empty if there are some
  */
 record OutputView(List<Printed> files, String message) {
   static final int MOST_BYTES = 64 * 1024;
+
+  private static final int MOST_PROGRAMS = 4;
 
   private static final Pattern TERMINAL_CODE = Pattern.compile("\\e\\[[0-9;?]*+[A-Za-z]");
 
@@ -53,6 +58,32 @@ record OutputView(List<Printed> files, String message) {
             ? "The output is not on this node. Look in the run's folder %s on the node of the worker %s."
                 .formatted(run.relativize(step), trial.origin().worker())
             : "The run has no output in %s.".formatted(run.relativize(step)));
+  }
+
+  /**
+   * The output of the long-lived programs that were started last. It belongs to no single trial.
+   */
+  static OutputView ofWorkers(Path folder) throws IOException {
+    Path run = folder.toRealPath();
+    Path all = RunFile.EVALUATIONS.in(run);
+    List<Path> folders =
+        new ArrayList<>(
+            Files.isDirectory(all, LinkOption.NOFOLLOW_LINKS) ? Disk.list(all) : List.of());
+    // the names end in a rising number
+    folders.sort(
+        Comparator.comparingInt((Path one) -> one.toString().length())
+            .thenComparing(Path::toString)
+            .reversed());
+    List<Printed> files = new ArrayList<>();
+    for (int i = 0; i < folders.size() && files.size() < 2 * MOST_PROGRAMS; i++) {
+      files.addAll(files(run, folders.get(i)));
+    }
+    return new OutputView(
+        files,
+        files.isEmpty()
+            ? "There is no output here. Each worker's node has its own, in the run's folder %s."
+                .formatted(RunFile.EVALUATIONS)
+            : "");
   }
 
   private static List<Printed> files(Path run, Path folder) throws IOException {

@@ -188,7 +188,7 @@ record RunDetails(
           row.decisions(),
           best.architecture().text(),
           row.perplexity(),
-          row.report() == null ? data : "program",
+          row.report() != null && record.ranksAllTrials() ? "program" : data,
           row.report(),
           best.counted(),
           row.stage(),
@@ -284,7 +284,9 @@ record RunDetails(
       facts.put("program", program.get());
       facts.put("evaluations", String.format(Locale.ROOT, "%,d", all));
       facts.put("failed evaluations", String.format(Locale.ROOT, "%,d", failed));
-      facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
+      if (record.ranksAllTrials()) {
+        facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
+      }
     }
     facts.put("strategy", record.plan().strategy().label());
     facts.put("seed", Long.toString(record.plan().seed()));

@@ -254,6 +254,9 @@ public final class RunPages extends AllDirectives {
   private OutputView output(Parameters parameters) throws Exception {
     Run run = run(parameters.required("run"));
     RunSnapshot record = run.read();
+    if (!record.ranksAllTrials() && record.presentation().program().isPresent()) {
+      return OutputView.ofWorkers(run.folder());
+    }
     return OutputView.of(run.folder(), record.history(), line(parameters, record));
   }
 

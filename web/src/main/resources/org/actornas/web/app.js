@@ -10,12 +10,13 @@ import { ArchitectureDialog } from './architecture-dialog.js';
 import { asShown } from './objective.js';
 import { Controller } from './controller.js';
 import { Decisions } from './decisions.js';
+import { Output } from './trial.js';
 import { Log } from './log.js';
 import { Compare } from './compare.js';
 import { Cluster } from './cluster.js';
 
 const RUN_VIEWS = {
-  overview: Overview, architectures: Architectures, controller: Controller, decisions: Decisions, log: Log
+  overview: Overview, architectures: Architectures, controller: Controller, decisions: Decisions, log: Log, output: Output
 };
 
 function App() {
@@ -77,7 +78,9 @@ function View({ view, run, tab, place, query }) {
 function Run({ run, tab, query }) {
   const { answer, error } = useAnswer(url('api/run', { run }), { run });
   const detail = answer && asShown(answer);
-  const tabs = Object.keys(RUN_VIEWS).filter(name => name !== 'controller' || name === tab || detail?.has_controller);
+  const optional = { controller: detail?.has_controller,
+    output: detail && !detail.by_program && detail.facts.some(([name]) => name === 'program') };
+  const tabs = Object.keys(RUN_VIEWS).filter(name => !(name in optional) || name === tab || optional[name]);
   const [line, decisions] = [query.get('line'), query.get('architecture')];
   return html`
     <h1 tabindex="-1">${run} ${detail && html`<${State} state=${detail.state} />`}</h1>

@@ -6,7 +6,7 @@ import { count, counted } from './format.js';
 import { words } from './objective.js';
 import { Choices, Picture, resultColumns, Text } from './architecture.js';
 import { Lines } from './chart.js';
-import { Output, TrialFacts } from './trial.js';
+import { Output, TrialFacts, isShared } from './trial.js';
 import { LearningCurves } from './trials.js';
 import { Headings, Waiting } from './parts.js';
 
@@ -63,7 +63,7 @@ function Evaluations({ detail, all }) {
 /* Shows how the value of an architecture changes with the weights that it shares. */
 function Drift({ detail, all }) {
   const { title, drift_note: note } = words(detail);
-  const known = all.filter(one => one.value !== null);
+  const known = all.filter(one => one.value !== null && isShared(one));
   const epochs = [...new Set(known.map(one => one.epoch))];
   if (!note || epochs.length < 2) return null;
   const mean = epoch => {

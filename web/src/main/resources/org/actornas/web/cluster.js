@@ -72,7 +72,7 @@ export function Cluster() {
         <button disabled=${!OPEN.includes(stage)} onClick=${stop}>Stop</button>
       </p>
     <//>
-    <${Nodes} nodes=${answer.nodes} drain=${drain} />
+    <${Nodes} nodes=${answer.nodes} search=${answer.search} drain=${drain} />
     ${answer.workers?.length > 0 && html`<${Workers} workers=${answer.workers} />`}
     ${waiting && html`<${TokenDialog} use=${authorize} close=${() => setWaiting(null)} />`}
     ${submitting && html`<${SubmitDialog} close=${() => setSubmitting(false)}
@@ -146,18 +146,19 @@ function Search({ overview, children }) {
     </section>`;
 }
 
-function Nodes({ nodes, drain }) {
+function Nodes({ nodes, search, drain }) {
+  const hasTokens = search?.objective.label === 'ppl' || nodes.some(node => node.tokens_per_second > 0);
   const state = node => !node.reachable ? 'unreachable' : node.failure ? 'failing' : node.draining ? 'draining' : node.member;
   return html`
     <section><h2>Nodes</h2>
       <div class="scroll"><table class="fit cards">
-        <${Headings} labels=${['node', 'state', 'search', 'tokens/s', 'weights MB/s', 'roles', 'devices', 'address', '']}
+        <${Headings} labels=${['node', 'state', 'search', ...hasTokens ? ['tokens/s'] : [], 'weights MB/s', 'roles', 'devices', 'address', '']}
           numbers=${['tokens/s', 'weights MB/s']} />
         <tbody>${nodes.map(node => html`
           <tr key=${node.address}><th scope="row" class="text">${node.name}</th>
             <td class=${'text ' + (node.failure || !node.reachable ? 'bad' : '')}>${state(node)}</td>
             <td class="text">${node.run}</td>
-            <td data-label="tokens/s">${node.devices.length > 0 ? count(node.tokens_per_second) : ''}</td>
+            ${hasTokens && html`<td data-label="tokens/s">${node.devices.length > 0 ? count(node.tokens_per_second) : ''}</td>`}
             <td data-label="weights MB/s">${node.transfer_bytes_per_second !== null && decimal(node.transfer_bytes_per_second / 1e6, 1)}</td>
             <td class="text">${node.roles.join(', ')}</td><td class="text">${node.devices.join(', ')}</td>
             <td class="text">${node.address}</td>

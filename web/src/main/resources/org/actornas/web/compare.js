@@ -2,9 +2,9 @@
 import { html } from './preact.js';
 import { url, useAnswers } from './server.js';
 import { address } from './route.js';
-import { decimal } from './format.js';
+import { NONE } from './format.js';
 import { Lines } from './chart.js';
-import { asShown, better, objectiveKey, onePerObjective, trainingNumber, words } from './objective.js';
+import { asShown, better, objectiveKey, onePerObjective, testResults, trainingNumber, valueColumn, words } from './objective.js';
 import { Picture } from './architecture.js';
 import { Empty, Headings, State, Waiting } from './parts.js';
 import { Plot } from './plot.js';
@@ -23,14 +23,14 @@ function look(i) {
 /* The charts, as [column, title, note, objective]. A chart with an objective shows only the runs that have it. */
 function charts(runs) {
   const ofObjectives = onePerObjective(runs).reverse().flatMap(run => {
-    const { objective: { name }, noun } = run;
+    const { noun } = run;
     const said = words(run);
     const training = trainingNumber(run);
     const key = objectiveKey(run.objective);
     const mean = ['curve', said.mean_title, said.mean_note, key];
     return run.by_program ? [mean] : [
       mean,
-      ['best_' + name, said.best_title, said.best_note, key],
+      [valueColumn(run, 'best'), said.best_title, said.best_note, key],
       ['train_' + training, 'Shared training',
         `Training ${training} of the weights that all ${noun}s of a run share.`, key]
     ];
@@ -127,8 +127,8 @@ function report(runs) {
 function Table({ runs }) {
   const shown = [
     ...columns(runs),
-    ...(runs.some(run => run.trained)
-      ? [{ label: 'test ppl from scratch', value: run => decimal(run.trained?.test_perplexity) }] : [])
+    ...[...new Set(runs.flatMap(run => [...testResults(run).keys()]))]
+      .map(name => ({ label: `${name} from scratch`, value: run => testResults(run).get(name) ?? NONE }))
   ];
   return html`
     <div class="scroll" tabindex="0" role="region" aria-label="Table of the selected runs"><table class="runs compared">

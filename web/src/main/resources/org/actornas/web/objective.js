@@ -1,5 +1,5 @@
 /* The objective of a run: how its values are shown, and what the page says about them. */
-import { decimal, fourDigits } from './format.js';
+import { decimal, fourDigits, short } from './format.js';
 
 /* A value as text, in the format of an objective. */
 export function valueText({ decimals }, value) {
@@ -34,7 +34,7 @@ export function better({ goal }) {
 
 /* Objectives with the same key can share a column or a chart. */
 export function objectiveKey(objective) {
-  return objective && [objective.name, objective.goal, objective.span].join();
+  return objective && [objective.name, objective.label, objective.goal, objective.span].join();
 }
 
 /* One run for each objective among the runs, in the order of the names. */
@@ -94,6 +94,18 @@ export function words(run) {
 /* The name of the number that a run reports for its shared training, such as "loss". */
 export function trainingNumber(run) {
   return Object.keys(run.columns).find(column => column.startsWith('train_')).replace('train_', '');
+}
+
+/* The column of the epochs with the "mean" or "best" value. An objective that is named like another metric has a prefix. */
+export function valueColumn({ columns, objective: { name } }, kind) {
+  return `${kind}_objective_${name}` in columns ? `${kind}_objective_${name}` : `${kind}_${name}`;
+}
+
+/* The results of a run's trained model on the test data, as a map from labels to texts. */
+export function testResults({ trained }) {
+  if (!trained) return new Map();
+  return new Map(trained.numbers?.filter(({ name }) => name.startsWith('test_')).map(({ name, value }) => [name, short(value)])
+    ?? [['test ppl', decimal(trained.test_perplexity)]]);
 }
 
 function capital(text) {

@@ -1,8 +1,8 @@
 /* A run at a glance: how far it is, its learning curves, its best architecture, and what it shows so far. */
 import { html } from './preact.js';
-import { count, counted, decimal, duration, short } from './format.js';
+import { count, counted, duration, short } from './format.js';
 import { Lines } from './chart.js';
-import { numberOf, trainingNumber, valueText, words } from './objective.js';
+import { numberOf, testResults, trainingNumber, valueColumn, valueText, words } from './objective.js';
 import { Picture, Text } from './architecture.js';
 import { url } from './server.js';
 import { changed } from './route.js';
@@ -70,8 +70,8 @@ function Progress({ run }) {
   const values = [
     ...(run.by_program ? [[run.has_repeats ? 'evaluations' : 'trials', count(run.trials)]] : []),
     ...(run.by_program && run.epochs === 0 ? [] : ofEpochs),
-    [words(run).best, valueText(run.objective, run.best_value)],
-    ...(run.trained ? [['test ppl, trained from scratch', decimal(run.trained.test_perplexity)]] : [])
+    [words(run).best + (words(run)['best_in_' + run.best?.stage] ?? ''), valueText(run.objective, run.best_value)],
+    ...[...testResults(run)].map(([name, value]) => [`${name}, trained from scratch`, value])
   ];
   return html`
     ${run.state === 'running' && html`
@@ -97,14 +97,14 @@ function Curves({ run }) {
   const said = words(run);
   const training = trainingNumber(run);
   const ofWeights = run.by_program ? [] : [
-    [said.curves_title, said.curves_note, line('mean_' + name, 'mean', own),
-      line('best_' + name, said.best_curve, 'green', { symbol: said.best_symbol }),
+    [said.curves_title, said.curves_note, line(valueColumn(run, 'mean'), 'mean', own),
+      line(valueColumn(run, 'best'), said.best_curve, 'green', { symbol: said.best_symbol }),
       ...(yardstick ? [level(yardstick.value, yardstick.name + ' only')] : [])],
     ['Shared training', `Training ${training} of the weights that all ${run.noun}s share. It should fall.`,
       line('train_' + training, 'training', own)]
   ];
   const ofController = !run.has_controller ? [] : [
-    ...(name === 'reward' || run.by_program ? [] : [['Reward', said.reward_note + ' The baseline is its moving average.',
+    ...(name === 'reward' || run.by_program || !said.reward_note ? [] : [['Reward', said.reward_note + ' The baseline is its moving average.',
       line('mean_reward', 'mean', own), line('baseline', 'baseline', 'soft', { symbol: 'rect' })]]),
     ['Entropy', 'How undecided the controller is, in nats. It falls as the controller forms preferences.',
       line('mean_entropy', 'entropy', own), level(run.max_entropy, 'random choices')],

@@ -6,6 +6,11 @@ import { numberOf } from './objective.js';
 import { STATES } from './plot.js';
 import { Waiting } from './parts.js';
 
+/* Whether a trial of a search with shared weights has used them. */
+export function isShared({ stage }) {
+  return stage === 'controller' || stage === 'derivation';
+}
+
 /* trial: a row of api/cells */
 export function TrialFacts({ detail, trial }) {
   const { result } = trial;
@@ -16,6 +21,7 @@ export function TrialFacts({ detail, trial }) {
   });
   const facts = [
     ['state', STATES[trial.state].name],
+    ...detail.has_candidates ? [['weights', isShared(trial) ? 'shared' : 'from scratch']] : [],
     ...trial.started ? [['duration', trialTime(trial.seconds)]] : [],
     ...[...names].map(name => [name, numberOf(result, name)]).filter(([, value]) => value !== null)
       .map(([name, value]) => [name, html`<span title=${value}>${short(value)}</span>`])

@@ -61,7 +61,7 @@ export function plotKey(detail, query) {
 /* Says which trials the answer of api/trials has, unless that is obvious. */
 export function subject(detail, answer) {
   if (detail.objective.span === 'search') return detail.has_repeats ? 'Repeats are shown at their mean.' : '';
-  return answer.candidates ? 'The final candidates.' : 'The trials of the latest epoch.';
+  return answer.candidates ? 'The final candidates, with shared weights.' : 'The trials of the latest epoch.';
 }
 
 /* The points of the best value so far, up to the last trial. */

@@ -21,6 +21,8 @@ public interface ReportAdditions {
     SCALE,
     /** The result of the best architecture's {@link FullTraining}. */
     TRAINED,
+    /** The words for the length of that training. */
+    TRAINED_FOR,
     /** The sentence that compares the winner of the finals with the yardstick. */
     RESULT,
     /** The notice that the best architecture still lacks it. {@code %s} is the name of the run. */
@@ -42,7 +44,11 @@ public interface ReportAdditions {
     public static final Published NONE = new Published(List.of(), "");
   }
 
-  /** The objective's values after the best architecture was trained from scratch to the end. */
+  /**
+   * The objective's values after the best architecture was trained from scratch to the end.
+   *
+   * @param epochs 0 if the training does not count epochs
+   */
   record FullTraining(double validation, double test, int epochs) {
     public static final FullTraining NOT_YET = new FullTraining(Double.NaN, Double.NaN, 0);
   }
@@ -74,6 +80,13 @@ public interface ReportAdditions {
   /** Empty if the problem cannot train its best architecture. */
   default Optional<FullTraining> fullTraining() {
     return Optional.empty();
+  }
+
+  /**
+   * Whether the controller learns from the ranks of its rewards, so that its baseline is no reward.
+   */
+  default boolean learnsFromRanks() {
+    return false;
   }
 
   /** Draws an architecture as an HTML {@code figure}. */

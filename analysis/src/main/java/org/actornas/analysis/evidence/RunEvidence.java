@@ -190,4 +190,14 @@ public record RunEvidence(
     }
     return best;
   }
+
+  /**
+   * Names an architecture in a chart: by its short text if a drawing explains that, else by its
+   * choices.
+   */
+  public String note(Architecture architecture) {
+    return additions.figure(architecture).isPresent()
+        ? architecture.text()
+        : terms.choices(architecture);
+  }
 }

@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -79,5 +81,12 @@ public record SearchTerms(SearchSpace space, Objectives objectives, String noun)
 
   public double[] costs(double[] values) {
     return Arrays.stream(values).map(this::cost).toArray();
+  }
+
+  /** Lists the active choices of an architecture, as in {@code depth=2, width=64}. */
+  public String choices(Architecture architecture) {
+    return space.choicesOf(architecture).entrySet().stream()
+        .map(Object::toString)
+        .collect(Collectors.joining(", "));
   }
 }

@@ -46,4 +46,16 @@ public record RunFindings(
   public Correlation table1(String column) {
     return requireNonNull(table1.get(column));
   }
+
+  /** Puts the {@link #ranking} into words; empty if it is undefined. */
+  public Optional<String> rankingSentence() {
+    return ranking.undefined().isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            evidence
+                .terms()
+                .say(
+                    "Kendall's tau between shared weights and training from scratch is %.2f (%d {nouns}, %s).",
+                    ranking.coefficient(), ranking.n(), Verdict.pValue(ranking.pValue())));
+  }
 }

@@ -24,6 +24,7 @@ import org.actornas.analysis.report.figure.Series;
 import org.actornas.analysis.report.figure.Series.Form;
 import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
+import org.actornas.protocol.trial.Objective;
 
 /**
  * Shows how sure the controller is of its choices, and how good its candidates are: the paper's
@@ -35,7 +36,7 @@ final class CandidatesSection {
   static Section of(Study study) {
     Optional<Histogram> histogram = study.findings().figure2();
     return new Section(
-        study.terms().objective().name(),
+        "candidates",
         study.say("The {nouns} that the controller draws"),
         List.of(
             Gallery.of(
@@ -175,7 +176,12 @@ final class CandidatesSection {
         .map(
             series ->
                 study.say(
-                    " %s {nouns} of %s are beyond the right end.", series.beyond(), series.label()))
+                    " %s {nouns} of %s %s.",
+                    series.beyond(),
+                    series.label(),
+                    study.terms().objective().goal() == Objective.Goal.MIN
+                        ? "are beyond the right end"
+                        : "have no finite value"))
         .collect(joining());
   }
 

@@ -81,12 +81,14 @@ final class EpochSections {
                             EpochPoint::baseline)
                         .unlisted());
     Stream<Figure> reward =
-        figure(
-            "health-reward",
-            "Reward, and dashed its baseline",
-            "Mean reward per epoch and the moving average that it is compared with.",
-            Axis.linear("reward"),
-            Stream.concat(lines(study.strategies(), EpochPoint::meanReward), baselines));
+        study.first().additions().learnsFromRanks()
+            ? Stream.of()
+            : figure(
+                "health-reward",
+                "Reward, and dashed its baseline",
+                "Mean reward per epoch and the moving average that it is compared with.",
+                Axis.linear("reward"),
+                Stream.concat(lines(study.strategies(), EpochPoint::meanReward), baselines));
     Stream<Figure> policyLoss =
         figure(
             "health-policy-loss",
@@ -121,8 +123,11 @@ final class EpochSections {
 
   private static String healthCaption(Study study) {
     return study.say(
-        "Entropy: of the policy when it drew the epoch's {nouns}. %s A controller that always draws the same {noun} has 0. Reward: the policy's reward, including its entropy term. The dashed baseline is the moving average at the end of the epoch. Policy loss L_PG and reconstruction loss L_Sup: means over the updates of the epoch; L_Sup is not weighted.",
-        uniformEntropies(study));
+        "Entropy: of the policy when it drew the epoch's {nouns}. %s A controller that always draws the same {noun} has 0.%s Policy loss L_PG and reconstruction loss L_Sup: means over the updates of the epoch; L_Sup is not weighted.",
+        uniformEntropies(study),
+        study.first().additions().learnsFromRanks()
+            ? ""
+            : " Reward: the policy's reward, including its entropy term. The dashed baseline is the moving average at the end of the epoch.");
   }
 
   /** Describes the entropy of a uniform policy for each search space in the study. */

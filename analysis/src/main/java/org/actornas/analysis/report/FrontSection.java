@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.TradeOffs;
@@ -175,12 +174,7 @@ final class FrontSection {
   }
 
   private String note(Architecture architecture) {
-    if (isDrawn) {
-      return architecture.text();
-    }
-    return study.terms().space().choicesOf(architecture).entrySet().stream()
-        .map(Object::toString)
-        .collect(Collectors.joining(", "));
+    return isDrawn ? architecture.text() : study.terms().choices(architecture);
   }
 
   private Table table(List<Objective> numbers) {

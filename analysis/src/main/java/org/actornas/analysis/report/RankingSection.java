@@ -33,7 +33,7 @@ final class RankingSection {
             ? List.of(
                 new Absent(
                     study.say(
-                        "Only the best {noun} was trained from scratch, if any, so the report cannot show whether shared weights rank {nouns} correctly. Run `nas study`, which trains some {nouns} of each strategy on a short equal budget.")))
+                        "Only the best {noun} was trained from scratch, if any, so the report cannot show whether shared weights rank {nouns} correctly. Run `nas study`, which trains some {nouns} of each strategy on a short equal budget, or set `search.retrained-cells`.")))
             : List.of(figure(study, series), table(study));
     return new Section("ranking", study.say("Do shared weights rank {nouns} correctly?"), parts);
   }
@@ -66,7 +66,7 @@ final class RankingSection {
 
   private static Point point(RunEvidence run, Trial retrained) {
     return Point.at(
-        run.sharedValue(retrained), run.value(retrained), retrained.architecture().text());
+        run.sharedValue(retrained), run.value(retrained), run.note(retrained.architecture()));
   }
 
   private static Table table(Study study) {

@@ -123,7 +123,8 @@ final class VerdictSection {
   }
 
   private static Table table(Study study) {
-    boolean hasTest = study.first().additions().fullTraining().isPresent();
+    boolean hasTest =
+        study.runs().anyMatch(run -> run.evidence().additions().fullTraining().isPresent());
     int columns = hasTest ? 6 : 5;
     return new Table(
         "summary",
@@ -132,7 +133,8 @@ final class VerdictSection {
                 " {Nouns}: sampled at the end of the search and scored on the validation split under the run's own shared weights. Retrained: some of these {nouns}, trained from scratch on a short equal budget.")
             + (hasTest
                 ? study.say(
-                    " Test: the best {noun}, trained from scratch for the number of epochs in brackets and scored on the test split. Compare it only with numbers of the same budget.")
+                    " Test: the best {noun}, trained from scratch %s and scored on the test split. Compare it only with numbers of the same budget.",
+                    study.first().text(Passage.TRAINED_FOR, "for the number of epochs in brackets"))
                 : "")
             + (study.hasSeveralSeeds() ? " Mean ± standard deviation over seeds." : ""),
         List.of(
@@ -151,7 +153,7 @@ final class VerdictSection {
     String epochs =
         group.seeds().stream()
             .map(run -> Study.fullTraining(run.evidence()))
-            .filter(training -> !Double.isNaN(training.test()))
+            .filter(training -> !Double.isNaN(training.test()) && training.epochs() > 0)
             .map(training -> Integer.toString(training.epochs()))
             .distinct()
             .collect(joining(", "));

@@ -73,7 +73,9 @@ final class Curves {
       values.put(
           "controller/" + Metric.nameInKeys(one), mean(finite, trial -> one.of(trial.result())));
     }
-    values.put("controller/reward", mean(lines, Trial::reward));
+    values.put(
+        "controller/reward",
+        mean(lines.stream().filter(one -> !one.result().hasFailed()).toList(), Trial::reward));
     values.put("controller/entropy", mean(lines, each -> each.origin().entropy()));
     events.scalars(first.step(), values);
   }

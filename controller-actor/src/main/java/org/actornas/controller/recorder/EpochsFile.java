@@ -124,7 +124,10 @@ public final class EpochsFile {
                 Objective.Goal.MIN,
                 0)
             : Objective.REWARD;
-    return header(new Objectives(objective, Objectives.Span.STAGE));
+    // of the searches for a perplexity, only those of a user's supernet have this column
+    boolean hasLoss = found.contains(",train_loss,");
+    return header(
+        new Objectives(objective, hasLoss ? Objectives.Span.STAGE : Objectives.Span.SEARCH));
   }
 
   private static Epoch parse(String line) {

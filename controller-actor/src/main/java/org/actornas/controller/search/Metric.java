@@ -111,6 +111,16 @@ public enum Metric {
 
   /** The metrics that the live status shows, in the order of the console's table. */
   public static List<Metric> ofStatus(Objectives objectives) {
+    // Other rewards only repeat the objective, and their baseline may be one of ranks.
+    boolean showsRewards = objectives.main().equals(Objective.PERPLEXITY);
+    return live(objectives).stream()
+        .filter(
+            one ->
+                showsRewards || one == mean(objectives) || (one != MEAN_REWARD && one != BASELINE))
+        .toList();
+  }
+
+  private static List<Metric> live(Objectives objectives) {
     return hasBestReward(objectives)
         ? List.of(
             mean(objectives), best(objectives), MEAN_ENTROPY, RECONSTRUCTION_LOSS, BUFFER_SIZE)
@@ -130,7 +140,7 @@ public enum Metric {
   public static List<Metric> carried(Objectives objectives) {
     Stream<Metric> rewards =
         hasBestReward(objectives) ? Stream.of(MEAN_REWARD, BEST_REWARD) : Stream.of();
-    return Stream.concat(rewards, ofStatus(objectives).stream()).distinct().toList();
+    return Stream.concat(rewards, live(objectives).stream()).distinct().toList();
   }
 
   private static boolean hasBestReward(Objectives objectives) {
@@ -150,12 +160,22 @@ public enum Metric {
 
   /** The objective whose name the columns have. Released files of programs have the paper's. */
   private static Objective namesake(Objectives objectives) {
-    return isReward(objectives) ? Objective.PERPLEXITY : objectives.main();
+    if (!isReward(objectives)) {
+      return objectives.main();
+    }
+    return objectives.span() == Objectives.Span.SEARCH
+        ? Objective.PERPLEXITY
+        : new Objective("value", Objective.Goal.MAX, -1);
   }
 
-  /** Whether the columns have their released names, in which the loss is a perplexity. */
+  /**
+   * Whether the columns have their released names, in which the loss is a perplexity. The loss of a
+   * user's supernet can be anything, whatever its objective is called.
+   */
   private static boolean isReleased(Objectives objectives) {
-    return namesake(objectives).name().equals(Objective.PERPLEXITY.name());
+    return objectives.span() == Objectives.Span.SEARCH
+        ? namesake(objectives).name().equals(Objective.PERPLEXITY.name())
+        : objectives.main().equals(Objective.PERPLEXITY);
   }
 
   private static double training(EpochSummary epoch) {

@@ -60,7 +60,10 @@ final class FetchCommand implements Callable<Integer> {
     if (Files.exists(RunFile.FRONT.in(target))) {
       printed.println("the Pareto front is in " + RunFile.FRONT.in(target));
     }
-    if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
+    Path weights = target.resolve(RunFile.WINNER_WEIGHTS.fileName());
+    if (Files.exists(weights)) {
+      printed.println("the trained weights are in " + weights);
+    } else if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
       printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
     }
     return ExitCode.OK;

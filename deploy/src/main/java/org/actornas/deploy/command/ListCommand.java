@@ -71,7 +71,7 @@ final class ListCommand implements Callable<Integer> {
           Long.toString(outline.plan().seed()),
           outline.epochs().size() + "/" + outline.plan().epochs(),
           result(outline, outline.mean()),
-          result(outline, outline.best()),
+          result(outline, outline.best()) + (isOfSupernet(outline) ? " (shared weights)" : ""),
           age,
           outline.objectives().span() == Objectives.Span.SEARCH
               ? Long.toString(outline.reached().trials())
@@ -87,5 +87,13 @@ final class ListCommand implements Callable<Integer> {
     return Double.isNaN(value)
         ? UNKNOWN
         : objective.name() + " " + objective.text(outline.shownValue(value));
+  }
+
+  /** Whether the best value comes from a user's supernet, and could be taken for a trained one. */
+  private static boolean isOfSupernet(RunOutline outline) {
+    return outline.objectives().span() == Objectives.Span.STAGE
+        && !outline.objectives().main().equals(Objective.PERPLEXITY)
+        && !outline.reached().isTrained()
+        && !Double.isNaN(outline.best());
   }
 }

@@ -73,8 +73,11 @@ final class ShowCommand implements Callable<Integer> {
     } else if (Run.isTraining(run)) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {
-      showSearch(run, probe, console);
-      Optional<TrainingSummary> trained = TrainingRun.summary(run);
+      RunSnapshot record = Runs.at(run).read();
+      showSearch(record, run, probe, console);
+      // nas train takes only architectures that have a written form
+      Optional<TrainingSummary> trained =
+          record.presentation().forms().isEmpty() ? Optional.empty() : TrainingRun.summary(run);
       if (trained.isPresent()) {
         console.println();
         trained.get().lines(probe).forEach(console::println);
@@ -84,15 +87,17 @@ final class ShowCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private static void showSearch(Path run, TerminalProbe probe, PrintWriter console)
-      throws UnreadableRunException {
-    RunSnapshot record = Runs.at(run).read();
+  private static void showSearch(
+      RunSnapshot record, Path run, TerminalProbe probe, PrintWriter console) {
     TextTable.lines(facts(record, probe.style())).forEach(console::println);
+    ResultTables tables = new ResultTables(record, run);
     if (!record.epochs().isEmpty()) {
       console.println();
+      if (record.presentation().notation().isEmpty()) {
+        record.history().stream().findFirst().flatMap(tables::caption).ifPresent(console::println);
+      }
       TextTable.lines(epochs(record)).forEach(console::println);
     }
-    ResultTables tables = new ResultTables(record, run);
     if (record.presentation().notation().isEmpty() && !record.top().isEmpty()) {
       console.println();
       tables.best().forEach(console::println);

@@ -118,6 +118,16 @@ final class JsonView {
         summary.result().top().stream().map(entry -> ranked(summary, objective, entry)).toList());
     keys.put("stopped", summary.result().stopped());
     keys.put("exhausted", summary.result().isExhausted());
+    RunSnapshot result = summary.result();
+    if (!result.ranksAllTrials()) {
+      keys.put("best_stage", best.map(trial -> trial.stage().label()).orElse("none"));
+      keys.put(
+          "candidates",
+          result.compared().best(10).stream()
+              .map(entry -> ranked(summary, objective, entry))
+              .toList());
+      result.finals().ifPresent(finals -> keys.put("finals", finals));
+    }
     return new Found(keys);
   }
 

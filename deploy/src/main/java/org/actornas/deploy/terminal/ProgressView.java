@@ -45,7 +45,7 @@ public final class ProgressView {
   private ProgressView() {}
 
   /** Whether the search is the paper's, which judges cells by how well they predict tokens. */
-  private static boolean isOfCells(Objectives objectives) {
+  static boolean isOfCells(Objectives objectives) {
     return objectives.main().equals(Objectives.PERPLEXITY.main());
   }
 
@@ -126,7 +126,7 @@ public final class ProgressView {
   private static void add(
       FittedLine line, Metric metric, Progress progress, UnaryOperator<String> colour) {
     Objectives objectives = progress.standing().objectives();
-    if (metric == Metric.BEST_VALUE && objectives.span() == Objectives.Span.STAGE) {
+    if (metric == Metric.best(objectives) && objectives.span() == Objectives.Span.STAGE) {
       boolean isOfSplit = progress.standing().bestMeasuredOn().equals("whole-split");
       String name = isOfSplit ? "best on split" : "minibatch best";
       line.field(name, text(metric, progress), BEST_FIELD, colour);
@@ -183,7 +183,9 @@ public final class ProgressView {
             SearchTerms.capitalized(Printable.of(name)),
             isOfCells(objectives) ? "cells" : "architectures",
             objectives.span() == Objectives.Span.STAGE
-                ? "each on one validation minibatch"
+                ? (isOfCells(objectives)
+                    ? "each on one validation minibatch"
+                    : "with shared weights on one minibatch")
                 : "as the program reports it");
   }
 

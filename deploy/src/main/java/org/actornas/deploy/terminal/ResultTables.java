@@ -14,6 +14,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.search.text.Printable;
 
@@ -31,9 +32,17 @@ public final class ResultTables {
     hasOutput = run.ranksAllTrials() && Files.isDirectory(RunFile.EVALUATIONS.in(folder));
   }
 
+  /** Returns the line above a table of trials like this one; empty if they need no explanation. */
+  public Optional<String> caption(Trial trial) {
+    return run.presentation().measuredOn(trial).map(data -> "Measured on " + data + ":");
+  }
+
   /** Returns the table of the best architectures. */
   public List<String> best() {
-    return table("best ", run.top(), run.presentation().notation());
+    Optional<String> title = run.best().flatMap(this::caption);
+    return Stream.concat(
+            title.stream(), table("best ", run.top(), run.presentation().notation()).stream())
+        .toList();
   }
 
   /** Returns a title and the table of the Pareto front; empty if there is no front. */
@@ -45,7 +54,10 @@ public final class ResultTables {
     String title =
         "Pareto front%s%s: %s"
             .formatted(
-                run.ranksAllTrials() ? "" : " of the final candidates",
+                run.ranksAllTrials()
+                    ? ""
+                    : " of the final candidates"
+                        + (run.presentation().program().isPresent() ? " with shared weights" : ""),
                 front.size() > MOST_OF_FRONT
                     ? " (%d of %d shown)".formatted(MOST_OF_FRONT, front.size())
                     : "",
@@ -71,7 +83,7 @@ public final class ResultTables {
     } else {
       head.addAll(run.problem().space().names());
     }
-    if (notation.isEmpty() || hasOutput) {
+    if ((notation.isEmpty() && run.ranksAllTrials()) || hasOutput) {
       head.add("output");
     }
     return TextTable.lines(
@@ -91,7 +103,7 @@ public final class ResultTables {
       Map<String, Object> choices = space.choicesOf(entry.architecture());
       space.names().forEach(name -> row.add(choices.getOrDefault(name, "-").toString()));
     }
-    if (notation.isEmpty() || hasOutput) {
+    if ((notation.isEmpty() && run.ranksAllTrials()) || hasOutput) {
       row.add(hasOutput ? RunFile.EVALUATIONS + "/" + entry.step() : "-");
     }
     return row;

@@ -150,6 +150,10 @@ public final class StatusView {
               work(status, node, workers)));
     }
     List<String> columns = new ArrayList<>(COLUMNS);
+    if (!isOfCells(status)
+        && status.nodes().stream().allMatch(node -> node.tokensPerSecond() == 0)) {
+      columns.remove("TOKENS/S");
+    }
     List<String> lines = table(rows, columns);
     for (String column : EXPENDABLE) {
       if (lines.stream().anyMatch(line -> line.length() > width)) {
@@ -158,6 +162,11 @@ public final class StatusView {
       }
     }
     return lines.stream().map(line -> cut(line, width)).toList();
+  }
+
+  private static boolean isOfCells(ClusterStatus status) {
+    return status.search() != null
+        && ProgressView.isOfCells(status.search().standing().objectives());
   }
 
   private static String state(NodeRow node) {
@@ -180,7 +189,7 @@ public final class StatusView {
       return "";
     }
     // the node's workers have not asked for work yet
-    return run.equals(status.run()) ? "reads the text" : "search " + run;
+    return run.equals(status.run()) ? "prepares" : "search " + run;
   }
 
   private static String work(WorkerRow worker) {

@@ -49,7 +49,7 @@ class ProgressViewTest {
     assertThat(block.get(1)).startsWith("error       mean 0.250         minibatch best 0.125");
     assertThat(block.get(3)).doesNotContain("tokens");
     assertThat(ProgressView.caption(now))
-        .startsWith("Error of the architectures of each epoch, each on one");
+        .startsWith("Error of the architectures of each epoch, with shared weights");
     assertThat(ProgressView.heading(now, ProgressView.columns(now, 200)))
         .startsWith("  epoch  mean error  best error");
   }

@@ -82,7 +82,7 @@ class StatusViewTest {
   }
 
   @Test
-  void a_node_whose_workers_have_not_asked_for_work_yet_reads_the_text() throws Exception {
+  void a_node_whose_workers_have_not_asked_for_work_yet_prepares() throws Exception {
     ClusterStatus status =
         json(
             """
@@ -91,7 +91,7 @@ class StatusViewTest {
              'reachable':true,'devices':['cpu'],'run':'r1','draining':false,'failure':''}]}
             """);
 
-    assertThat(StatusView.lines(status)).last().asString().endsWith("  reads the text");
+    assertThat(StatusView.lines(status)).last().asString().endsWith("  prepares");
   }
 
   @Test
@@ -140,5 +140,20 @@ class StatusViewTest {
     assertThat(StatusView.lines(status)).first().isEqualTo("search r1: waiting for a worker node");
     assertThat(QueueView.lines(status).stream().map(line -> line.replaceAll(" +", " ")))
         .endsWith("r1 running 0 1 0", "r1: it waits");
+  }
+
+  @Test
+  void a_search_without_tokens_has_no_column_for_them() throws Exception {
+    ClusterStatus status =
+        json(
+            """
+            {'stage':'running','run':'r1','search':{'epoch':1,'epochs':9,'phase':'shared',
+             'objective':{'name':'perplexity','label':'perplexity','goal':'min','decimals':-1,'span':'stage'}},
+             'nodes':[{'name':'w-1','reachable':true,'devices':['cpu']}]}
+            """);
+
+    assertThat(String.join(" ", StatusView.lines(status)))
+        .contains("TASKS")
+        .doesNotContainIgnoringCase("token", "baseline");
   }
 }

@@ -34,6 +34,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Plan;
@@ -93,7 +94,9 @@ public final class EvidenceReader {
                   provenance(run, facts, problem, additions)),
               new SearchTerms(problem.space(), problem.objectives(), problem.presentation().noun()),
               trials,
-              run.epochs(warnings).stream().map(EvidenceReader::point).toList(),
+              run.epochs(warnings).stream()
+                  .map(epoch -> point(epoch, problem.objectives()))
+                  .toList(),
               decisions(problem.space(), trials),
               traces,
               additions);
@@ -207,11 +210,11 @@ public final class EvidenceReader {
         : Optional.empty();
   }
 
-  private static EpochPoint point(EpochsFile.Epoch epoch) {
+  private static EpochPoint point(EpochsFile.Epoch epoch, Objectives objectives) {
     return new EpochPoint(
         epoch.epoch(),
         epoch.value(Metric.TRAINING),
-        epoch.value(Metric.MEAN_VALUE),
+        epoch.value(Metric.mean(objectives)),
         epoch.value(Metric.MEAN_REWARD),
         epoch.value(Metric.BASELINE),
         epoch.value(Metric.MEAN_ENTROPY),
@@ -243,8 +246,10 @@ public final class EvidenceReader {
         additions.texts().getOrDefault(Passage.DATA, program.orElse("Shared weights"));
     // the first difference is reported, so the plainest reasons come first
     Map<String, String> conditions = new LinkedHashMap<>();
-    conditions.put("evaluations", program.isPresent() ? "a program" : "shared weights");
-    program.ifPresent(name -> conditions.put("programs", evaluation));
+    conditions.put(
+        "evaluations",
+        problem.objectives().span() == Objectives.Span.SEARCH ? "a program" : "shared weights");
+    conditions.put("programs", program.isPresent() ? evaluation : "none");
     conditions.put(
         "objectives",
         problem.objectives().all().stream().map(Objective::name).collect(Collectors.joining(", ")));

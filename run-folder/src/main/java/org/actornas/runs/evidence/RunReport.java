@@ -49,6 +49,9 @@ public record RunReport(Path page, String summary, List<String> verdict) {
     }
     sentences.add(findings.summary());
     sentences.addAll(findings.verdict());
+    if (runs.size() == 1) {
+      findings.runs().values().forEach(run -> run.rankingSentence().ifPresent(sentences::add));
+    }
     return new RunReport(
         ReportFiles.write(directory, findings),
         sentences.get(0),
