@@ -29,15 +29,24 @@ final class BenchmarkMachine {
   }
 
   static double residentMebibytes() throws IOException {
-    return mebibytes("VmRSS");
+    return mebibytes("self", "VmRSS");
   }
 
   static double peakResidentMebibytes() throws IOException {
-    return mebibytes("VmHWM");
+    return mebibytes("self", "VmHWM");
   }
 
-  private static double mebibytes(String key) throws IOException {
-    return Long.parseLong(value("self/status", key).split(" ")[0]) / 1024.0;
+  /** Returns 0 if the process has ended. */
+  static double peakResidentMebibytes(ProcessHandle process) {
+    try {
+      return mebibytes(Long.toString(process.pid()), "VmHWM");
+    } catch (IOException | NumberFormatException ended) {
+      return 0;
+    }
+  }
+
+  private static double mebibytes(String process, String key) throws IOException {
+    return Long.parseLong(value(process + "/status", key).split(" ")[0]) / 1024.0;
   }
 
   private static String value(String file, String key) throws IOException {

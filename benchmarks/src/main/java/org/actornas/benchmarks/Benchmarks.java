@@ -13,6 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -35,9 +38,23 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
               + " scaling, nodes, ranking, worth, race, search; pytorch, which needs PyTorch; release, which needs"
-              + " --against; optuna, which needs Optuna. Default: all but the last three.")
+              + " --against; optuna, which needs Optuna; supernet_overhead, supernet_memory,"
+              + " supernet_nodes and supernet_optuna, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
-      EnumSet.complementOf(EnumSet.of(Part.PYTORCH, Part.RELEASE, Part.OPTUNA));
+      EnumSet.complementOf(
+          EnumSet.of(
+              Part.PYTORCH,
+              Part.RELEASE,
+              Part.OPTUNA,
+              Part.SUPERNET_OVERHEAD,
+              Part.SUPERNET_MEMORY,
+              Part.SUPERNET_NODES,
+              Part.SUPERNET_OPTUNA));
+
+  @Option(
+      names = "--smoke",
+      description = "Shortens the supernet's parts, only to see that they run.")
+  private boolean smoke;
 
   @Option(
       names = "--tables",
@@ -105,7 +122,7 @@ public final class Benchmarks implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException, InterruptedException, ExecutionException {
     if (parts.contains(Part.PYTORCH) && !PyTorch.isInstalled()) {
       err.println(
           "benchmarks: PyTorch was not found. Install the Debian packages python3-torch and libopenblas0-openmp.");
@@ -115,7 +132,14 @@ public final class Benchmarks implements Callable<Integer> {
       err.println("benchmarks: release needs --against with the start script of another build.");
       return 2;
     }
-    if (parts.contains(Part.OPTUNA) && !Optuna.isInstalled()) {
+    Set<Part> supernet = EnumSet.range(Part.SUPERNET_OVERHEAD, Part.SUPERNET_OPTUNA);
+    supernet.retainAll(parts);
+    if (!supernet.isEmpty() && !PyTorch.imports(SupernetJobs.PYTHON, "torch")) {
+      err.println("benchmarks: PyTorch was not found. Set NAS_PYTORCH to a Python that has it.");
+      return 1;
+    }
+    if ((parts.contains(Part.OPTUNA) || parts.contains(Part.SUPERNET_OPTUNA))
+        && !Optuna.isInstalled()) {
       err.println(
           "benchmarks: Optuna was not found. Install optuna, pytorch-cpu, scipy and greenlet from conda-forge, and set NAS_OPTUNA to their Python.");
       return 1;
@@ -142,6 +166,9 @@ public final class Benchmarks implements Callable<Integer> {
       say(Part.RELEASE, "");
       results.addAll(ReleaseProcess.measure(against, directory));
     }
+    for (Part part : supernet) {
+      results.addAll(measureSupernet(part));
+    }
     StringBuilder markdown = new StringBuilder("Medians, with quartiles in brackets.\n\n");
     conditions.forEach((name, value) -> markdown.append("- %s: %s\n".formatted(name, value)));
     markdown.append(Result.markdown(results));
@@ -154,6 +181,28 @@ public final class Benchmarks implements Callable<Integer> {
     Files.writeString(directory.resolve("results.md"), markdown);
     out.print(markdown);
     return 0;
+  }
+
+  /** Prints each result at once, because a part takes up to twenty minutes. */
+  private List<Result> measureSupernet(Part part)
+      throws IOException, InterruptedException, ExecutionException {
+    SupernetJobs jobs =
+        new SupernetJobs(Files.createTempDirectory(directory.toAbsolutePath(), "supernet-"), smoke);
+    say(part, "in " + jobs.folder());
+    List<Result> results = new CopyOnWriteArrayList<>();
+    Consumer<Result> shown =
+        result -> {
+          err.println("benchmarks: " + result.summary());
+          results.add(result);
+        };
+    switch (part) {
+      case SUPERNET_OVERHEAD -> SupernetOverhead.measure(jobs, shown);
+      case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
+      case SUPERNET_NODES -> SupernetNodes.measure(jobs, shown);
+      case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
+      default -> throw new IllegalArgumentException(part + " measures no supernet");
+    }
+    return results;
   }
 
   private List<String> variants(Part part) {

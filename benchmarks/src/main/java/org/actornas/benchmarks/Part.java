@@ -27,7 +27,11 @@ enum Part {
   RACE,
   SEARCH,
   OPTUNA,
-  RELEASE;
+  RELEASE,
+  SUPERNET_OVERHEAD,
+  SUPERNET_MEMORY,
+  SUPERNET_NODES,
+  SUPERNET_OPTUNA;
 
   /** Searches and recoveries take up to a minute each, so they have fewer rounds. */
   private static final int MAX_LONG_ROUNDS = 7;
@@ -56,7 +60,14 @@ enum Part {
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH -> List.of("1", "2", "3", "4", "5");
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
-      case SEARCH, OPTUNA, RELEASE -> List.of();
+      case SEARCH,
+          OPTUNA,
+          RELEASE,
+          SUPERNET_OVERHEAD,
+          SUPERNET_MEMORY,
+          SUPERNET_NODES,
+          SUPERNET_OPTUNA ->
+          List.of();
     };
   }
 
@@ -114,7 +125,14 @@ enum Part {
         String[] words = variant.split(" ");
         yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));
       }
-      case SEARCH, OPTUNA, RELEASE -> throw new IllegalArgumentException(this + " has no variants");
+      case SEARCH,
+          OPTUNA,
+          RELEASE,
+          SUPERNET_OVERHEAD,
+          SUPERNET_MEMORY,
+          SUPERNET_NODES,
+          SUPERNET_OPTUNA ->
+          throw new IllegalArgumentException(this + " has no variants");
     };
   }
 

@@ -51,6 +51,13 @@ record Result(String table, String subject, Map<String, Spread> values) {
     return text.toString();
   }
 
+  /** Describes this row without its table. */
+  String summary() {
+    return values.entrySet().stream()
+        .map(value -> value.getKey() + " " + cell(value.getValue()))
+        .collect(joining("; ", table + ": " + subject + ": ", ""));
+  }
+
   private String line() {
     return "| %s | %s |\n"
         .formatted(subject, values.values().stream().map(Result::cell).collect(joining(" | ")));
