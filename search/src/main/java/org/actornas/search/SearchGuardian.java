@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.actornas.controller.Controller;
+import org.actornas.controller.search.SearchEnd;
 import org.actornas.protocol.ControllerProtocol;
 
 /**
@@ -45,6 +46,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
   private final ActorRef<ControllerProtocol> controller;
   private Optional<ActorRef<WorkerCrew.Command>> crew;
   private Optional<Controller.Ended> ended = Optional.empty();
+  private Optional<SearchEnd> rejection = Optional.empty();
   private boolean saved;
 
   private SearchGuardian(
@@ -126,7 +128,9 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
     } else if (arrived.news() instanceof Controller.EpochFinished finished) {
       progress.epochFinished(finished);
     } else if (arrived.news() instanceof Controller.Ended end) {
-      ended = Optional.of(end);
+      ended =
+          Optional.of(
+              new Controller.Ended(rejection.orElse(end.how()), end.epochs(), end.effort()));
       crew.ifPresent(workers -> workers.tell(new WorkerCrew.SearchOver()));
     } else if (arrived.news() instanceof Controller.Saved) {
       saved = true;
@@ -154,12 +158,10 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
     return this;
   }
 
+  /** The search stops before it fails, so that it saves a checkpoint. */
   private Behavior<Command> onNobodyLeft(NobodyLeft left) {
-    result.completeExceptionally(
-        new IllegalStateException(
-            "no worker is left; %s was rejected: %s"
-                .formatted(left.worker().worker(), left.worker().reason())));
-    return this;
+    rejection = Optional.of(new SearchEnd.Failed(left.worker().reason()));
+    return onStop(new Stop("no worker is left"));
   }
 
   private Behavior<Command> onTerminated(Terminated terminated) {
