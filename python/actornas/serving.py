@@ -89,7 +89,6 @@ class Server:
         self._recipe = recipe
         self._splits = splits
         self._facts = {f"{name} data": split.fingerprint() for name, split in splits.items()}
-        self._facts["batch size"] = str(recipe.batch_size)
         self._last_progress = time.monotonic()
         self._seed = 0
         self._layout: dict[str, str] = {}

@@ -98,8 +98,8 @@ class SupernetTest(unittest.TestCase):
 
     def test_facts_notice_other_data_but_not_rounding_or_other_code(self):
         description = worker().description
-        self.assertEqual(worker(train=DATA * (1 + 1e-7), eval_batch_size=9, step=max).description, description)
-        for change in {"train": DATA[::-1]}, {"valid": -DATA}, {"valid": DATA[1:]}, {"batch_size": 2}:
+        self.assertEqual(worker(train=DATA * (1 + 1e-7), batch_size=2, step=max).description, description)
+        for change in {"train": DATA[::-1]}, {"valid": -DATA}, {"valid": DATA[1:]}:
             self.assertNotEqual(worker(**change).description, description)
 
     def test_export_writes_the_arrays_and_measures_the_test_data(self):

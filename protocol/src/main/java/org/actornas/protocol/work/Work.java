@@ -138,6 +138,11 @@ public sealed interface Work {
       architectures = List.copyOf(architectures);
     }
 
+    /** The factor by which the restarts have lowered the learning rate. */
+    public float rateFactor() {
+      return List.of(1f, 1f / 2, 1f / 8, 1f / 64).get(restarts);
+    }
+
     /** The name under which a training's state after some minibatches is saved. */
     public static String state(String name, long minibatches) {
       return name + "-" + minibatches;

@@ -53,9 +53,6 @@ public final class FinalistTraining {
   public static final String LSTM_SECONDS_PER_TOKEN = "yardstick_seconds_per_token";
   public static final String LEARNING_RATE = "learning_rate";
 
-  /** The factor of the learning rate after each number of restarts. */
-  private static final List<Float> SLOWING = List.of(1f, 1f / 2, 1f / 8, 1f / 64);
-
   /** A model may be worse than guessing in its first minibatches, and still learn. */
   private static final int GRACE = 50;
 
@@ -114,7 +111,7 @@ public final class FinalistTraining {
     ScratchSettings settings =
         recipe
             .settings()
-            .slowed(SLOWING.get(work.restarts()))
+            .slowed(work.rateFactor())
             .within(new ScratchSettings.Limits(limits.maxEpochs(), 0, Optional.empty()));
     TrainingPlan plan =
         new TrainingPlan(

@@ -23,8 +23,6 @@ import org.actornas.protocol.weights.BlockName;
  */
 record ModelDescription(SortedMap<String, List<Integer>> weights, SortedMap<String, String> facts) {
 
-  static final BlockName BLOCK = new BlockName("nas:description");
-
   private static final JsonMapper JSON = new JsonMapper();
 
   /**

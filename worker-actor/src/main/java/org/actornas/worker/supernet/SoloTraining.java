@@ -29,7 +29,6 @@ final class SoloTraining {
 
   private static final String BLOCKS = "blocks.bin";
   private static final int STEPS_PER_REQUEST = 1000;
-  private static final List<Float> SLOWING = List.of(1f, 1f / 2, 1f / 8, 1f / 64);
 
   /** The content of {@code best/result.json}. */
   record Result(long minibatches, Map<String, Double> numbers) {}
@@ -65,7 +64,7 @@ final class SoloTraining {
       Files.createDirectories(folder);
       try {
         long from = work.from() > 0 && load(work, folder.resolve("before")) ? work.from() : 0;
-        Report report = train(from, work.until(), SLOWING.get(work.restarts()));
+        Report report = train(from, work.until(), work.rateFactor());
         return report.hasFailed() ? report : save(work, report, folder.resolve("after"));
       } finally {
         Disk.deleteAll(folder);
@@ -94,7 +93,7 @@ final class SoloTraining {
     } catch (ProgramModel.DivergedException e) {
       return Report.failed(String.valueOf(e.getMessage()));
     }
-    return 2 * dropped > until - from
+    return 10 * dropped > until - from
         ? Report.failed("The program skipped %d of %d steps".formatted(dropped, until - from))
         : settings.report(model.evaluate(choices, Optional.empty()));
   }

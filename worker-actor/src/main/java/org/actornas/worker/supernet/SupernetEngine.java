@@ -17,6 +17,7 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -80,7 +81,7 @@ public final class SupernetEngine implements Engine {
   public List<BlockValue> initialValues() {
     model.hold(Map.of());
     Map<BlockName, float[]> blocks = model.dump();
-    blocks.put(ModelDescription.BLOCK, model.description().toBlock());
+    blocks.put(OpenSupernet.DESCRIPTION, model.description().toBlock());
     return blocks.entrySet().stream()
         .map(block -> new BlockValue(block.getKey(), 0, block.getValue()))
         .toList();
@@ -89,7 +90,7 @@ public final class SupernetEngine implements Engine {
   @Override
   public void install(List<BlockValue> blocks) {
     for (BlockValue block : blocks) {
-      if (block.name().equals(ModelDescription.BLOCK)) {
+      if (block.name().equals(OpenSupernet.DESCRIPTION)) {
         model.expect(ModelDescription.ofBlock(block.values()));
       } else {
         shared.put(block.name(), block.values());

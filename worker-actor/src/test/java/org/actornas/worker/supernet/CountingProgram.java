@@ -118,7 +118,9 @@ final class CountingProgram {
       default -> {}
     }
     send(name);
-    say("{'type':'done','loss':%s}".formatted(steps.at("/0/step")));
+    say(
+        "{'type':'done','loss':%s,'dropped':%d}"
+            .formatted(steps.at("/0/step"), has("skips") ? 1 : 0));
   }
 
   private ByteBuffer block(String name) {

@@ -198,6 +198,8 @@ class SupernetEngineTest {
   void a_finalist_that_diverges_fails_and_restarts_at_half_the_rate() throws IOException {
     try (Engine engine = engine("nan")) {
       assertThat(leg(engine, 0, 0, 4).failure()).contains("NaN in block a");
+      set("skips");
+      assertThat(leg(engine, 0, 0, 4).failure()).endsWith("skipped 1 of 4 steps");
       set("");
       assertThat(leg(engine, 1, 0, 4).reward()).isEqualTo(1.25);
     }
