@@ -23,7 +23,7 @@ class Layer(nn.Module):
 
     def forward(self, x: torch.Tensor, heads: int, units: int) -> torch.Tensor:
         qkv = F.linear(self.norm1(x), self.qkv.weight[: heads * 3 * HEAD])
-        q, k, v = qkv.unflatten(2, (heads, 3, HEAD)).permute(3, 0, 2, 1, 4)  # each [B, heads, T, HEAD]
+        q, k, v = torch.unflatten(qkv, 2, (heads, 3, HEAD)).permute(3, 0, 2, 1, 4)  # each [B, heads, T, HEAD]
         attended = F.scaled_dot_product_attention(q, k, v, is_causal=True).transpose(1, 2).flatten(2)
         x = x + F.linear(attended, self.out.weight[:, : heads * HEAD])
         return x + F.linear(F.relu(F.linear(self.norm2(x), self.up.weight[:units])), self.down.weight[:, :units])
@@ -42,7 +42,8 @@ class Transformer(nn.Module):
         x = self.embedding(tokens) + self.positions[: tokens.shape[1]]
         for layer in self.layers[: choices["layers"]]:
             x = layer(x, choices["heads"], choices["units"])
-        return self.softmax(self.norm(x))
+        logits: torch.Tensor = self.softmax(self.norm(x))
+        return logits
 
 
 def extract(model: Transformer, choices: dict[str, Any]) -> Transformer:

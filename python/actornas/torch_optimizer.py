@@ -42,7 +42,7 @@ class OptimizerState:
                 if parameter not in names:
                     raise ValueError("The optimizer has parameters outside the model. Build it from its argument.")
                 self._owners[_COMMON + names[parameter]] = parameter, group
-        self._initial = [
+        self._initial: list[dict[str, Any]] = [
             {
                 key: copy.deepcopy(value) if isinstance(value, list) or torch.is_tensor(value) else value
                 for key, value in group.items()

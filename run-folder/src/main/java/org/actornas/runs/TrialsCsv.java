@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.report.figure.Csv;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.JsonLiteral;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -29,7 +30,7 @@ public final class TrialsCsv {
 
   private final RunSnapshot run;
   private final List<Trial> trials;
-  private final Map<String, List<String>> columns = new LinkedHashMap<>();
+  private final Map<String, List<?>> columns = new LinkedHashMap<>();
 
   private TrialsCsv(RunSnapshot run, List<Trial> trials) {
     this.run = run;
@@ -38,11 +39,27 @@ public final class TrialsCsv {
 
   /** Returns a header, and a row for each line of the history. */
   public static String of(RunSnapshot run) {
+    return ofHistory(run).text();
+  }
+
+  /** Returns the same rows with their types. A missing value is NaN. */
+  static List<Map<String, Object>> rows(RunSnapshot run) {
+    TrialsCsv csv = ofHistory(run);
+    return IntStream.range(0, csv.trials.size()).mapToObj(csv::row).toList();
+  }
+
+  private Map<String, Object> row(int index) {
+    Map<String, Object> row = new LinkedHashMap<>();
+    columns.forEach((name, column) -> row.put(name, column.get(index)));
+    return row;
+  }
+
+  private static TrialsCsv ofHistory(RunSnapshot run) {
     TrialsCsv csv = new TrialsCsv(run, run.history());
     csv.addPosition();
     csv.addOutcome();
     csv.addValues();
-    return csv.text();
+    return csv;
   }
 
   /**
@@ -91,13 +108,13 @@ public final class TrialsCsv {
             trial
                 .result()
                 .course()
-                .map(one -> TIME.format(Instant.ofEpochMilli(one.startMillis())))
-                .orElse(""));
+                .<Object>map(one -> TIME.format(Instant.ofEpochMilli(one.startMillis())))
+                .orElse(Double.NaN));
     add(
         "duration_seconds",
-        trial -> trial.result().course().map(one -> Csv.number(one.seconds())).orElse(""));
+        trial -> trial.result().course().map(one -> one.seconds()).orElse(Double.NaN));
     add("worker", trial -> trial.origin().worker());
-    add("failure", trial -> trial.result().failure());
+    add("failure", trial -> trial.result().hasFailed() ? trial.result().failure() : Double.NaN);
   }
 
   private static String state(TrialState state) {
@@ -109,19 +126,29 @@ public final class TrialsCsv {
     trials.forEach(trial -> numbers.addAll(trial.result().numbersByName().keySet()));
     for (Objective objective : run.shown().all()) {
       numbers.remove(objective.name());
-      add(unused("result_", objective.name()), trial -> Csv.number(objective.of(trial.result())));
+      add(unused("result_", objective.name()), trial -> objective.of(trial.result()));
     }
     SearchSpace space = run.problem().space();
     List<Map<String, Object>> choices =
         trials.stream().map(trial -> space.choicesOf(trial.architecture())).toList();
     for (String name : space.names()) {
-      columns.put(
-          unused("choice_", name),
-          choices.stream().map(one -> one.getOrDefault(name, "").toString()).toList());
+      columns.put(unused("choice_", name), choices.stream().map(one -> choice(one, name)).toList());
     }
     for (String name : numbers) {
-      add(unused("result_", name), trial -> Csv.number(trial.result().number(name)));
+      add(unused("result_", name), trial -> trial.result().number(name));
     }
+  }
+
+  /** A choice keeps its spelling, so 1.0 does not become 1. */
+  private static Object choice(Map<String, Object> choices, String name) {
+    Object value = choices.get(name);
+    return value instanceof Double
+        ? new JsonLiteral(value.toString())
+        : value == null ? Double.NaN : value;
+  }
+
+  private static String field(Object value) {
+    return value instanceof Double number ? Csv.number(number) : value.toString();
   }
 
   private String unused(String prefix, String name) {
@@ -129,13 +156,14 @@ public final class TrialsCsv {
   }
 
   private void add(String name, Function<Trial, ?> value) {
-    columns.put(name, trials.stream().map(trial -> value.apply(trial).toString()).toList());
+    columns.put(name, trials.stream().map(value).toList());
   }
 
   private String text() {
     Stream<List<String>> rows =
         IntStream.range(0, trials.size())
-            .mapToObj(row -> columns.values().stream().map(column -> column.get(row)).toList());
+            .mapToObj(
+                row -> columns.values().stream().map(column -> field(column.get(row))).toList());
     return Csv.text(Stream.concat(Stream.of(List.copyOf(columns.keySet())), rows).toList());
   }
 }

@@ -33,6 +33,7 @@ import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.TrialsCsv;
+import org.actornas.runs.TrialsJson;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.config.Runs;
@@ -58,18 +59,28 @@ final class ShowCommand implements Callable<Integer> {
       description = "Print a row for each trial, with its state, duration, choices and numbers.")
   private boolean csv;
 
+  @Option(
+      names = "--json",
+      description = "Print the same rows and the best architectures as a JSON object.")
+  private boolean json;
+
   @Override
   public Integer call() throws SearchFailedException, UnreadableRunException, CommandException {
     Path run = RunDirectory.config(given.folder()).resolveSibling("");
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
-    if (csv) {
+    if (csv && json) {
+      throw new CommandException(ExitCode.USAGE, "--csv and --json exclude each other");
+    }
+    if (csv || json) {
       if (Run.isTraining(run)) {
         throw new CommandException(
             ExitCode.USAGE,
-            "%s is a training run, which has no trials. --csv needs a search".formatted(run));
+            "%s is a training run, which has no trials. %s needs a search"
+                .formatted(run, csv ? "--csv" : "--json"));
       }
-      console.print(TrialsCsv.of(Runs.at(run).read()));
+      RunSnapshot search = Runs.at(run).read();
+      console.print(csv ? TrialsCsv.of(search) : TrialsJson.of(search, run) + "\n");
     } else if (Run.isTraining(run)) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {

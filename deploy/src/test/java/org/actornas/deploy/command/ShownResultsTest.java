@@ -88,6 +88,9 @@ class ShownResultsTest {
         .containsPattern(",complete,true,true,.*,0.3,3,3,300\n")
         .containsPattern(",complete,true,false,.*,0.2,9,2,200\n")
         .containsPattern(",complete,false,false,.*,0.5,5,5,500\n");
+    JsonNode shown = new ObjectMapper().readTree(nas("show", "--json"));
+    assertThat(shown.at("/best/choices/size").intValue()).isEqualTo(4);
+    assertThat(shown.path("front").findValuesAsText("size")).containsExactly("4", "3", "1");
   }
 
   @Test
@@ -146,6 +149,10 @@ class ShownResultsTest {
             "trial,state,started,duration_seconds,worker,failure,reward,choice_state,lr,result_lr\n")
         .containsPattern(",complete,20.*\\.\\d{3}Z,\\d[^,]*,[^,]+,,-1,'=A1,\\[],2\n")
         .containsPattern("(?s),failed,.*,,\"a,b\",\\[],\n");
+    assertThat(nas("show", "--json"))
+        .contains(
+            "\"failure\":null,\"reward\":-1.0,\"choice_state\":\"=A1\",\"lr\":[]",
+            "\"reward\":null");
   }
 
   @Test
