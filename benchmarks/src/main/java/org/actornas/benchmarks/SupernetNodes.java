@@ -29,7 +29,10 @@ final class SupernetNodes {
   private static Timing search(SupernetJobs jobs, String run, int workers)
       throws IOException, InterruptedException {
     try (LoopbackCluster cluster =
-        new LoopbackCluster(jobs.folder().resolve(run), "--set=cluster.allow-programs=true")) {
+        new LoopbackCluster(
+            jobs.folder().resolve(run),
+            "--set=cluster.allow-programs=true",
+            "--set=workers.count=1")) {
       for (int i = 0; i < workers; i++) {
         cluster.startWorker();
       }
