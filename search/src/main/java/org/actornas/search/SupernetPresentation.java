@@ -202,7 +202,8 @@ final class SupernetPresentation implements Presentation {
       words.put("best_in_" + stage.label(), ", " + weights(stage));
     }
     words.put("reward_note", ""); // the controller learns from ranks, so the page shows no reward
-    words.put("curves_title", "Sampled architectures, with shared weights");
+    words.put("in_finals", ", " + weights(Phase.FINALS)); // the winner has test numbers too
+    words.put("curves_title", "Samples with shared weights");
     words.put(
         "list_note",
         "mean: of the last epoch's architectures, with shared weights. best: of the winner of the finals, trained from scratch, or else of the best candidate, with shared weights.");
