@@ -13,6 +13,7 @@ import org.actornas.controller.predictor.Climb;
 import org.actornas.controller.predictor.FirstDesign;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 
 /**
@@ -32,6 +33,12 @@ final class PredictorSearch implements Explorer {
 
   private static final int MOST_RUNNING = 100;
   private static final int PARENTS = 10;
+
+  /**
+   * The number of results after which a supernet's architecture may be proposed again. Its space
+   * may be so small that only bad ones are left to train. That of cells is not.
+   */
+  private static final int REST = 10;
 
   private final SearchSpace space;
   private final Objectives objectives;
@@ -98,8 +105,12 @@ final class PredictorSearch implements Explorer {
 
   @Override
   public Function<RandomGenerator, Architecture> explore(List<Member> population) {
+    boolean repeats = sharesWeights() && !objectives.main().equals(Objective.PERPLEXITY);
     Set<Architecture> known =
-        population.stream().map(Member::architecture).collect(Collectors.toSet());
+        population.stream()
+            .skip(repeats ? Math.max(0, population.size() - REST) : 0)
+            .map(Member::architecture)
+            .collect(Collectors.toSet());
     return random -> next(population, new Context(List.of(), one -> !known.contains(one)), random);
   }
 

@@ -108,4 +108,18 @@ class DriftingRewardsTest {
           .containsOnly(-5.0);
     }
   }
+
+  @Test
+  void the_predictor_returns_to_the_best_architecture_of_a_small_space() {
+    try (DriftingSearch search = new DriftingSearch(StrategyName.PREDICTOR, LOWEST, 1, 4)) {
+      search.epochs = 4;
+
+      var unused = search.play((one, epoch) -> loss(DriftingSearch.flaws(one) + 1.0 / epoch));
+
+      assertThat(search.history)
+          .filteredOn(trial -> DriftingSearch.flaws(trial.architecture()) == 0)
+          .extracting(Trial::epoch)
+          .contains(2, 3, 4);
+    }
+  }
 }

@@ -44,6 +44,10 @@ final class DriftingSearch implements AutoCloseable {
   private final SearchStrategy strategy;
 
   DriftingSearch(StrategyName name, Objectives objectives, long seed) {
+    this(name, objectives, seed, SPACE.size());
+  }
+
+  DriftingSearch(StrategyName name, Objectives objectives, long seed, int decisions) {
     this.objectives = objectives;
     this.strategy =
         SearchStrategy.open(
@@ -56,7 +60,7 @@ final class DriftingSearch implements AutoCloseable {
                 3.5e-3f,
                 new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
                 new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 1)),
-            SPACE,
+            new SearchSpace(SPACE.decisions().subList(0, decisions)),
             objectives,
             new CounterRandom(seed),
             SessionSettings.singleThreaded());
@@ -64,7 +68,7 @@ final class DriftingSearch implements AutoCloseable {
 
   /** The true cost: 0 for the best architecture, and 1 on average. */
   static double flaws(Architecture architecture) {
-    return IntStream.range(0, SPACE.size())
+    return IntStream.range(0, architecture.size())
             .map(i -> (architecture.decision(i) + i) % 4)
             .average()
             .orElseThrow()
