@@ -1,5 +1,6 @@
 package org.actornas.worker.program;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -19,8 +20,13 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The worker's end of the Unix socket to one process of a {@link Resident}. */
+/** The worker's end of the Unix socket to one process that stays alive. */
 final class ControlSocket implements Closeable {
+
+  /** The environment variable with the socket's path. */
+  static final String VARIABLE = "NAS_CHANNEL";
+
+  static final int PROTOCOL = 1;
 
   private static final int LONGEST_LINE = 16 << 20;
   private static final Duration TICK = Duration.ofMillis(100);
@@ -84,6 +90,15 @@ final class ControlSocket implements Closeable {
       silence = silence.plus(TICK);
       patience.require(silence);
     }
+  }
+
+  /** Whether a program's first message has our version of the protocol, and this role. */
+  static boolean greetsAs(String role, JsonNode hello) {
+    return hello.path("protocol").asInt() == PROTOCOL && hello.path("role").asText().equals(role);
+  }
+
+  void send(JsonNode message) throws IOException {
+    write(ByteBuffer.wrap((message + "\n").getBytes(StandardCharsets.UTF_8)));
   }
 
   void write(ByteBuffer bytes) throws IOException {

@@ -20,6 +20,14 @@ final class Launch {
   /** Linux starts no program with a variable of 128 KiB, including its name. */
   private static final int LONGEST_VARIABLE = (128 << 10) - 64;
 
+  /** The variables that this process has if a trial of another search has started it. */
+  private static final List<String> OF_OUTER_TRIAL =
+      List.of(
+          "NAS_ARCHITECTURE",
+          "NAS_ARCHITECTURE_FILE",
+          "NAS_TRIAL_DIRECTORY",
+          ControlSocket.VARIABLE);
+
   private static final Pattern NOT_FOUND =
       Pattern.compile(
           "(?i)no ?such ?(file|dir)|not ?found|(does ?n.t|does not) exist|no module"
@@ -60,6 +68,13 @@ final class Launch {
     this.environment = Map.copyOf(environment);
   }
 
+  /** Finds commands as a shell would in the start folder, with the program's variables. */
+  static CommandLine commands(ProgramSettings settings, Map<String, String> environment) {
+    String inherited = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+    return new CommandLine(
+        settings.folders().start().toAbsolutePath(), environment.getOrDefault("PATH", inherited));
+  }
+
   /** Fills in an architecture's values. They reach paths as if the user had written them. */
   Launch filled(CommandTemplate template, String architectureJson) {
     Map<String, String> variables = new HashMap<>(environment);
@@ -94,7 +109,7 @@ final class Launch {
     // Turn off Python's output buffering, so that intermediate results arrive immediately.
     variables.putIfAbsent("PYTHONUNBUFFERED", "1");
     variables.putAll(environment);
-
+    OF_OUTER_TRIAL.forEach(variables::remove);
     if (runsInStart) {
       variables.put("PWD", start.toString());
     } else if (paths.hasModule()) {

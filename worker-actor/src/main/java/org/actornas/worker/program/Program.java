@@ -43,7 +43,6 @@ public final class Program implements EvaluationMethod {
   static final String STDOUT = "stdout.txt";
   static final String STDERR = "stderr.txt";
 
-  private static final String CHANNEL = "NAS_CHANNEL";
   private static final String TIMED_OUT = "The program was killed because it ran longer than";
 
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
@@ -108,11 +107,7 @@ public final class Program implements EvaluationMethod {
     this.scoring = scoring;
     this.folder = folder.toAbsolutePath().normalize();
     this.progress = progress;
-    String inherited = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
-    CommandLine commands =
-        new CommandLine(
-            settings.folders().start().toAbsolutePath(),
-            environment.getOrDefault("PATH", inherited));
+    CommandLine commands = Launch.commands(settings, environment);
     this.launch = new Launch(settings, commands, environment);
     this.shared = launch.sharedFiles();
     this.watchdog = new Watchdog(commands.resolve(Watchdog.COMMAND));
@@ -246,7 +241,7 @@ public final class Program implements EvaluationMethod {
   /** Returns the exit code; empty if the time is up. */
   private OptionalInt inNewProcess(ProcessBuilder builder, AttemptOutput output, Duration timeout)
       throws IOException, InterruptedException {
-    builder.environment().remove(CHANNEL);
+    builder.environment().remove(ControlSocket.VARIABLE); // of an earlier attempt
     ProcessFamily family = ProcessFamily.create(builder.environment());
     boolean isAlone = false;
     Process process = start(builder, family);
@@ -285,7 +280,9 @@ public final class Program implements EvaluationMethod {
         return OptionalInt.of(0);
       }
       kept.channel().close();
-      if (!waitFor(process, kept.channel().left())) {
+      // A program whose time is up may now end with code 0, but its result is incomplete.
+      Duration left = kept.channel().left();
+      if (left.isNegative() || !waitFor(process, left)) {
         return OptionalInt.empty();
       }
       if (process.exitValue() == 0 && (isDone || !kept.channel().isConnected())) {
@@ -316,7 +313,7 @@ public final class Program implements EvaluationMethod {
     }
     ProcessFamily family = ProcessFamily.create(builder.environment());
     TrialChannel channel = new TrialChannel(progress);
-    builder.environment().put(CHANNEL, channel.path().toString());
+    builder.environment().put(ControlSocket.VARIABLE, channel.path().toString());
     try {
       Process process = start(builder, family);
       return new Kept(

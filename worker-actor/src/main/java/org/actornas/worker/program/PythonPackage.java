@@ -27,7 +27,11 @@ public final class PythonPackage {
     if (!file.startsWith("file:")) {
       return inherited; // an application has repackaged the jar, so the user needs pip
     }
-    String folder = String.valueOf(Path.of(URI.create(file)).getParent());
-    return inherited.isEmpty() ? folder : inherited + File.pathSeparator + folder;
+    try {
+      String folder = String.valueOf(Path.of(URI.create(file)).getParent());
+      return inherited.isEmpty() ? folder : inherited + File.pathSeparator + folder;
+    } catch (IllegalArgumentException e) {
+      return inherited; // an application's class loader has not escaped the URL
+    }
   }
 }

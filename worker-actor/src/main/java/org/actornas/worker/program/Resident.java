@@ -11,7 +11,6 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Resident implements AutoCloseable {
 
-  private static final int PROTOCOL = 1;
   private static final JsonMapper JSON = new JsonMapper();
 
   /** How long a program may take to end by itself once its socket is closed. */
@@ -79,11 +77,7 @@ public final class Resident implements AutoCloseable {
     this.settings = settings;
     this.role = role;
     this.progress = progress;
-    CommandLine commands =
-        new CommandLine(
-            settings.folders().start().toAbsolutePath(),
-            environment.getOrDefault(
-                "PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin")));
+    CommandLine commands = Launch.commands(settings, environment);
     this.launch = new Launch(settings, commands, environment);
     this.watchdog = new Watchdog(commands.resolve(Watchdog.COMMAND));
     this.folder = newFolder(parent.toAbsolutePath().normalize());
@@ -127,11 +121,11 @@ public final class Resident implements AutoCloseable {
     }
     exchange(ControlSocket::accept, "before it connected to NAS_CHANNEL");
     JsonNode hello = receive();
-    if (hello.path("protocol").asInt() != PROTOCOL || !hello.path("role").asText().equals(role)) {
+    if (!ControlSocket.greetsAs(role, hello)) {
       stop();
       throw new UnfitEngineException(
           "the program began with %.200s, but this search needs version %d of the protocol and the role %s. Use the package actornas of this nas, and check evaluation.kind"
-              .formatted(hello, PROTOCOL, role));
+              .formatted(hello, ControlSocket.PROTOCOL, role));
     }
     return true;
   }
@@ -143,7 +137,7 @@ public final class Resident implements AutoCloseable {
     ProcessBuilder builder = launch.builder(folder);
     ProcessFamily family = ProcessFamily.create(builder.environment());
     ControlSocket socket = new ControlSocket(this::requirePatience);
-    builder.environment().put("NAS_CHANNEL", socket.path().toString());
+    builder.environment().put(ControlSocket.VARIABLE, socket.path().toString());
     Process process;
     try {
       process = builder.start();
@@ -185,7 +179,7 @@ public final class Resident implements AutoCloseable {
   }
 
   public void send(ObjectNode message) {
-    write(ByteBuffer.wrap((message + "\n").getBytes(StandardCharsets.UTF_8)));
+    exchange(socket -> socket.send(message));
   }
 
   /** Sends raw bytes. */

@@ -8,8 +8,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ProtocolException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -19,7 +17,6 @@ final class TrialChannel implements Closeable {
   /** How long a program may take to leave a stopped trial, or to end after its last trial. */
   static final Duration GRACE = Duration.ofSeconds(2);
 
-  private static final int PROTOCOL = 1;
   private static final JsonMapper JSON = new JsonMapper();
 
   private final Runnable progress;
@@ -62,7 +59,7 @@ final class TrialChannel implements Closeable {
       if (!isConnected) {
         connect();
       }
-      send(
+      socket.send(
           Resident.message("trial")
               .put("folder", own.toString())
               .put("working_directory", working.toString())
@@ -75,7 +72,9 @@ final class TrialChannel implements Closeable {
     } catch (ProtocolException | JsonProcessingException e) {
       throw new ProgramMissingException(
           "evaluation.keep-alive needs version %d of the protocol and the role trials. Let the program use actornas.trials() of this nas. %.200s"
-              .formatted(PROTOCOL, String.valueOf(e.getMessage()).replaceAll("\\p{Cc}+", " ")));
+              .formatted(
+                  ControlSocket.PROTOCOL,
+                  String.valueOf(e.getMessage()).replaceAll("\\p{Cc}+", " ")));
     } catch (IOException e) {
       return false; // the process is ending, or its time is up
     } finally {
@@ -88,15 +87,10 @@ final class TrialChannel implements Closeable {
   private void connect() throws IOException {
     socket.accept();
     JsonNode hello = JSON.readTree(socket.readLine());
-    if (hello.path("protocol").asInt() != PROTOCOL
-        || !hello.path("role").asText().equals("trials")) {
+    if (!ControlSocket.greetsAs("trials", hello)) {
       throw new ProtocolException("It began with " + hello);
     }
     isConnected = true;
-  }
-
-  private void send(JsonNode message) throws IOException {
-    socket.write(ByteBuffer.wrap((message + "\n").getBytes(StandardCharsets.UTF_8)));
   }
 
   private void requirePatience(Duration silence) throws IOException {
@@ -109,7 +103,7 @@ final class TrialChannel implements Closeable {
         throw new InterruptedIOException();
       }
       left = GRACE;
-      send(Resident.message("stop"));
+      socket.send(Resident.message("stop"));
     }
     // A child of the program may keep the socket open.
     if (left.isNegative() || !isAlive.getAsBoolean()) {

@@ -179,4 +179,24 @@ class KeptProgramTest {
       assertThat(stream.read()).isEqualTo(-1);
     }
   }
+
+  @Test
+  void a_process_gets_no_variables_of_an_outer_trial() {
+    Map<String, String> outer =
+        Map.of(
+            "NAS_ARCHITECTURE",
+            "{}",
+            "NAS_ARCHITECTURE_FILE",
+            "a",
+            "NAS_TRIAL_DIRECTORY",
+            "b",
+            "NAS_CHANNEL",
+            "c");
+    Folders folders = new Folders(dir, WorkingDirectory.TRIAL, true);
+    ProgramSettings settings = new ProgramSettings(List.of("sh"), LONG, 1, 1000, folders);
+    Launch launch = new Launch(settings, Launch.commands(settings, outer), outer);
+
+    assertThat(launch.builder(dir).environment().keySet())
+        .doesNotContainAnyElementsOf(outer.keySet());
+  }
 }

@@ -22,4 +22,10 @@ class PythonPackageTest {
     assertThat(PythonPackage.appendedTo("/mine", "jar:nested:/a.jar/!w.jar!/python/actornas"))
         .isEqualTo("/mine");
   }
+
+  @Test
+  void an_unescaped_url_does_not_stop_programs() {
+    assertThat(PythonPackage.appendedTo("mine", "jar:file:/a b/w.jar!/python/actornas"))
+        .isEqualTo("mine");
+  }
 }
