@@ -89,6 +89,7 @@ class FunctionServer:
 
     def _run_here(self, relay: _Relay) -> None:
         variables, folder = dict(os.environ), os.getcwd()
+        outer = Current.streams, Current.stop  # the caller may itself be a trial
         try:
             _set_variables(relay.variables)
             with contextlib.suppress(TrialEnded), _ending_with(relay) as done:
@@ -96,7 +97,7 @@ class FunctionServer:
                 done.set()
                 relay.tell("exit", code)
         finally:
-            Current.streams, Current.stop = None, threading.Event()
+            Current.streams, Current.stop = outer
             relay.close()
             _set_variables(variables)
             os.chdir(folder)

@@ -12,15 +12,26 @@ import signal
 import subprocess
 import sys
 import threading
+import weakref
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import TextIO
+from typing import IO, TextIO
 from urllib.parse import unquote
 
 # Reads a pipe, which the system closes if the caller is killed.
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
 _COUNT_SECONDS = 10
+_GUARD_PIPES: weakref.WeakSet[IO[bytes]] = weakref.WeakSet()
+
+
+def _close_guard_pipes() -> None:
+    for pipe in _GUARD_PIPES:
+        pipe.close()
+
+
+# No fork may keep nas alive. Those of a function's own pool can outlive a killed caller.
+os.register_at_fork(after_in_child=_close_guard_pipes)
 
 
 class SearchError(RuntimeError):
@@ -83,11 +94,14 @@ class NasProcess:
         )
         self._guard = subprocess.Popen(
             ["/bin/sh", "-c", _GUARD, "nas-guard", str(self._process.pid), str(scratch)],
+            bufsize=0,
             stdin=subprocess.PIPE,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
             start_new_session=True,
         )
+        if self._guard.stdin:
+            _GUARD_PIPES.add(self._guard.stdin)
         self._readers = [
             threading.Thread(target=self._show, args=(lines, None if quiet else stream), daemon=True)
             for lines, stream in ((self._process.stdout, sys.stdout), (self._process.stderr, sys.stderr))
@@ -127,14 +141,11 @@ class NasProcess:
         return self._process.poll() is None
 
     def fork(self) -> int:
-        """Forks this process. The fork inherits no locked stream, and does not keep nas alive."""
+        """Forks this process. The fork inherits no locked stream."""
         with self._printing:
             sys.stdout.flush()
             sys.stderr.flush()
-            pid = os.fork()
-        if pid == 0 and self._guard.stdin:
-            self._guard.stdin.close()
-        return pid
+            return os.fork()
 
     def wait(self) -> None:
         """Waits for the end, and raises SearchError unless nas has succeeded."""

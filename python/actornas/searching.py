@@ -7,14 +7,15 @@ import os
 import re
 import sys
 import tempfile
+import warnings
 import zlib
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from pathlib import Path
-from types import CodeType
 from typing import Any
 
 from . import configuration
+from .fingerprint import fingerprint
 from .function import COMMAND, FunctionServer
 from .launcher import ConfigurationError, NasProcess, SearchError
 from .results import Trials, load
@@ -127,6 +128,11 @@ def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, q
                 # The user has never seen the file.
                 message = re.sub(re.escape(str(file)) + r"(: ?\d+)?", "search()", str(error))
                 raise ConfigurationError(re.sub(r"the (\w+) in line \d+", r"one \1", message)) from None
+            warnings.warn(
+                f"Nothing was evaluated: these are the stored trials of the complete search in {folder}. "
+                "If your code or data have changed, give the search another name.",
+                stacklevel=3,
+            )
         except SearchError as error:
             raise SearchError(f"{error}{_last_failure(folder)}") from None
 
@@ -142,7 +148,7 @@ def _last_failure(folder: Path) -> str:
 def _name(objective: object, keys: Mapping[str, object], runs: Path) -> str:
     """Returns the name of the interrupted run of the same call, or else a new one."""
     fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
-    call = configuration.hocon(fixed) + _fingerprint(getattr(objective, "__code__", None))
+    call = configuration.hocon(fixed) + (fingerprint(objective) if callable(objective) else "")
     label = re.sub(r"[^A-Za-z0-9]+", "-", getattr(objective, "__name__", "")).strip("-")[:30] or "search"
     stem = f"{label}-{zlib.crc32(call.encode()):08x}-"
     numbers = [run.name.removeprefix(stem) for run in runs.glob(stem + "*")]
@@ -151,10 +157,3 @@ def _name(objective: object, keys: Mapping[str, object], runs: Path) -> str:
         if last and load(runs / f"{stem}{last}").state == "unfinished":
             return f"{stem}{last}"
     return f"{stem}{last + 1}"
-
-
-def _fingerprint(code: object) -> str:
-    """Describes a function's code in the same way in every process and notebook cell."""
-    if isinstance(code, CodeType):
-        return repr((code.co_code, code.co_names, [_fingerprint(one) for one in code.co_consts]))
-    return repr(sorted(map(repr, code)) if isinstance(code, frozenset) else code)

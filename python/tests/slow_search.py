@@ -27,6 +27,19 @@ def objective(choices):
 actornas.search(objective, {"n": range(99)}, evaluations=6, workers=int(sys.argv[1]), quiet=True)
 """
 
+LEAVES_A_FORK = """
+import actornas, os
+
+def objective(choices):
+    if os.fork():
+        os.kill(os.getpid(), 9)
+    os.chdir("/")
+    os.read(0, 1)
+    os._exit(0)
+
+actornas.search(objective, {"n": [1, 2]}, quiet=True)
+"""
+
 
 class SlowSearchTest(SearchCase):
     def end_and_repeat(self, how, workers):
@@ -48,6 +61,20 @@ class SlowSearchTest(SearchCase):
     def test_nothing_outlives_a_killed_caller(self):
         self.end_and_repeat(signal.SIGKILL, workers=2)
 
+    def test_a_fork_of_the_function_does_not_keep_nas_alive(self):
+        with subprocess.Popen([sys.executable, "-c", LEAVES_A_FORK], stdin=subprocess.PIPE) as caller:
+            self.assertEqual(caller.wait(), -signal.SIGKILL)
+            self.wait_until(lambda: not self.processes())
+
+    def test_a_function_may_run_a_search_of_its_own(self):
+        def outer(choices):
+            inner = actornas.search(lambda own: own["m"] * choices["n"], {"m": [3, 4]}, quiet=True)
+            return inner.best.numbers["loss"]
+
+        (trial,) = actornas.search(outer, {"n": [1, 2]}, evaluations=1, quiet=True)
+
+        self.assertEqual(trial["loss"], 3 * trial["n"])
+
     def test_a_named_search_by_command_is_returned_again_or_extended(self):
         code = "import actornas\nfor choices in actornas.trials(): actornas.report(loss=choices['x'])"
 
@@ -56,7 +83,8 @@ class SlowSearchTest(SearchCase):
             return actornas.search([sys.executable, "-c", code], space, evaluations=evaluations, name="a", quiet=True)
 
         first = search(2)
-        self.assertEqual(search(2), first)
+        with self.assertWarnsRegex(UserWarning, "Nothing was evaluated"):
+            self.assertEqual(search(2), first)
         self.assertEqual(search(3)[:-1], first)
 
     def test_a_timeout_and_early_stopping_end_a_function(self):
