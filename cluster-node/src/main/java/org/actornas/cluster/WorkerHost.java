@@ -183,6 +183,9 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
       getContext().watch(ref);
       getContext().watch(message.search().controller());
       crew = Optional.of(new Crew(ref, message.search(), message.prepared()));
+      if (!core.failure().isEmpty()) {
+        timers.startSingleTimer(new Retry(), RETRY_DELAY);
+      }
     } else {
       background.close(message.prepared().natives());
     }

@@ -37,6 +37,10 @@ final class WorkerHostCore {
   private Optional<Assigned> running = Optional.empty();
 
   private String failure = "";
+
+  /** Whether the latest attempt has ended with a rejected crew. */
+  private boolean isRejected;
+
   private boolean hasLostController;
   private boolean isDraining;
   private boolean isEnding;
@@ -97,13 +101,17 @@ final class WorkerHostCore {
 
   /**
    * Accepts a prepared crew, which the caller then starts. Returns false if the crew is no longer
-   * needed.
+   * needed. The reason of a rejection stays until the next {@link #onRetry}, because a program must
+   * start before it can be rejected again.
    */
   boolean acceptCrew(Assigned search) {
     if (!needsCrewFor(search)) {
       return false;
     }
-    failure = "";
+    if (!isRejected) {
+      failure = "";
+    }
+    isRejected = false;
     hasLostController = false;
     running = Optional.of(search);
     return true;
@@ -114,6 +122,7 @@ final class WorkerHostCore {
       return List.of();
     }
     failure = reason;
+    isRejected = false;
     LogEvent.SEARCH_NOT_PREPARED.log(log.get(), search.run(), reason);
     return List.of(Action.RETRY_LATER); // the corpus may be mounted later
   }
@@ -126,12 +135,21 @@ final class WorkerHostCore {
     failure =
         "refused: %s. Copy the search's files to this node; it tries again by itself"
             .formatted(reason);
+    isRejected = true;
+    LogEvent.SEARCH_NOT_PREPARED.log(log.get(), search.run(), failure);
     return List.of(Action.RETRY_LATER);
   }
 
   /** Tries the assigned search again. A rejected crew must end before the next one is prepared. */
   List<Action> onRetry() {
-    return running.isPresent() && !failure.isEmpty() ? List.of(Action.STOP_CREW) : prepare();
+    if (running.isEmpty()) {
+      return prepare();
+    }
+    if (isRejected) {
+      return List.of(Action.STOP_CREW);
+    }
+    failure = "";
+    return List.of();
   }
 
   /** Handles the end of the running crew's controller. */

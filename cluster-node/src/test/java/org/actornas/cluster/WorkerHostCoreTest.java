@@ -103,4 +103,19 @@ class WorkerHostCoreTest {
 
     assertThat(core.onCrewEnded(false)).containsExactly(Action.PREPARE_CREW);
   }
+
+  @Test
+  void the_reason_of_a_rejection_stays_until_a_crew_has_lasted() {
+    core.acceptCrew(FIRST);
+    for (int attempt = 0; attempt < 2; attempt++) {
+      core.onRejected(FIRST, "other shapes");
+      assertThat(core.onRetry()).containsExactly(Action.STOP_CREW);
+      core.onCrewEnded(false);
+      assertThat(core.acceptCrew(FIRST)).isTrue();
+      assertThat(core.failure()).contains("other shapes");
+    }
+
+    assertThat(core.onRetry()).isEmpty();
+    assertThat(core.failure()).isEmpty();
+  }
 }
