@@ -94,6 +94,7 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
       logIgnored(push, "the task was pushed before");
     } else {
       logPushed(push, scales);
+      logDropped(push, pushed);
     }
     push.replyTo().tell(pushed);
     return this;
@@ -125,6 +126,18 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
     if (!scales.isEmpty()) {
       LogEvent.WEIGHTS_SCALED.log(
           log, push.taskId(), push.workerId(), scales.size(), Collections.min(scales));
+    }
+  }
+
+  /** A lease outside a round is overtaken if a much faster worker joins while it runs. */
+  private void logDropped(Push push, Pushed pushed) {
+    long dropped =
+        push.replacements().stream()
+            .filter(block -> !pushed.versions().containsKey(block.name()))
+            .count();
+    if (dropped > 0 && !push.source().inRound()) {
+      logIgnored(
+          push, "another worker has changed %d of its blocks since the pull".formatted(dropped));
     }
   }
 

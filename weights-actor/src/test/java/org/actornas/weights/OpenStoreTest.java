@@ -3,6 +3,7 @@ package org.actornas.weights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.util.List;
@@ -85,6 +86,18 @@ class OpenStoreTest {
     replace(3, true, block(STATE, -1, 4));
 
     assertThat(merged()).containsExactly(DESCRIPTION, block(STATE, 0, 1));
+  }
+
+  @Test
+  void the_log_says_that_a_round_has_overtaken_a_lease() {
+    seed(DESCRIPTION, ZEROS);
+    add(2, 2, 1, 1, 1, 1);
+    List<BlockValue> afterRound = merged();
+
+    LoggingTestKit.info("weights-push-ignored")
+        .expect(KIT.system(), () -> replace(1, false, block(WEIGHT, 0, 5, 5, 5, 5)));
+
+    assertThat(snapshot().blocks()).isEqualTo(afterRound);
   }
 
   @Test
