@@ -155,7 +155,8 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         case PREPARE_CREW -> prepare(core.assigned().orElseThrow());
         case DRAIN_CREW -> crew.orElseThrow().ref().tell(new WorkerCrew.Drain());
         case STOP_CREW -> getContext().stop(crew.orElseThrow().ref());
-        case RETRY_LATER -> timers.startSingleTimer(new Retry(), RETRY_DELAY);
+        case RETRY_LATER ->
+            timers.startSingleTimer(new Retry(), RETRY_DELAY.multipliedBy(core.retryFactor()));
         case CANCEL_RETRY -> timers.cancel(new Retry());
         case LEAVE_CLUSTER -> partners.leaveCluster().run();
         case CONFIRM_END -> ending.orElseThrow().tell(new Ended());

@@ -29,6 +29,8 @@ final class WorkerHostCore {
     CONFIRM_END
   }
 
+  private static final int MAX_RETRY_FACTOR = 20;
+
   private final String node;
   private final Supplier<Logger> log;
   private Optional<Assigned> assigned = Optional.empty();
@@ -40,6 +42,9 @@ final class WorkerHostCore {
 
   /** Whether the latest attempt has ended with a rejected crew. */
   private boolean isRejected;
+
+  /** How often the assigned search has rejected a crew. */
+  private int rejections;
 
   private boolean hasLostController;
   private boolean isDraining;
@@ -71,6 +76,7 @@ final class WorkerHostCore {
       return List.of();
     }
     assigned = Optional.of(search);
+    rejections = 0;
     failure = "";
     LogEvent.SEARCH_ASSIGNED.log(log.get(), search.run(), search.controller().path());
     return List.of(
@@ -136,8 +142,14 @@ final class WorkerHostCore {
         "refused: %s. Copy the search's files to this node; it tries again by itself"
             .formatted(reason);
     isRejected = true;
+    rejections++;
     LogEvent.SEARCH_NOT_PREPARED.log(log.get(), search.run(), failure);
     return List.of(Action.RETRY_LATER);
+  }
+
+  /** The factor on the delay of a retry. It grows because a program's attempt holds up a lease. */
+  int retryFactor() {
+    return Math.max(1, Math.min(rejections, MAX_RETRY_FACTOR));
   }
 
   /** Tries the assigned search again. A rejected crew must end before the next one is prepared. */

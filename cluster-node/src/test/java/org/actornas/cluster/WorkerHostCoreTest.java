@@ -109,6 +109,7 @@ class WorkerHostCoreTest {
     core.acceptCrew(FIRST);
     for (int attempt = 0; attempt < 2; attempt++) {
       core.onRejected(FIRST, "other shapes");
+      assertThat(core.retryFactor()).isEqualTo(attempt + 1);
       assertThat(core.onRetry()).containsExactly(Action.STOP_CREW);
       core.onCrewEnded(false);
       assertThat(core.acceptCrew(FIRST)).isTrue();
