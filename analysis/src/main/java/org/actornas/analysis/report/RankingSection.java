@@ -33,7 +33,7 @@ final class RankingSection {
             ? List.of(
                 new Absent(
                     study.say(
-                        "Only the best {noun} was trained from scratch, if any, so the report cannot show whether shared weights rank {nouns} correctly. Run `nas study`, which trains some {nouns} of each strategy on a short equal budget, or set `search.retrained-cells`.")))
+                        "Only the best {noun} was trained from scratch, if any, so the report cannot show whether shared weights rank {nouns} correctly. Run `nas study`, which trains some {nouns} of each strategy on a short equal budget.")))
             : List.of(figure(study, series), table(study));
     return new Section("ranking", study.say("Do shared weights rank {nouns} correctly?"), parts);
   }
