@@ -1,6 +1,7 @@
 package org.actornas.benchmarks;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -8,6 +9,9 @@ import java.util.function.Consumer;
 /** Measures the peak resident memory of each process of a search with 1 GiB of weights. */
 final class SupernetMemory {
   private static final int LAYER_MEBIBYTES = 64;
+
+  /** Without a limit, the machine's memory decides how much garbage Java keeps. */
+  private static final String HEAP = "-Xmx3500m";
 
   /** The peaks of a process and of its largest descendant, in MiB. */
   private record Peaks(double own, double descendant) {}
@@ -25,13 +29,11 @@ final class SupernetMemory {
             SupernetJobs.python("large.py", layers, "nas"));
     // the run takes several GiB of the disk
     try (TemporaryFolder temporary = TemporaryFolder.create()) {
-      Peaks ours =
-          watch(
-              jobs,
-              "memory",
-              new SupernetJobs(temporary.path(), jobs.smoke()).nas("memory", search));
+      List<String> command = new ArrayList<>(List.of("env", "NAS_JAVA_OPTS=" + HEAP));
+      command.addAll(new SupernetJobs(temporary.path(), jobs.smoke()).nas("memory", search));
+      Peaks ours = watch(jobs, "memory", command);
       results.accept(row("the program", ours.descendant(), plain, layers));
-      results.accept(row("nas run, with store and worker", ours.own(), plain, layers));
+      results.accept(row("nas run, with store and worker, " + HEAP, ours.own(), plain, layers));
     }
   }
 

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -47,12 +48,18 @@ final class SupernetOptuna {
           seeds.stream()
               .map(one -> cores.submit(() -> one.study(searches.get(one.seed - 1).get())))
               .toList();
-      List<Future<Result>> rankings =
-          seeds.stream()
-              .map(one -> cores.submit(() -> one.rank(studies.get(one.seed - 1).get())))
-              .toList();
-      for (Future<Result> ranking : rankings) {
-        results.accept(ranking.get());
+      List<Future<Result>> extras = new ArrayList<>();
+      for (SupernetOptuna one : seeds) {
+        extras.add(
+            cores.submit(
+                () -> {
+                  var unused = searches.get(one.seed - 1).get();
+                  return one.largest();
+                }));
+        extras.add(cores.submit(() -> one.rank(studies.get(one.seed - 1).get())));
+      }
+      for (Future<Result> extra : extras) {
+        results.accept(extra.get());
       }
     } finally {
       cores.shutdownNow();
@@ -75,10 +82,7 @@ final class SupernetOptuna {
   private JsonNode study(double ourSeconds) throws IOException, InterruptedException {
     Path run = jobs.folder().resolve(name());
     String job = "optuna-" + seed;
-    String decisions =
-        ConfigFactory.parseFile(SupernetJobs.EXAMPLES.resolve("cnn.conf").toFile())
-            .getValue("nas.search-space.decisions")
-            .render(ConfigRenderOptions.concise());
+
     double deadline = SupernetJobs.now() + (jobs.smoke() ? 0.5 : TIME_FACTOR) * ourSeconds;
     double seconds =
         jobs.run(
@@ -87,8 +91,9 @@ final class SupernetOptuna {
                 "optuna_cnn.py",
                 "search",
                 seed,
-                decisions,
-                SupernetJobs.winner(run).required("minibatches"),
+                decisions(),
+                minibatches(),
+                SupernetJobs.now() + ourSeconds,
                 deadline));
     JsonNode study = SupernetJobs.read(jobs.output(job)).get(0);
     double accuracy = study.required("test_accuracy").asDouble();
@@ -97,7 +102,7 @@ final class SupernetOptuna {
             .with("seconds", seconds)
             .with("trials", study.required("trials").size())
             .with("test accuracy", accuracy)
-            .with("our time / Optuna's", ourSeconds / seconds)
+            .with("test accuracy after our time", study.required("early_accuracy").asDouble())
             .with("our accuracy / Optuna's", SupernetJobs.testAccuracy(run) / accuracy));
     return study.required("trials");
   }
@@ -114,6 +119,26 @@ final class SupernetOptuna {
         .with("Kendall's tau", new KendallsCorrelation().correlation(shared, alone))
         .with("worst from scratch", StatUtils.min(alone))
         .with("best from scratch", StatUtils.max(alone));
+  }
+
+  private Result largest() throws IOException, InterruptedException {
+    String job = "largest-" + seed;
+    double seconds =
+        jobs.run(
+            job, SupernetJobs.python("optuna_cnn.py", "largest", seed, decisions(), minibatches()));
+    return Result.of("The largest network, without a search", "seed " + seed)
+        .with("seconds", seconds)
+        .with("test accuracy", new JsonMapper().readValue(jobs.output(job).toFile(), double.class));
+  }
+
+  private static String decisions() {
+    return ConfigFactory.parseFile(SupernetJobs.EXAMPLES.resolve("cnn.conf").toFile())
+        .getValue("nas.search-space.decisions")
+        .render(ConfigRenderOptions.concise());
+  }
+
+  private JsonNode minibatches() throws IOException {
+    return SupernetJobs.winner(jobs.folder().resolve(name())).required("minibatches");
   }
 
   private String name() {
