@@ -107,7 +107,7 @@ final class SupernetPresentation implements Presentation {
                 ? "no candidate meets the constraints."
                 : run.top().isEmpty()
                     ? "each candidate has failed."
-                    : "each finalist has failed. The log says why."));
+                    : "no finalist was trained to the end. The log names any that failed."));
   }
 
   @Override

@@ -36,7 +36,8 @@ final class CandidatesSection {
   static Section of(Study study) {
     Optional<Histogram> histogram = study.findings().figure2();
     return new Section(
-        "candidates",
+        // links to the report on cells use this name. A user's text must not become an id
+        study.terms().objective().name().equals("perplexity") ? "perplexity" : "candidates",
         study.say("The {nouns} that the controller draws"),
         List.of(
             Gallery.of(

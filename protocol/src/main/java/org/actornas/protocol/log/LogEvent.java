@@ -258,7 +258,7 @@ public enum LogEvent implements Labelled {
   FINALIST_DIVERGED(
       Level.INFO,
       List.of("task", "candidate", "minibatches", "restarts"),
-      "A finalist is no better than guessing. It starts again with a lower learning rate, unless it"
+      "A finalist has diverged, or a cell is no better than guessing. It starts again with a lower learning rate, unless it"
           + " has had three `restarts`. `candidate` is -1 for the LSTM."),
   WINNER_MISSING(
       Level.WARN,
@@ -323,8 +323,8 @@ public enum LogEvent implements Labelled {
   WEIGHTS_PUSH_IGNORED(
       Level.INFO,
       List.of("task", "worker", "reason"),
-      "The store did not apply a push: the task's deltas were already pushed, or the deltas"
-          + " do not match the blocks."),
+      "The store did not apply a push: the task's deltas were already pushed, the deltas"
+          + " do not match the blocks, or a block with new values has changed since the pull."),
   WEIGHTS_PULL_REFUSED(
       Level.WARN,
       List.of("asker", "reason"),

@@ -25,7 +25,9 @@ final class BlockFile {
         out.writeUTF(block.getKey().text());
         out.writeLong(BlockBytes.size(block.getValue(), false));
         BlockBytes.write(
-            block.getValue(), false, piece -> out.write(piece.array(), 0, piece.limit()));
+            block.getValue(),
+            false,
+            piece -> out.write(piece.array(), piece.arrayOffset(), piece.limit()));
         progress.run();
       }
     }
@@ -39,7 +41,9 @@ final class BlockFile {
         blocks.put(
             new BlockName(in.readUTF()),
             BlockBytes.read(
-                in.readLong(), false, piece -> in.readFully(piece.array(), 0, piece.limit())));
+                in.readLong(),
+                false,
+                piece -> in.readFully(piece.array(), piece.arrayOffset(), piece.limit())));
         progress.run();
       }
       return blocks;

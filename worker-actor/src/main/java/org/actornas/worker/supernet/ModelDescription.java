@@ -90,7 +90,9 @@ record ModelDescription(SortedMap<String, List<Integer>> weights, SortedMap<Stri
     JsonNode tree = JSON.valueToTree(this);
     ByteBuffer text = StandardCharsets.UTF_8.encode(tree.toString());
     return BlockBytes.read(
-        text.remaining(), true, piece -> text.get(piece.array(), 0, piece.limit()));
+        text.remaining(),
+        true,
+        piece -> text.get(piece.array(), piece.arrayOffset(), piece.limit()));
   }
 
   boolean isState(BlockName name) {
@@ -102,7 +104,7 @@ record ModelDescription(SortedMap<String, List<Integer>> weights, SortedMap<Stri
   }
 
   long bytesOf(BlockName name) {
-    return (long) product(shapeOf(name)) * Float.BYTES;
+    return (long) (product(shapeOf(name)) * Float.BYTES);
   }
 
   /** The length of a row, such as one filter of a convolution. A vector is one row. */

@@ -21,7 +21,8 @@ class BlockBytesTest {
     ByteBuffer out = ByteBuffer.allocate(count);
 
     float[] block =
-        BlockBytes.read(count, true, piece -> in.readFully(piece.array(), 0, piece.limit()));
+        BlockBytes.read(
+            count, true, piece -> in.readFully(piece.array(), piece.arrayOffset(), piece.limit()));
     BlockBytes.write(block, true, out::put);
 
     assertThat(BlockBytes.size(block, true)).isEqualTo(count);
