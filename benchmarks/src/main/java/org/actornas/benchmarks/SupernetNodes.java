@@ -20,14 +20,18 @@ final class SupernetNodes {
 
   static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    Timing one = search(jobs, "one", 1);
-    results.accept(row("one worker node", one, one));
-    results.accept(row("two, one killed and replaced", search(jobs, "two", 2), one));
+    for (int seed = 1; seed <= (jobs.smoke() ? 1 : 3); seed++) {
+      Timing one = search(jobs, seed, 1);
+      results.accept(row("seed " + seed + ", one worker node", one, one));
+      results.accept(
+          row("seed " + seed + ", two, one killed and replaced", search(jobs, seed, 2), one));
+    }
   }
 
   /** Each search gets new nodes, so that neither finds warm JVMs. */
-  private static Timing search(SupernetJobs jobs, String run, int workers)
+  private static Timing search(SupernetJobs jobs, int seed, int workers)
       throws IOException, InterruptedException {
+    String run = "seed-" + seed + "-nodes-" + workers;
     try (LoopbackCluster cluster =
         new LoopbackCluster(
             jobs.folder().resolve(run),
@@ -40,7 +44,9 @@ final class SupernetNodes {
       long begun =
           cluster.submit(
               run,
-              jobs.cnn(SupernetJobs.python(SupernetJobs.EXAMPLES.resolve("cnn.py").toString())));
+              jobs.cnn(
+                  SupernetJobs.python(SupernetJobs.EXAMPLES.resolve("cnn.py").toString()),
+                  "--seed=" + seed));
       double submitted = SupernetJobs.now();
       if (workers > 1) {
         cluster.awaitSecondEpoch(run);
