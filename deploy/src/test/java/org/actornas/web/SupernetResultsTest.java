@@ -96,6 +96,7 @@ class SupernetResultsTest {
               evaluation { kind = supernet, command = [python3, "%2$s", "%1$s"] }
               search { epochs = 2, shared-minibatches = 20, controller-steps = 10, final-samples = 30 }
               workers.count = 1
+              run.strategy = enas-memory
               policy { hidden-size = 8, learning-rate = 0.0001 }
             }
             """

@@ -28,11 +28,17 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   static Config below(Config given, ConfigResolveOptions resolving) {
     Config all = given.withFallback(ConfigSources.REFERENCE);
     SettingsReader reader = new SettingsReader(all.resolve(resolving), new ArrayList<>());
-    return SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.SUPERNET)).isPresent()
-        ? ConfigFactory.parseResources(
+    if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.SUPERNET)).isEmpty()) {
+      return ConfigSources.REFERENCE;
+    }
+    Config supernet =
+        ConfigFactory.parseResources(
                 ProgramDefaults.class.getClassLoader(), "supernet-defaults.conf")
-            .withFallback(ConfigSources.REFERENCE)
-        : ConfigSources.REFERENCE;
+            .withFallback(ConfigSources.REFERENCE);
+    // A policy settles on one end of a front, and then only that end's weights are trained.
+    return Goals.KEYS.read(reader).filter(goals -> goals.objectives().size() > 1).isPresent()
+        ? with(supernet, STRATEGY, StrategyName.EVOLUTION.label())
+        : supernet;
   }
 
   /** Changes the resolved configuration of all sources. Its mistakes are reported later. */

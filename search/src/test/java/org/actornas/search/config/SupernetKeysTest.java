@@ -113,4 +113,16 @@ class SupernetKeysTest {
     assertThat(time.estimate(now, Duration.ofSeconds(10), 0))
         .isBetween(Duration.ofSeconds(110), Duration.ofSeconds(111));
   }
+
+  @Test
+  void a_front_is_searched_by_evolution_unless_the_user_names_a_strategy() throws Exception {
+    String two = "objectives=[{name=loss,goal=min},{name=params,goal=min}]";
+
+    for (SearchConfig settings : Configs.everywhere(folder, config(two))) {
+      assertThat(settings.run().strategy().label()).isEqualTo("evolution");
+    }
+    assertThat(config(two + " run.strategy=enas").settings().run().strategy().label())
+        .isEqualTo("enas");
+    assertThat(config("run.seed=2").settings().run().strategy().label()).isEqualTo("enas-memory");
+  }
 }
