@@ -77,14 +77,20 @@ def supernet(
         )
         data = {"train": train, "valid": valid, **({} if test is None else {"test": test})}
         server = Server(channel, recipe, {name: Split(name, rows, collate) for name, rows in data.items()})
-        for message in channel:
-            server.handle(message)
+        try:
+            for message in channel:
+                server.handle(message)
+        except Exception:
+            if server.choices is not None:
+                print(f"The error below occurred with the choices {server.choices}", file=sys.stderr)
+            raise
 
 
 class Server:
     """Holds one model, and tracks which of its blocks the worker has."""
 
     def __init__(self, channel: Channel, recipe: Recipe, splits: dict[str, Split]) -> None:
+        self.choices: Choices | None = None
         self._channel = channel
         self._recipe = recipe
         self._splits = splits
@@ -100,6 +106,7 @@ class Server:
     def handle(self, message: Mapping[str, Any]) -> None:
         """Takes a block, or answers a request."""
         kind = message["type"]
+        self.choices = message.get("choices")
         answer: dict[str, Any] = {}
         if kind == "block":
             self._receive(message["name"], message["bytes"])
@@ -180,6 +187,7 @@ class Server:
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
         losses = []
         for step in steps:
+            self.choices = step["choices"]
             batch = self._splits["train"].minibatch(self._seed, step["step"], self._recipe.batch_size)
             loss = self._learner.train(step["choices"], batch, step["rate"])
             if math.isfinite(loss):

@@ -1,5 +1,6 @@
 """The parts of a supernet's program that need no PyTorch."""
 
+import io
 import os
 import random
 import subprocess
@@ -107,6 +108,18 @@ class SupernetTest(unittest.TestCase):
             program = worker(test=DATA + 1)
             self.assertEqual(program.ask("export", choices={}, folder=folder)["numbers"]["test_mean"], 5.5)
             self.assertEqual(load_file(folder + "/weights.safetensors")["a"].astype("f").tobytes(), program.store["a"])
+
+    def test_an_error_names_its_choices(self):
+        requests = [{"type": "reset", "seed": 1}, {"type": "train", "steps": [{"step": 0, "rate": 1, "choices": {"x": 2}}]}]
+        with (
+            mock.patch.dict(os.environ, NAS_CHANNEL="unused"),
+            mock.patch("actornas.serving.Channel") as channel,
+            mock.patch("sys.stderr", io.StringIO()) as stderr,
+            self.assertRaises(KeyError),
+        ):
+            channel().__enter__().__iter__.return_value = requests
+            actornas.supernet(model=lambda: {"a": 0.5, "count": 0}, step=step, evaluate=max, train=DATA, valid=DATA)
+        self.assertIn("with the choices {'x': 2}", stderr.getvalue())
 
     def test_mistakes_are_explained(self):
         for message, change in {

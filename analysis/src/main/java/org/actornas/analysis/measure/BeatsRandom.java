@@ -90,7 +90,7 @@ record BeatsRandom(
         pairs.isEmpty()
             ? "no random run has the same seed"
             : subject == Subject.FROM_SCRATCH
-                ? "there is no seed for which both strategies have {nouns} trained from scratch"
+                ? "there is no seed for which both strategies have {nouns} trained from scratch outside the finals, as in nas study"
                 : "there is no seed for which both strategies have {nouns} with a finite {objective}";
     return new BeatsRandom(
         trained.terms(),

@@ -16,7 +16,7 @@ final class SupernetRuns {
     if (!Run.isTraining(run) && hasSupernet(run)) {
       throw new CommandException(
           ExitCode.UNREADABLE_RUN,
-          "%s searched your own supernet, but this command needs a recurrent cell. The finals write the winner's weights.safetensors into %s. Load it in your own program. For a longer training, resume with one more epoch and a higher finals.minibatches."
+          "%s searched your own supernet, but this command needs a recurrent cell. The finals write the winner's weights.safetensors into %s. Load it in your own program. For new, longer finals, resume with one more epoch and a higher finals.minibatches."
               .formatted(run, RunFile.BEST.in(run)));
     }
   }
