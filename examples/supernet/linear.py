@@ -1,4 +1,3 @@
-# mypy: disable-error-code="import-not-found"
 """Finds the function of each input in y = 2 sin(a) - 2 cos(b) + c + 2 sign(d). Needs only NumPy."""
 
 from typing import Any

@@ -1,4 +1,3 @@
-# mypy: disable-error-code="import-not-found", allow-subclassing-any
 """A language model whose smaller architectures use the first layers, heads and units of the largest."""
 
 import sys

@@ -1,4 +1,3 @@
-# mypy: disable-error-code="import-not-found"
 """Trains a dict of NumPy arrays with the user's own step."""
 
 from __future__ import annotations

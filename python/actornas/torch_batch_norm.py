@@ -1,4 +1,3 @@
-# mypy: disable-error-code="import-not-found", allow-subclassing-any
 """Computes the statistics of batch normalization again for one architecture."""
 
 from __future__ import annotations

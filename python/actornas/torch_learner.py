@@ -1,4 +1,3 @@
-# mypy: disable-error-code="import-not-found"
 """Trains a torch.nn.Module."""
 
 from __future__ import annotations

@@ -1,4 +1,3 @@
-# mypy: disable-error-code="import-not-found"
 """Keeps the state of any PyTorch optimizer in blocks.
 
 A block has the length of a JSON text in 8 bytes, that text, and the bytes of the tensors that the text lists.

@@ -1,4 +1,3 @@
-# mypy: disable-error-code="import-not-found"
 """Moves PyTorch's tensors between bytes and devices, without NumPy."""
 
 from __future__ import annotations
