@@ -69,6 +69,10 @@ final class RunInterfaces {
             "--run-id",
             PROGRAM,
             "--workers=2"));
+    addLines(
+        inventory,
+        "json nas show",
+        SmallSearch.plain("show", "--json", folder.resolve(PROGRAM).toString()));
     addResume(inventory, Files.createDirectories(folder.resolveSibling("resumed")));
     addLines(inventory, "json nas validate", SmallSearch.plain("validate", "--json"));
     // the exit code depends on the machine
