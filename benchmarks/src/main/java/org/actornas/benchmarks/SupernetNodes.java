@@ -46,7 +46,8 @@ final class SupernetNodes {
               run,
               jobs.cnn(
                   SupernetJobs.python(SupernetJobs.EXAMPLES.resolve("cnn.py").toString()),
-                  "--seed=" + seed));
+                  "--seed=" + seed,
+                  "--set=workers.lease-timeout=4s"));
       double submitted = SupernetJobs.now();
       if (workers > 1) {
         cluster.awaitSecondEpoch(run);
