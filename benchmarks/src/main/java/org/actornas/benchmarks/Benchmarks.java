@@ -123,18 +123,15 @@ public final class Benchmarks implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
-    if (parts.contains(Part.PYTORCH) && !PyTorch.isInstalled()) {
-      err.println(
-          "benchmarks: PyTorch was not found. Install the Debian packages python3-torch and libopenblas0-openmp.");
-      return 1;
-    }
+
     if (parts.contains(Part.RELEASE) && (against == null || !Files.isExecutable(against))) {
       err.println("benchmarks: release needs --against with the start script of another build.");
       return 2;
     }
     Set<Part> supernet = EnumSet.range(Part.SUPERNET_OVERHEAD, Part.SUPERNET_OPTUNA);
     supernet.retainAll(parts);
-    if (!supernet.isEmpty() && !PyTorch.imports(SupernetJobs.PYTHON, "torch")) {
+    if ((parts.contains(Part.PYTORCH) || !supernet.isEmpty())
+        && !PyTorch.imports(SupernetJobs.PYTHON, "torch")) {
       err.println("benchmarks: PyTorch was not found. Set NAS_PYTORCH to a Python that has it.");
       return 1;
     }

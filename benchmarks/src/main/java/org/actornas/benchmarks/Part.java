@@ -58,7 +58,7 @@ enum Part {
               .flatMap(seed -> Stream.of("1;4500;", "4;1250;", "16;560;").map(team -> team + seed))
               .toList();
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH -> List.of("1", "2", "3", "4", "5");
+      case WORTH -> List.of("2", "3", "4", "5"); // the defaults are tuned on seed 1
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH,
           OPTUNA,

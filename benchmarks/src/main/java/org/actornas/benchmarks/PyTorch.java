@@ -6,8 +6,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,38 +35,23 @@ final class PyTorch implements AutoCloseable {
    */
   static PyTorch start(Integer... arguments) throws IOException {
     List<String> command =
-        new ArrayList<>(List.of(python(), requireNonNull(System.getProperty("benchmarks.peer"))));
+        new ArrayList<>(
+            List.of(SupernetJobs.PYTHON, requireNonNull(System.getProperty("benchmarks.peer"))));
     for (Integer argument : arguments) {
       command.add(argument.toString());
     }
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-    // LD_LIBRARY_PATH selects the OpenMP build of OpenBLAS, whose threads do not compete with
-    // PyTorch's. The MALLOC variables stop malloc from returning each freed tensor to the
-    // operating system, which would dominate the run time.
+    // These variables stop malloc from returning each freed tensor to the operating system, which
+    // would dominate the run time.
     builder
         .environment()
         .putAll(
             Map.of(
-                "LD_LIBRARY_PATH", "/usr/lib/x86_64-linux-gnu/openblas-openmp",
                 "MALLOC_MMAP_MAX_", "0",
                 "MALLOC_TRIM_THRESHOLD_", "100000000000",
                 "MALLOC_TOP_PAD_", "500000000"));
     return new PyTorch(builder.start());
-  }
-
-  /**
-   * Prefers Debian's Python if it has PyTorch, because another Python may come first on the PATH.
-   */
-  private static String python() {
-    return Files.isDirectory(Path.of("/usr/lib/python3/dist-packages/torch"))
-        ? "/usr/bin/python3"
-        : "python3";
-  }
-
-  /** Whether Python is installed and can import PyTorch. */
-  static boolean isInstalled() throws InterruptedException {
-    return imports(python(), "torch");
   }
 
   static boolean imports(String python, String modules) throws InterruptedException {

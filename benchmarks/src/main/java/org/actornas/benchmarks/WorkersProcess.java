@@ -28,7 +28,7 @@ import org.actornas.worker.engine.Replica;
  * minibatches.
  *
  * <p>One engine computes the leases of a round in turn, and the real store merges them. The result
- * is the same as if the workers trained at the same time. A single worker trains by plain SGD.
+ * is the same as if the workers trained at the same time.
  */
 final class WorkersProcess {
   private static final int CELLS = 15;
@@ -62,9 +62,7 @@ final class WorkersProcess {
         ProductSettings.preset("demo")
             .with("run.strategy", "random")
             .with("run.seed", words.get(2));
-    if (workers == 1) {
-      settings.plain();
-    }
+
     words.stream()
         .skip(3)
         .map(word -> word.split("=", 2))
