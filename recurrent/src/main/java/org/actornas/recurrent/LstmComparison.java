@@ -14,15 +14,27 @@ record LstmComparison(FinalsResult finals) {
   /** Two trainings of one model with different seeds often differ by up to this share. */
   private static final double NOISE = 0.03;
 
+  /** Two models are equally large if their numbers of parameters differ by at most this share. */
+  private static final double SAME_SIZE = 0.03;
+
   /** The share by which the cell's test perplexity is below the LSTM's; NaN without an LSTM. */
   private double gain() {
     return 1 - cell(FinalistTraining.TEST) / lstm(FinalistTraining.TEST);
   }
 
-  /** Beating the LSTM is good only if the cell also beats word frequencies. */
+  /** The share by which the LSTM has fewer parameters than the cell. */
+  private double handicap() {
+    return 1 - lstm(FinalistTraining.PARAMETERS) / cell(FinalistTraining.PARAMETERS);
+  }
+
+  /** A win is good only if the LSTM is no smaller, and the cell also beats word frequencies. */
   Note note(double frequencies) {
     return new Note(
-        gain() >= NOISE && cell(Objective.PERPLEXITY.name()) < frequencies ? "good" : "info",
+        gain() >= NOISE
+                && handicap() <= SAME_SIZE
+                && cell(Objective.PERPLEXITY.name()) < frequencies
+            ? "good"
+            : "info",
         sentence());
   }
 
@@ -34,10 +46,11 @@ record LstmComparison(FinalsResult finals) {
     }
     return String.format(
         Locale.ROOT,
-        "In the finals, the found cell is %s an LSTM of the same width after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s",
+        "In the finals, the found cell is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s",
         gain() >= NOISE
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
+        rival(),
         finals.minibatches(),
         slowed(),
         test,
@@ -49,6 +62,18 @@ record LstmComparison(FinalsResult finals) {
         1e6 * cell(FinalistTraining.SECONDS_PER_TOKEN),
         1e6 * cell(FinalistTraining.LSTM_SECONDS_PER_TOKEN),
         estimate());
+  }
+
+  private String rival() {
+    if (Math.abs(handicap()) <= SAME_SIZE) {
+      return "an LSTM of the same size";
+    }
+    return String.format(
+        Locale.ROOT,
+        handicap() > 0
+            ? "a smaller LSTM (%.0f %% fewer parameters)"
+            : "a larger LSTM (%.0f %% more parameters)",
+        Math.abs(100 * handicap()));
   }
 
   /** Explains why the time in the comparison differs from the time that the search used. */

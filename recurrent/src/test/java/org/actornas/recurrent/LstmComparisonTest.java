@@ -12,7 +12,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LstmComparisonTest {
 
   private static Map<String, Double> model(double perplexity) {
-    return Map.of("perplexity", perplexity, "test_perplexity", perplexity, "learning_rate", 20.0);
+    return Map.of(
+        "perplexity",
+        perplexity,
+        "test_perplexity",
+        perplexity,
+        "learning_rate",
+        20.0,
+        "parameters",
+        1000.0);
   }
 
   @ParameterizedTest
@@ -37,5 +45,27 @@ class LstmComparisonTest {
 
     assertThat(note.kind()).isEqualTo("info");
     assertThat(note.text()).endsWith("so there is no comparison.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "27.8, 163024, info, is better than a smaller LSTM (31 % fewer parameters) after",
+    "27.8, 236900, good, is better than an LSTM of the same size after",
+    "26.5, 236900, info, is not clearly better than an LSTM of the same size after",
+    "25.7, 236900, info, is not better than an LSTM of the same size after",
+    "27.8, 260000, good, is better than a larger LSTM (10 % more parameters) after"
+  })
+  void the_verdict_says_how_large_the_lstm_is(
+      double test, double parameters, String tone, String verdict) {
+    LstmComparison comparison =
+        new LstmComparison(
+            new FinalsResult(
+                8,
+                5400,
+                Map.of("perplexity", 26.0, "test_perplexity", 26.2, "parameters", 236_624.0),
+                Map.of("test_perplexity", test, "parameters", parameters)));
+
+    assertThat(comparison.sentence()).contains(verdict);
+    assertThat(comparison.note(102)).isEqualTo(new Note(tone, comparison.sentence()));
   }
 }

@@ -49,7 +49,8 @@ public final class ProblemKinds {
               config.run().strategy().learnsFromGradients(),
               timeGoal(config)),
           config.retraining(),
-          new FinalistTraining.Recipe(config.finals(), config.scratch(), config::trainingOf));
+          new FinalistTraining.Recipe(
+              config.finals(), config.yardstick(), config.scratch(), config::trainingOf));
     }
   }
 

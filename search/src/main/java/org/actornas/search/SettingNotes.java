@@ -152,7 +152,7 @@ public final class SettingNotes {
         withKind + ", because the program has its own model and data");
     idle(
         true,
-        "search-space.nodes search-space.node search-space.output search.reward-scale search.race-size",
+        "search-space.nodes search-space.node search-space.output search.reward-scale search.race-size finals.yardstick",
         withKind + ", but only on recurrent cells");
     idle(
         true,

@@ -185,7 +185,10 @@ final class SavedSearchFormat {
     free.addAll(now.settings().keySet());
     free.removeIf(key -> !key.startsWith(Finals.SETTING));
     if (state.search().isInFinals()) {
-      free.removeIf(key -> before.contains(key) && now.settings().containsKey(key));
+      free.removeIf(
+          key ->
+              (before.contains(key) || now.implied().containsKey(key))
+                  && now.settings().containsKey(key));
     }
     free.addAll(now.ignored());
     return free;

@@ -450,6 +450,7 @@ public final class ControllerCore<W> {
   private void happened(SearchEvent event) {
     desk.moved(now);
     checkpoints.changed();
+    Optional<Finals.Position> round = state.finalsPosition(); // the event may end it
     Effects effects = state.apply(event);
     effects.tasks().forEach(desk::add);
     if (!effects.history().isEmpty()) {
@@ -470,7 +471,7 @@ public final class ControllerCore<W> {
       effects.history().forEach(line -> log.candidate(retrained.taskId(), line, objective));
       checkpoints.request(); // save now, because training from scratch is expensive to repeat
     } else if (event instanceof SearchEvent.FinalistTrained trained) {
-      log.finalist(trained, objective, hasCommand);
+      log.finalist(trained, round.orElseThrow(), objective, hasCommand);
       checkpoints.request();
     }
     effects.stale().forEach(log::rewardStale);

@@ -71,6 +71,10 @@ final class FinalStages {
     return Optional.empty();
   }
 
+  Optional<Finals.Position> position() {
+    return finals.map(Finals::position);
+  }
+
   Optional<Finals.Result> result() {
     return finals.flatMap(Finals::result);
   }

@@ -53,6 +53,14 @@ public final class Finals {
    */
   public record Result(Finalist winner, Optional<Finalist> yardstick, int finalists) {}
 
+  /**
+   * The round that is under way.
+   *
+   * @param round counts from 1
+   * @param goal the minibatches that a finalist has at its end
+   */
+  record Position(int round, int rounds, long goal) {}
+
   /** The state for a checkpoint. */
   record Snapshot(FinalsPlan plan, List<Finalist> all, List<Task.FinalsLeg> open, int round) {
     Snapshot {
@@ -263,6 +271,10 @@ public final class Finals {
 
   List<Task.FinalsLeg> openTasks() {
     return List.copyOf(open.values());
+  }
+
+  Position position() {
+    return new Position(round + 1, plan.halvings() + 1, plan.goal(round));
   }
 
   /** The planned minibatches. */

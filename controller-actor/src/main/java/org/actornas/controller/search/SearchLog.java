@@ -167,7 +167,11 @@ public final class SearchLog {
         trial.architecture().text());
   }
 
-  void finalist(SearchEvent.FinalistTrained event, Objective objective, boolean failsIfDiverged) {
+  void finalist(
+      SearchEvent.FinalistTrained event,
+      Finals.Position position,
+      Objective objective,
+      boolean failsIfDiverged) {
     Task.FinalsLeg task = event.task();
     long number = task.finalist().number();
     double value = objective.of(event.report());
@@ -177,7 +181,10 @@ public final class SearchLog {
         number,
         event.worker(),
         task.until(),
-        new NamedNumber(objective.name(), value));
+        new NamedNumber(objective.name(), value),
+        position.round(),
+        position.rounds(),
+        position.goal());
     if (!Double.isFinite(value) && (failsIfDiverged || !event.report().hasFailed())) {
       log(LogEvent.FINALIST_DIVERGED, task.id(), number, task.until(), task.finalist().restarts());
     }

@@ -524,6 +524,10 @@ public final class SearchState {
     return finals.whyNoWinner();
   }
 
+  Optional<Finals.Position> finalsPosition() {
+    return finals.position();
+  }
+
   Optional<Finals.Result> finalsResult() {
     return finals.result();
   }

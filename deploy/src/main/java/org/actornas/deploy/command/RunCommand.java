@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
+import org.actornas.deploy.terminal.FinalsLines;
 import org.actornas.deploy.terminal.LineScreen;
 import org.actornas.deploy.terminal.LiveScreen;
 import org.actornas.deploy.terminal.Screen;
@@ -175,17 +177,27 @@ final class RunCommand implements Callable<Integer> {
     ResolvedConfig resolved = prepared.config();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     Style style = probe.style();
+    SearchConfig.Log log = logSettings(resolved.settings().log());
+    boolean inWords = !json && log.console() == Level.INFO;
+    Set<String> omitted = new HashSet<>(SHOWN_ELSEWHERE);
+    if (inWords) {
+      omitted.addAll(FinalsLines.EVENTS);
+    }
     // resources close in reverse order, so the log is flushed before the screen closes
     try (Screen screen = screen(probe, style);
         Interruption interruption = Interruption.listen(() -> screen.log(STOPPING));
         RunLogging logging =
             RunLogging.open(
-                logSettings(resolved.settings().log()),
+                log,
                 run.path(),
                 new LogOrigin("local", "local", run.id()),
                 style,
-                SHOWN_ELSEWHERE,
+                omitted,
                 screen::log)) {
+      if (inWords) {
+        logging.observe(
+            new FinalsLines(resolved.settings().problem().objectives().main(), screen::log));
+      }
       search(run, prepared, interruption, screen, logging);
       return interruption.exitCode();
     }

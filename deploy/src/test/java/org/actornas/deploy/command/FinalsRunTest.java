@@ -1,6 +1,7 @@
 package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Searches that end with finals, and the commands that follow them. */
 class FinalsRunTest {
 
-  private static final String COMPARISON = "than an LSTM of the same width after the same";
+  private static final String COMPARISON = "than an LSTM of the same size after the same";
 
   @TempDir private static Path shared;
   private static Ended first;
@@ -83,7 +84,8 @@ class FinalsRunTest {
 
     assertThat(finals.finalists()).isEqualTo(2);
     assertThat(finals.winner()).containsEntry("test_perplexity", result(run).testPerplexity());
-    assertThat(finals.yardstick()).containsEntry("parameters", 8 * 8 + 8 + 4 * (2 * 64 + 8.0));
+    assertThat(finals.yardstick().get("parameters"))
+        .isCloseTo(finals.winner().get("parameters"), withinPercentage(3));
     assertThat(flat(first.out()))
         .contains(best, "best cell " + valid, COMPARISON, "The model writes");
     assertThat(flat(nas("show", run.toString()).out()))
@@ -92,6 +94,18 @@ class FinalsRunTest {
     assertThat(Files.readString(folder.resolve("report.html")))
         .containsSubsequence(COMPARISON, "id=\"verdict\"");
     assertThat(RunFile.EVALUATIONS.in(run)).doesNotExist();
+  }
+
+  @Test
+  void the_console_shows_rounds_and_names_and_the_log_keeps_its_events() {
+    assertThat(first.err())
+        .containsSubsequence("Finals, round 1 of 2", "  candidate ", "Finals, round 2 of 2")
+        .containsPattern("the LSTM +\\d\\d %\n")
+        .containsPattern("the LSTM +100 %  perplexity \\d")
+        .doesNotContain("finalist-trained");
+    assertThat(shared.resolve("run/logs/local.jsonl"))
+        .content()
+        .contains("finalist-trained", "\"candidate\":-1");
   }
 
   @Test
@@ -159,6 +173,9 @@ class FinalsRunTest {
               SmallSearch.plain("run", "--resume=" + run, "--set=from-scratch.l2=0", budget).err())
           .contains("the finals' nas.from-scratch.l2 has changed");
     }
+    assertThat(
+            SmallSearch.plain("run", "--resume=" + run, "--set=finals.yardstick=same-width").err())
+        .contains("nas.finals.yardstick has changed");
     endAfterAFinalist(List.of("run", "--resume=" + run), Process::destroyForcibly);
     nas("run", "--resume", run.toString(), "--workers=1");
     assertThat(run.resolve("best/weights.npz"))
@@ -175,7 +192,7 @@ class FinalsRunTest {
       Awaitility.await()
           .atMost(Duration.ofMinutes(3))
           .pollInterval(Duration.ofMillis(10))
-          .until(() -> Files.readString(output), text -> text.contains("finalist-trained"));
+          .until(() -> Files.readString(output), text -> text.contains("Finals, round"));
     } finally {
       end.accept(process);
       process.waitFor();

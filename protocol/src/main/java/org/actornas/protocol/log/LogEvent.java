@@ -252,9 +252,17 @@ public enum LogEvent implements Labelled {
       "A worker trained a final candidate from scratch for a short time."),
   FINALIST_TRAINED(
       Level.INFO,
-      List.of("task", "candidate", "worker", "minibatches", "perplexity"),
+      List.of(
+          "task",
+          "candidate",
+          "worker",
+          "minibatches",
+          "perplexity",
+          "round",
+          "rounds",
+          "round_minibatches"),
       "A lease of the finals is done. `candidate` is -1 for the LSTM. `minibatches` counts from the"
-          + " start of its training."),
+          + " start of its training, and the `round` ends at `round_minibatches`."),
   FINALIST_DIVERGED(
       Level.INFO,
       List.of("task", "candidate", "minibatches", "restarts"),

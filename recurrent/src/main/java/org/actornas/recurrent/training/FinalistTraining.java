@@ -39,6 +39,7 @@ import org.actornas.recurrent.scratch.TrainingProgress;
 import org.actornas.recurrent.scratch.export.BestCellFolder;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.Workload;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +66,10 @@ public final class FinalistTraining {
    *     a corpus
    */
   public record Recipe(
-      FinalsPlan.Limits limits, ScratchSettings settings, Function<String, Identity> identity) {}
+      FinalsPlan.Limits limits,
+      LstmSize lstm,
+      ScratchSettings settings,
+      Function<String, Identity> identity) {}
 
   private final Recipe recipe;
   private final Cells cells;
@@ -126,7 +130,7 @@ public final class FinalistTraining {
     try (ScratchTrainer trainer =
         new ScratchTrainer(
             settings,
-            work.yardstick() ? shape.asLstm() : shape,
+            work.yardstick() ? recipe.lstm().beside(shape) : shape,
             step -> 1 - (double) step / work.total(),
             corpus,
             seat.session(),
@@ -234,7 +238,7 @@ public final class FinalistTraining {
     ScratchSettings.Sizes sizes = recipe.settings().sizes();
     Minibatch text = corpus.streams(Split.TRAIN, sizes.batch()).at(0, sizes.steps());
     try (CellModel cell = model(shape);
-        CellModel lstm = model(shape.asLstm())) {
+        CellModel lstm = model(recipe.lstm().beside(shape))) {
       for (CellModel model : List.of(cell, lstm)) { // the weights do not affect the time
         model.write(
             CellModel.Weights.CURRENT,

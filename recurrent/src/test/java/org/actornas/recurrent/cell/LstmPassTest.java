@@ -8,6 +8,7 @@ import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
@@ -17,7 +18,8 @@ class LstmPassTest {
 
   private static final int H = Drawn.HIDDEN;
   private static final CellShape SHAPE =
-      new CellShape(Drawn.cell(3, 1), Drawn.shape(NodeForm.HIGHWAY, 3, true)).asLstm();
+      LstmSize.SAME_WIDTH.beside(
+          new CellShape(Drawn.cell(3, 1), Drawn.shape(NodeForm.HIGHWAY, 3, true)));
   private static final Minibatch TEXT = Drawn.minibatch(1);
   private static final float[] STATE = Drawn.weights(9, Drawn.BATCH * 2 * H);
 

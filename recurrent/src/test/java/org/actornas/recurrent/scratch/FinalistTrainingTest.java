@@ -21,6 +21,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.Workload;
 import org.actornas.tensorflow.SessionSettings;
@@ -39,6 +40,7 @@ class FinalistTrainingTest {
     FinalistTraining.Recipe recipe =
         new FinalistTraining.Recipe(
             new FinalsPlan.Limits(1, 0, 1, 1),
+            LstmSize.SAME_PARAMETERS,
             SmallTraining.settings(8, rate, 0),
             hash -> new Identity(hash, Map.of()));
     Workload.Seat seat =

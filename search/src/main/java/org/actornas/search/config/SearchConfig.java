@@ -22,6 +22,7 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.Plan;
 import org.actornas.runs.Problem;
 import org.actornas.search.config.ProblemKind.Keys;
@@ -51,6 +52,7 @@ public record SearchConfig(
     Evaluation evaluation,
     ScratchSettings scratch,
     FinalsPlan.Limits finals,
+    LstmSize yardstick,
     Study study,
     Workers workers,
     Checkpoints checkpoints,
@@ -315,6 +317,7 @@ public record SearchConfig(
         evaluation,
         scratch,
         finals,
+        yardstick,
         study,
         new Workers(
             node.workers().givenCount(),
@@ -345,11 +348,13 @@ public record SearchConfig(
       retraining.keySet().removeAll(TRAINING_LIMITS);
       settings.putAll(retraining);
     }
+    Map<String, String> implied = AddedKeys.texts();
     if (evaluation.kind().reads(Keys.RETRAINING)) {
-      settings(List.of("nas.from-scratch"))
+      settings(List.of("nas.from-scratch", "nas.finals.yardstick"))
           .forEach((key, value) -> settings.put(Finals.SETTING + key, value));
+      Map.copyOf(implied).forEach((key, value) -> implied.put(Finals.SETTING + key, value));
     }
-    return new Identity(corpusHash, settings, AddedKeys.texts()).ignoring(PROGRAM_CONDITIONS);
+    return new Identity(corpusHash, settings, implied).ignoring(PROGRAM_CONDITIONS);
   }
 
   /**

@@ -48,6 +48,7 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.search.config.Key.Range;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.worker.program.ProgramSettings;
@@ -315,6 +316,7 @@ final class SearchKeys {
               whole("finals.candidates", 1, 1024),
               whole("finals.minibatches-per-lease", 50),
               Key.wholeOrAuto("finals.minibatches", 1, 1_000_000_000)),
+          choice("finals.yardstick", LstmSize.class),
           record(
               SearchConfig.Study.class,
               whole("study.retrained-cells", 0),

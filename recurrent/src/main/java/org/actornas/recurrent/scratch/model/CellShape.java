@@ -37,14 +37,14 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
   /** The bias b of the input projection, [C]. */
   static final String INPUT_BIAS = "b_input";
 
-  /** Returns the shape of an LSTM with the same width and vocabulary. */
-  public CellShape asLstm() {
+  /** Returns the shape of an LSTM with this vocabulary. A tied embedding stays tied. */
+  public CellShape asLstm(int hidden) {
     return new CellShape(
         RecurrentCell.of(0),
         new WeightsShape(
             sizes.vocabulary(),
-            sizes.embedding(),
-            sizes.hidden(),
+            sizes.tied() ? hidden : sizes.embedding(),
+            hidden,
             1,
             NodeForm.PLAIN,
             true,

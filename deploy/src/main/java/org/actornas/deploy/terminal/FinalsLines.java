@@ -1,0 +1,68 @@
+package org.actornas.deploy.terminal;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.search.text.Printable;
+
+/** Tells the progress of the finals in words, in place of their log events. */
+public final class FinalsLines extends AppenderBase<ILoggingEvent> {
+  /** The events that these lines replace. */
+  public static final Set<String> EVENTS =
+      Set.of(LogEvent.FINALIST_TRAINED.label(), LogEvent.FINALIST_DIVERGED.label());
+
+  private final Objective objective;
+  private final Consumer<String> sink;
+  private String heading = "";
+
+  public FinalsLines(Objective objective, Consumer<String> sink) {
+    this.objective = objective;
+    this.sink = sink;
+  }
+
+  @Override
+  protected void append(ILoggingEvent event) {
+    if (!LogEvent.FINALIST_TRAINED.label().equals(event.getMessage())) {
+      return;
+    }
+    long goal = number(event, "round_minibatches").longValue();
+    String round =
+        String.format(
+            Locale.ROOT,
+            "Finals, round %s of %s: training from scratch, up to minibatch %,d",
+            number(event, "round"),
+            number(event, "rounds"),
+            goal);
+    if (!round.equals(heading)) {
+      heading = round;
+      sink.accept(round);
+    }
+    long candidate = number(event, "candidate").longValue();
+    long done = number(event, "minibatches").longValue();
+    sink.accept(
+        String.format(
+            Locale.ROOT,
+            "  %-14s %3d %%%s",
+            candidate < 0 ? "the LSTM" : "candidate " + candidate,
+            100 * done / goal,
+            result(number(event, "perplexity").doubleValue(), done == goal)));
+  }
+
+  /** Only the value at the end of a round counts. Before that, it may be an old validation. */
+  private String result(double value, boolean endsRound) {
+    if (!Double.isFinite(value)) {
+      return "  diverged or failed";
+    }
+    return endsRound ? "  " + Printable.of(objective.name()) + " " + objective.text(value) : "";
+  }
+
+  /** Looks a value up by its position, because the objective's key has the objective's name. */
+  private static Number number(ILoggingEvent event, String key) {
+    return (Number)
+        event.getKeyValuePairs().get(LogEvent.FINALIST_TRAINED.keys().indexOf(key)).value;
+  }
+}

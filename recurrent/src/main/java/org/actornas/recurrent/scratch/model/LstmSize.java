@@ -1,0 +1,25 @@
+package org.actornas.recurrent.scratch.model;
+
+/** How large the LSTM is with which a cell is compared. */
+public enum LstmSize {
+  SAME_PARAMETERS,
+  SAME_WIDTH;
+
+  /** Returns the LSTM for a cell. Its softmax reuses the embedding if the cell's does. */
+  public CellShape beside(CellShape cell) {
+    if (this == SAME_WIDTH) {
+      return cell.asLstm(cell.sizes().hidden());
+    }
+    long wanted = cell.parameters();
+    CellShape below = cell.asLstm(1);
+    for (int hidden = 2; ; hidden++) {
+      CellShape lstm = cell.asLstm(hidden);
+      if (lstm.parameters() >= wanted) {
+        return wanted - below.parameters() < lstm.parameters() - wanted ? below : lstm;
+      }
+      if (lstm.sizes().tied() == cell.sizes().tied()) {
+        below = lstm;
+      }
+    }
+  }
+}
