@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the list of interfaces that users rely on with the program. {@code .ci/lint} checks that
- * the list only gets longer.
+ * the list only gets longer. {@code python/tests/test_interfaces.py} checks the lines of the Python
+ * package.
  */
 class InterfaceListTest {
   private static final Path LIST = Path.of("src", "test", "released", "interfaces.txt");
@@ -22,7 +23,9 @@ class InterfaceListTest {
   @BeforeAll
   @Timeout(300)
   static void find_the_interfaces_of_the_program(@TempDir Path folder) throws Exception {
-    inventory = new Inventory(Files.readAllLines(LIST));
+    inventory =
+        new Inventory(
+            Files.readAllLines(LIST).stream().filter(line -> !line.startsWith("python ")).toList());
     DeclaredInterfaces.addTo(inventory);
     ConfigurationInterfaces.addTo(inventory);
     EnvironmentInterfaces.addTo(inventory, folder.resolve("scripts"));
