@@ -1,5 +1,7 @@
 package org.actornas.search;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -14,17 +16,27 @@ import org.actornas.deploy.command.SmallSearch;
 
 /**
  * The runs that one release has stored, in a folder of {@code src/test/stored}. Beside the runs,
- * the folder has their {@code corpus} and an {@code expected.json} that lists them.
+ * the folder has their {@code corpus}, their programs and an {@code expected.json} that lists them.
  */
 public record StoredRuns(Path folder) {
   private static final Path ALL = Path.of("src", "test", "stored");
   private static final JsonMapper JSON =
-      JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
+      JsonMapper.builder()
+          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .withConfigOverride(
+              List.class,
+              lists -> lists.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+          .build();
 
-  /** The content of {@code expected.json}. Each {@code run} is a path in the release's folder. */
+  /**
+   * The content of {@code expected.json}. Each {@code run} is a path in the release's folder.
+   * {@code python/tests/test_stored_runs.py} continues the Python searches.
+   */
   record Expected(
       List<StoredSearch> searches,
       List<StoredSearch> javaSearches,
+      List<StoredSearch> pythonSearches,
+      List<StoredTwins> twins,
       List<StoredTraining> trainings,
       List<StoredStudy> studies,
       List<StoredQueue> queues) {}
@@ -36,6 +48,16 @@ public record StoredRuns(Path folder) {
    * @param lines the number of history lines at the end
    */
   record StoredSearch(String run, String state, int epochs, int keptLines, int lines) {}
+
+  /**
+   * A finished search, and searches with the same settings that were killed.
+   *
+   * @param result the file that the search is for
+   * @param more the option that extends the finished search
+   * @param trials the number of the controller's trials after the extension
+   * @param killed runs whose checkpoints cover their whole history
+   */
+  record StoredTwins(String run, String result, String more, int trials, List<String> killed) {}
 
   /**
    * @param epochs the number of epochs at the end

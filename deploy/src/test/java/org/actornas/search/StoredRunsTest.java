@@ -59,7 +59,7 @@ class StoredRunsTest {
 
   @TempDir private Path folder;
 
-  private static Stream<Arguments> each(Function<Expected, List<?>> kind) throws IOException {
+  static Stream<Arguments> each(Function<Expected, List<?>> kind) throws IOException {
     return StoredRuns.all().stream()
         .flatMap(
             release ->
@@ -100,6 +100,9 @@ class StoredRunsTest {
       List<String> listed = new ArrayList<>();
       all.searches().forEach(search -> listed.add(search.run()));
       all.javaSearches().forEach(search -> listed.add(search.run()));
+      all.pythonSearches().forEach(search -> listed.add(search.run()));
+      all.twins().forEach(twins -> listed.add(twins.run()));
+      all.twins().forEach(twins -> listed.addAll(twins.killed()));
       all.trainings().forEach(training -> listed.add(training.run()));
       all.studies().forEach(study -> listed.add(study.run()));
       all.queues().forEach(queue -> queue.searches().forEach(search -> listed.add(search.run())));
@@ -320,12 +323,12 @@ class StoredRunsTest {
         .isEqualTo(String.join(" ", decisions));
   }
 
-  private static JsonNode json(Path file) throws IOException {
+  static JsonNode json(Path file) throws IOException {
     return RunFacts.JSON.readTree(file.toFile());
   }
 
   /** Runs a command that must succeed, and returns its standard output. */
-  private static String nas(Object... arguments) {
+  static String nas(Object... arguments) {
     SmallSearch.Ended ended =
         SmallSearch.plain(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
     assertThat(ended.code()).as(ended.err()).isZero();
