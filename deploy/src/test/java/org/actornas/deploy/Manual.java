@@ -33,7 +33,7 @@ public final class Manual {
     Path folder = root.toRealPath();
     List<String> broken = new ArrayList<>();
     for (Path page : pages(folder)) {
-      for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
+      for (MatchResult link : LINK.matcher(prose(page)).results().toList()) {
         Path target =
             link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
         if (!target.startsWith(folder)
@@ -46,9 +46,15 @@ public final class Manual {
     return broken;
   }
 
+  /** Reads a page without its code blocks, whose text can look like a link or a heading. */
+  private static String prose(Path page) throws IOException {
+    return Files.readString(page).replaceAll("(?ms)^ *```.*?^ *```", "");
+  }
+
   /** The anchors of a page's headings, as GitHub names them. */
   private static List<String> anchors(Path page) throws IOException {
-    return Files.readAllLines(page).stream()
+    return prose(page)
+        .lines()
         .filter(line -> line.matches("#+ .*"))
         .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
         .map(line -> "#" + line.replaceAll("[^a-z0-9 _-]", "").replace(' ', '-'))

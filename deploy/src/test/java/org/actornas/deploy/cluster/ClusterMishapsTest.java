@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Checks that the guarantees in docs/cluster.md hold when users make mistakes. */
+/** Checks that the guarantees in docs/cluster-reference.md hold when users make mistakes. */
 @Tag("slow")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ClusterMishapsTest {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -34,10 +35,12 @@ import picocli.CommandLine.ParseResult;
 /**
  * Checks the commands, configuration keys and links of the documentation.
  *
- * <p>Each line of an {@code sh} block that calls {@code ./nas} runs verbatim, in a distribution
- * with small presets and a small corpus. The test creates the placeholder folders {@code FOLDER}
- * and {@code runs/NAME}. The commands of a {@code shell} block are checked but do not run, because
- * they need root, a GPU, other machines or hours.
+ * <p>Each line of an {@code sh} block that calls {@code ./nas} or {@code python3} runs verbatim, in
+ * a distribution with small presets and a small corpus. The test creates the placeholders {@code
+ * book.txt}, {@code FOLDER} and {@code runs/NAME}. The commands of a {@code shell} block are
+ * checked but do not run, because they need root, a GPU, other machines or hours.
+ *
+ * <p>A block that begins with a comment such as {@code # train.py} is saved under that name first.
  */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
@@ -52,6 +55,9 @@ class DocumentationTest {
 
   private static final Pattern FILE_NAME = Pattern.compile(".*\\.(json|npz|conf|py|safetensors)");
 
+  private static final Pattern SAVED_AS = Pattern.compile("# (\\w+\\.(?:py|conf))\\R");
+  private static final String PYTORCH = System.getenv().getOrDefault("NAS_PYTORCH", "");
+
   @TempDir private Path folder;
   private final List<Process> nodes = new ArrayList<>();
   private int httpPort;
@@ -62,6 +68,7 @@ class DocumentationTest {
     StartScript.in(folder);
     Files.createSymbolicLink(folder.resolve("nas"), Path.of("bin", "nas"));
     Files.createSymbolicLink(folder.resolve("examples"), ROOT.resolve("examples").toRealPath());
+    Files.createSymbolicLink(folder.resolve("python"), ROOT.resolve("python").toRealPath());
     Path presets = Files.createDirectories(folder.resolve("conf").resolve("preset"));
     for (String file : List.of("core.conf", "worker.conf")) {
       Files.copy(ROOT.resolve("conf").resolve(file), folder.resolve("conf").resolve(file));
@@ -72,6 +79,8 @@ class DocumentationTest {
     Files.writeString(presets.resolve("demo.conf"), small);
     Files.writeString(presets.resolve("ptb-small.conf"), small);
     Files.move(SmallSearch.corpus(folder), folder.resolve("FOLDER"));
+    Files.writeString(
+        folder.resolve("book.txt"), Files.readString(folder.resolve("FOLDER/train.txt")).repeat(2));
   }
 
   @AfterEach
@@ -103,13 +112,25 @@ class DocumentationTest {
   }
 
   private static List<String> runnableCommands(Path document) throws IOException {
-    return commands(document, "sh").stream().filter(line -> line.contains("./nas ")).toList();
+    return commands(document, "sh").stream()
+        .filter(line -> line.contains("./nas ") || line.contains("python3 "))
+        .toList();
+  }
+
+  private void saveFiles(Path document) throws IOException {
+    for (String block : blocks(document, "python|hocon")) {
+      Matcher name = SAVED_AS.matcher(block);
+      if (name.lookingAt()) {
+        Files.writeString(folder.resolve(name.group(1)), block);
+      }
+    }
   }
 
   @Test
   void each_command_has_options_and_keys_that_exist() throws IOException {
     int keys = 0;
     for (Path document : Manual.pages(ROOT)) {
+      saveFiles(document);
       for (String line : commands(document, "sh|shell")) {
         Matcher nas = NAS.matcher(line.replaceFirst(" #.*", ""));
         if (!nas.find()) {
@@ -127,7 +148,7 @@ class DocumentationTest {
                 .preset(command.matchedOptionValue("--preset", ConfigSources.DEFAULT_PRESET));
         // nas resume takes the user's own file, as a text
         if (command.<Object>matchedOptionValue("--config", "") instanceof Path file) {
-          sources.file(ROOT.resolve(file));
+          sources.file(folder.resolve(file));
         }
         List<String> assignments = command.matchedOptionValue("--set", List.of());
         assignments.forEach(sources::assignment);
@@ -179,8 +200,12 @@ class DocumentationTest {
   }
 
   @Test
-  void the_commands_of_the_readme_succeed() throws Exception {
+  void the_examples_of_the_readme_end_with_a_result() throws Exception {
     runAll(README);
+
+    assertThat(folder.resolve("runs/book/best/model.safetensors")).isNotEmptyFile();
+    assertThat(folder.resolve("runs/tune/best/architecture.json")).content().contains("lr");
+    assertThat(folder.resolve("runs/net/best/weights.safetensors")).isNotEmptyFile();
   }
 
   @Tag("slow")
@@ -203,7 +228,15 @@ class DocumentationTest {
   private void runAll(Path document) throws Exception {
     List<String> lines = runnableCommands(document);
     assertThat(lines).isNotEmpty();
+    saveFiles(document);
     for (String line : lines) {
+      if (line.contains("net.conf")) {
+        assumeTrue(!PYTORCH.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");
+      } else if (line.contains("tune.conf")) {
+        assumeTrue(
+            start("python3 --version", folder.resolve("version.txt")).waitFor() == 0,
+            "needs Python");
+      }
       if (line.contains("runs/NAME")) {
         createUnfinishedRun();
       }
@@ -249,6 +282,10 @@ class DocumentationTest {
         // the JVM finds the small presets first
         "-Xbootclasspath/a:%s -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
             .formatted(folder.resolve("conf")));
+    environment.put("NAS_HOME", folder.toString());
+    if (!PYTORCH.isEmpty()) {
+      environment.put("PATH", Path.of(PYTORCH).getParent() + ":" + environment.get("PATH"));
+    }
     environment.put("NAS_CORE", "http://127.0.0.1:" + httpPort);
     if (line.contains("core.conf")) {
       int port = TestMachine.freePort();
