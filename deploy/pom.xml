@@ -153,11 +153,6 @@
                   <include>org.actornas.api</include>
                 </includes>
                 <accessModifier>protected</accessModifier>
-                <!-- A package-private class in api.jar implements this internal interface, which is
-                     in another package today. -->
-                <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(deploy\.(terminal|run|config)\..*|controller\.search\.EvaluatedArchitecture)</ignoreMissingClassesByRegularExpression>
-                </ignoreMissingClassesByRegularExpressions>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
