@@ -327,9 +327,13 @@ public final class ConfigSources {
   /**
    * Merges and validates the sources.
    *
-   * @throws InvalidConfigException with the mistakes of all sources
+   * @throws InvalidConfigException with the mistakes of all sources. If a source cannot be read, no
+   *     value is checked, because defaults would stand in for the missing keys
    */
   public ResolvedConfig resolve() throws InvalidConfigException {
+    if (!problems.isEmpty()) {
+      throw new InvalidConfigException(problems, reader.warnings());
+    }
     if (forCluster) {
       reject(
           options.withFallback(assignments).entrySet(),

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * {@link Typos}. Its methods report invalid text with a {@link ConfigException}.
  */
 final class HoconReader {
+  /** The start of a correct setting, which looks like a mistyped value after an unclosed list. */
+  private static final Pattern SETTING = Pattern.compile("[\\w.-]+\\s+[={]\\s");
+
   private static final int MAX_WARNINGS = 20;
 
   /** A number such as -.5, which Typesafe Config takes for a text. */
@@ -94,6 +97,7 @@ final class HoconReader {
           text,
           typed -> {
             Typos.in(typed)
+                .filter(typo -> !SETTING.matcher(typed.source()).lookingAt())
                 .ifPresent(
                     typo -> warn(ConfigProblem.place(whole.withLineNumber(typed.line())), typo));
             if (!typed.isKey() && SHORT_FRACTION.matcher(typed.source()).matches()) {
@@ -144,13 +148,19 @@ final class HoconReader {
           new File(what).isAbsolute()
               ? new File(what)
               : new File(including.toFile().getParentFile(), what);
-      return find(named).orElseGet(() -> library(ConfigIncluder.class).include(own(context), what));
+      return find(named)
+          .orElseGet(
+              () -> warnIfEmpty(what, library(ConfigIncluder.class).include(own(context), what)));
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File what) {
       return find(what)
-          .orElseGet(() -> library(ConfigIncluderFile.class).includeFile(own(context), what));
+          .orElseGet(
+              () ->
+                  warnIfEmpty(
+                      what.toString(),
+                      library(ConfigIncluderFile.class).includeFile(own(context), what)));
     }
 
     @Override
@@ -161,6 +171,17 @@ final class HoconReader {
     @Override
     public ConfigObject includeResources(ConfigIncludeContext context, String what) {
       return library(ConfigIncluderClasspath.class).includeResources(own(context), what);
+    }
+
+    /** HOCON skips a missing file unless the include says required(...). */
+    private ConfigObject warnIfEmpty(String name, ConfigObject included) {
+      if (included.isEmpty()) {
+        warn(
+            including.toString(),
+            "it includes %s, which was not found and sets no key. Correct the path"
+                .formatted(name));
+      }
+      return included;
     }
 
     private <T> T library(Class<T> role) {

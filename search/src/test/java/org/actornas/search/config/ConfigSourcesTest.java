@@ -109,6 +109,39 @@ class ConfigSourcesTest {
   }
 
   @Test
+  void an_unreadable_source_is_the_only_problem() throws Exception {
+    for (ConfigSources sources :
+        List.of(
+            new ConfigSources().file(write("nas.objectives = [{ name = loss }")),
+            new ConfigSources().file(write("include required(\"missing.conf\")")),
+            new ConfigSources().file(write("evaluation.kind = command")),
+            new ConfigSources().file(Path.of("missing.conf")),
+            new ConfigSources().run(Path.of("missing.conf")),
+            new ConfigSources().text("nas {", "submitted"),
+            new ConfigSources().preset("missing"),
+            new ConfigSources().assignment("evaluation={ kind = command"),
+            new ConfigSources().assignment("nonsense"))) {
+      assertThat(problemsOf(sources.option("--evaluations 50", "budget.evaluations", 50)))
+          .extracting(ConfigProblem::where)
+          .hasSize(1)
+          .doesNotContain("--evaluations 50");
+    }
+  }
+
+  @Test
+  void the_settings_after_an_unclosed_list_get_no_advice() throws Exception {
+    Path file = write("nas.start-with = [{ x = 1 }\nnas.objectives = [{ name = loss }]\n");
+
+    assertThatThrownBy(new ConfigSources().file(file)::resolve).hasMessageNotContaining("warning");
+  }
+
+  @Test
+  void an_include_that_finds_no_file_gets_a_warning() throws Exception {
+    assertThat(new ConfigSources().file(write("include \"missing.conf\"")).resolve().notes())
+        .anyMatch(note -> note.contains("includes missing.conf, which was not found"));
+  }
+
+  @Test
   void all_problems_are_reported_at_once_with_file_and_line() throws Exception {
     Path file =
         write(
@@ -125,7 +158,7 @@ class ConfigSourcesTest {
             """);
 
     List<ConfigProblem> problems =
-        problemsOf(new ConfigSources().file(file).assignment("run.sed=7").assignment("nonsense"));
+        problemsOf(new ConfigSources().file(file).assignment("run.sed=7"));
 
     assertThat(problems)
         .extracting(ConfigProblem::key, ConfigProblem::value, ConfigProblem::where)
@@ -137,8 +170,7 @@ class ConfigSourcesTest {
             tuple("nas.regularization.input-dropout", "1.0", file + ":6"),
             tuple("nas.search-space.node", "higway", file + ":7"),
             tuple("nas.workers", "5", file + ":8"),
-            tuple("nas.run.sed", "", "--set run.sed=7"),
-            tuple("", "", "--set nonsense"));
+            tuple("nas.run.sed", "", "--set run.sed=7"));
     assertThat(problems)
         .extracting(ConfigProblem::expected)
         .contains(
