@@ -75,6 +75,20 @@ due() {
     "$root"/python/actornas/*.py "$root/python/pyproject.toml" -newer "$reference" -print | head -n 1
 }
 
+# keeps Maven's downloads out of the project if HOME or the user's line in /etc/passwd is missing
+choose_maven_home() {
+  account=$(getent passwd "$(id -u)" 2>/dev/null | cut -d: -f6)
+  case ${HOME:-} in
+    /*) ;;
+    *)
+      [ -n "$account" ] || fail "HOME is '${HOME:-}'; expected the absolute path of a folder for Maven's downloads"
+      export HOME="$account"
+      ;;
+  esac
+  # unlike MAVEN_OPTS, this variable can hold a path with blanks
+  id -un >/dev/null 2>&1 || export JDK_JAVA_OPTIONS="\"-Duser.home=$HOME\" ${JDK_JAVA_OPTIONS:-}"
+}
+
 # succeeds if this script or Maven has built a jar since the classes were archived
 archive_due() {
   [ ! -f "$archived" ] || [ -n "$(find "$root"/*/target/*.jar -newer "$archived")" ]
@@ -101,8 +115,8 @@ if [ "${NAS_BUILD:-}" != never ] && [ -n "$(due)" ]; then
   mkdir -p "$root/deploy/target"
   # the time before the build, so that a change during the build causes another one
   : >"$built.begun"
-  (cd -- "$root" && NAS_GPU=$gpu ./mvnw -q -pl deploy -am -Dmaven.test.skip=true -Dspotless.check.skip=true \
-    package </dev/null >&2) || fail "the build failed"
+  (cd -- "$root" && choose_maven_home && NAS_GPU=$gpu ./mvnw -q -pl deploy -am -Dunchecked package </dev/null >&2) ||
+    fail "the build failed"
   rm -f -- "$archived" # another native library changes no jar of ours
   mv -f -- "$built.begun" "$built"
 fi

@@ -28,6 +28,7 @@ class BuildScriptTest {
     executable(
         "mvnw",
         """
+        echo "$@" >arguments
         home=deploy/target/actor-nas
         rm -rf $home
         mkdir -p $home/bin $home/lib
@@ -46,6 +47,11 @@ class BuildScriptTest {
         .doesNotContain("building");
     assertThat(sh("touch -t 209901010000 python/actornas/trial.py; ./nas"))
         .contains("the sources have changed");
+  }
+
+  @Test
+  void a_user_builds_without_the_checkers() throws Exception {
+    assertThat(sh("./nas; cat arguments")).contains("-Dunchecked");
   }
 
   @Test
@@ -94,6 +100,7 @@ class BuildScriptTest {
     ProcessBuilder builder =
         new ProcessBuilder("sh", "-c", commands).directory(root.toFile()).redirectErrorStream(true);
     builder.environment().clear();
+    builder.environment().put("HOME", root.toString());
     builder.environment().put("PATH", root + ":" + System.getenv("PATH"));
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();

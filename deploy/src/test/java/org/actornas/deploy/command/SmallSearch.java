@@ -155,7 +155,6 @@ public final class SmallSearch {
     return builder.start();
   }
 
-  /** The beginning of a command line that starts this program in a new process. */
   /** The command of nas, with text to append to its class path. */
   public static List<String> program(String morePath) {
     return List.of(
@@ -164,6 +163,8 @@ public final class SmallSearch {
         "-Xmx256m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
+        "--enable-native-access=ALL-UNNAMED",
+        "-Dsun.misc.unsafe.memory.access=allow",
         "-cp",
         System.getProperty("java.class.path") + morePath,
         Nas.class.getName());
