@@ -30,6 +30,7 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.NativeCache;
 import org.actornas.worker.program.ProgramSettings;
 
 /**
@@ -160,7 +161,10 @@ public final class SearchBuilder {
       settings.forEach((key, value) -> sources.option("set(\"" + key + "\")", key, value));
       ResolvedConfig config = sources.continuingNamedRun().resolve();
       return start(config.on(Runtime.getRuntime().availableProcessors()), started);
-    } catch (InvalidConfigException | SearchFailedException | IOException e) {
+    } catch (InvalidConfigException
+        | SearchFailedException
+        | IOException
+        | NativeCache.UnusableCacheException e) {
       throw new SearchException(e);
     }
   }

@@ -2,13 +2,10 @@ package org.actornas.tensorflow;
 
 import com.sun.jna.Library;
 import com.sun.jna.Native;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.bytedeco.javacpp.Loader;
 
 /**
  * Asks NVIDIA's driver about the GPUs. TensorFlow cannot be asked instead: it hides an unfit GPU
@@ -62,12 +59,7 @@ public final class CudaDriver {
 
   /** Returns the driver of this machine, if it has one. */
   public static Optional<CudaDriver> find() {
-    try {
-      // JNA unpacks a library. Unlike /tmp, the folder of TensorFlow's library must allow code.
-      System.getProperties().putIfAbsent("jna.tmpdir", Loader.getCacheDir().toString());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    var unusedFolder = NativeCache.require(); // JNA unpacks a library
     var unused = Native.getDefaultStringEncoding(); // a failure of JNA itself is no missing driver
     try {
       return Optional.of(new CudaDriver(Native.load("libcuda.so.1", Calls.class)));

@@ -68,9 +68,9 @@ public final class Devices {
   }
 
   /**
-   * Runs a trivial graph. At the first run of a graph, TensorFlow 2.18 writes a message about MLIR
-   * to standard error, and no setting prevents it. Call this method before the progress display
-   * starts, or the message will garble the display.
+   * Runs a trivial graph. With TF_CPP_MIN_LOG_LEVEL=0, TensorFlow writes to standard error at the
+   * first run of a graph. Call this method before the progress display starts, or the message will
+   * garble the display.
    */
   public static void firstRun(SessionSettings settings) {
     try (Graph graph = new Graph();

@@ -29,6 +29,8 @@ public final class Gpus {
    * registers its kernels with them while it loads.
    */
   public static String loadTensorFlow() {
+    var unusedFolder = NativeCache.require();
+    NativeLog.setDefaultLevel();
     if (isCudaBuild() && CudaDriver.find().isPresent()) {
       var unused = toolkit();
     }
@@ -101,7 +103,7 @@ public final class Gpus {
    * print a line for each GPU into the progress display.
    */
   private static void applyLogLevel() {
-    if (System.getenv().getOrDefault("TF_CPP_MIN_LOG_LEVEL", "0").matches("[123]")) {
+    if (NativeLog.hidesInfo()) {
       var unused = loadTensorFlow();
       NativeLibrary.getInstance("libtensorflow_framework.so.2")
           .getFunction("_ZN4absl12lts_2023080214SetMinLogLevelENS0_18LogSeverityAtLeastE")

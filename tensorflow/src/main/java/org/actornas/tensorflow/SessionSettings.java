@@ -68,6 +68,7 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
     if (device.isGpu() && Gpus.isCudaBuild() && !Devices.finds(this)) {
       throw new IllegalStateException(device + ": " + Gpus.IGNORED);
     }
+    NativeLog.skipFirstLines(this);
     return new Session(graph, config());
   }
 

@@ -6,6 +6,7 @@ import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.evidence.IncomparableRunsException;
 import org.actornas.search.OutOfMemoryEnd;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.tensorflow.NativeCache;
 
 /** The exit codes of the process. Scripts rely on them. */
 public enum ExitCode {
@@ -63,7 +64,8 @@ public enum ExitCode {
       return USAGE;
     } else if (failure instanceof UnreadableRunException) {
       return UNREADABLE_RUN;
-    } else if (failure instanceof InvalidConfigException) {
+    } else if (failure instanceof InvalidConfigException
+        || failure instanceof NativeCache.UnusableCacheException) {
       return CONFIGURATION;
     } else if (failure instanceof ClusterException cluster) {
       return switch (cluster.reason()) {

@@ -20,7 +20,7 @@ import org.actornas.search.text.FailureText;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.Gpus;
-import org.bytedeco.javacpp.Loader;
+import org.actornas.tensorflow.NativeCache;
 
 /** The checks of {@code nas doctor}. */
 final class Machine {
@@ -99,7 +99,7 @@ final class Machine {
    */
   static List<Check> tensorFlow(List<Device> wanted, GpuMath math) {
     try {
-      Path cache = Loader.getCacheDir().toPath();
+      Path cache = NativeCache.require();
       List<Check> checks = new ArrayList<>();
       checks.add(disk("native cache", cache, Gpus.isCudaBuild() ? 2 * GIB : GIB));
       checks.add(Check.ok("tensorflow", Gpus.loadTensorFlow()));
@@ -112,7 +112,9 @@ final class Machine {
           .distinct()
           .forEach(gpu -> checks.addAll(GpuChecks.of(gpu, math)));
       return checks;
-    } catch (IOException | LinkageError | RuntimeException e) {
+    } catch (NativeCache.UnusableCacheException e) {
+      return List.of(Check.bad("native cache", String.valueOf(e.getMessage())));
+    } catch (LinkageError | RuntimeException e) {
       return List.of(Check.bad("tensorflow", "cannot be loaded: " + FailureText.of(e)));
     }
   }

@@ -12,6 +12,7 @@ import org.actornas.search.LocalSearch;
 import org.actornas.search.OutOfMemoryEnd;
 import org.actornas.search.SearchRunner;
 import org.actornas.search.Version;
+import org.actornas.tensorflow.NativeCache;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -68,6 +69,11 @@ public final class Nas {
   public static void main(String[] arguments) {
     // use a fixed locale, so that names and numbers in files do not depend on the user's language
     Locale.setDefault(Locale.ROOT);
+    if (!System.getProperty("user.home", "").startsWith("/")) {
+      // Java would write its cache of fonts into the current folder
+      System.setProperty("user.home", "/dev/null");
+    }
+    NativeCache.choose();
     try {
       System.exit(
           execute(request -> new LocalSearch().start(request), System.out, System.err, arguments));

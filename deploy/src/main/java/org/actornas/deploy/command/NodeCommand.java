@@ -24,6 +24,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.NativeCache;
 import org.actornas.web.RunPages;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,6 +78,7 @@ final class NodeCommand implements Callable<Integer> {
                 Set.of(),
                 out::println)) {
       ClusterNode.requireProtection(settings);
+      var unusedFolder = NativeCache.require(); // a core node loads TensorFlow only for a search
       if (cluster.isWorker()) {
         FoundDevices.require(resolved.on(Runtime.getRuntime().availableProcessors()).settings());
       }

@@ -1,0 +1,44 @@
+package org.actornas.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks what the JVM and native code print, which only a real process shows. */
+class StartScriptTest {
+  @TempDir private Path folder;
+
+  @Test
+  void a_full_heap_gets_the_remedy_and_no_library_prints_before_it() throws Exception {
+    assertThat(run("-Xmx64m", 137))
+        .contains("nas: Java ran out of memory with -Xmx64m", "NAS_JAVA_OPTS=-Xmx128m")
+        .doesNotContain("WARNING", "MLIR");
+  }
+
+  @Test
+  void an_unwritable_cache_is_a_wrong_configuration() throws Exception {
+    assertThat(run("-Dorg.bytedeco.javacpp.cachedir=/dev/null/cache", 3))
+        .contains("nas: TensorFlow cannot be unpacked: /dev/null/cache is not", "Set NAS_CACHE");
+  }
+
+  private String run(String options, int code) throws Exception {
+    Path output = folder.resolve("output.txt");
+    Process process =
+        StartScript.in(folder.resolve("distribution"))
+            .start(
+                options,
+                output,
+                SmallSearch.arguments(folder, "run", "--set", "model.hidden-size=2000"));
+    try {
+      assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      assertThat(process.exitValue()).as("%s", Files.readString(output)).isEqualTo(code);
+      return Files.readString(output);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+}
