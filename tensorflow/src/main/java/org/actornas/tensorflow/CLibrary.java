@@ -1,7 +1,6 @@
 package org.actornas.tensorflow;
 
 import com.sun.jna.Library;
-import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Pointer;
@@ -11,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The functions of Linux's C library that Java does not offer. */
 final class CLibrary {
   private static final int RTLD_LAZY = 1;
-  private static final int BUFFERED = 0;
-  private static final int UNBUFFERED = 2;
+  private static final int CAPTURED_BYTES = 1 << 16;
 
   // Before glibc 2.34, only libdl has dlopen. It links to libc, which has setenv.
   private static final Calls CALLS = Native.load("libdl.so.2", Calls.class);
@@ -22,11 +20,11 @@ final class CLibrary {
 
     int setenv(String name, String value, int overwrite);
 
-    int setvbuf(Pointer stream, @Nullable Pointer buffer, int mode, long size);
+    Pointer fmemopen(@Nullable Pointer buffer, long size, String mode);
 
-    long __fpending(Pointer stream);
+    void rewind(Pointer stream);
 
-    void __fpurge(Pointer stream);
+    long fread(byte[] buffer, long size, long count, Pointer stream);
 
     int fputs(String text, Pointer stream);
   }
@@ -48,17 +46,19 @@ final class CLibrary {
    * affected.
    */
   static void filterErrors(Runnable action, UnaryOperator<String> filter) {
-    Pointer stderr = NativeLibrary.getProcess().getGlobalVariableAddress("stderr").getPointer(0);
-    try (Memory buffer = new Memory(1 << 16)) {
-      CALLS.setvbuf(stderr, buffer, BUFFERED, buffer.size());
-      try {
-        action.run();
-        byte[] written = buffer.getByteArray(0, (int) CALLS.__fpending(stderr));
-        CALLS.__fpurge(stderr);
-        CALLS.fputs(filter.apply(Native.toString(written)), stderr);
-      } finally {
-        CALLS.setvbuf(stderr, null, UNBUFFERED, 0); // flushes
-      }
+    Pointer variable = NativeLibrary.getProcess().getGlobalVariableAddress("stderr");
+    Pointer stderr = variable.getPointer(0);
+    // stays open, because another thread may be about to write to it
+    Pointer capture = CALLS.fmemopen(null, CAPTURED_BYTES, "w+");
+    variable.setPointer(0, capture); // glibc allows this assignment
+    try {
+      action.run();
+    } finally {
+      variable.setPointer(0, stderr);
+      byte[] written = new byte[CAPTURED_BYTES];
+      CALLS.rewind(capture);
+      CALLS.fread(written, 1, written.length, capture);
+      CALLS.fputs(filter.apply(Native.toString(written)), stderr);
     }
   }
 
