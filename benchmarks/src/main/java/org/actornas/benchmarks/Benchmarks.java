@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.actornas.tensorflow.NativeCache;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -115,6 +116,7 @@ public final class Benchmarks implements Callable<Integer> {
   }
 
   public static void main(String[] arguments) {
+    NativeCache.choose();
     System.exit(
         new CommandLine(new Benchmarks(System.out, System.err))
             .setCaseInsensitiveEnumValuesAllowed(true)

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.actornas.tensorflow.NativeCache;
 
 /** Starts other JVMs with the class path of this JVM and the options of the nas command. */
 final class ForkedJvm {
@@ -24,6 +25,9 @@ final class ForkedJvm {
                 "-XX:MinHeapFreeRatio=10",
                 "-XX:MaxHeapFreeRatio=30",
                 "-Dorg.bytedeco.javacpp.maxPhysicalBytes=0",
+                "-Dorg.bytedeco.javacpp.cachedir=" + NativeCache.require(),
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dsun.misc.unsafe.memory.access=allow",
                 "-Dbenchmarks.peer=" + System.getProperty("benchmarks.peer"),
                 "-Dbenchmarks.nas=" + System.getProperty("benchmarks.nas"),
                 "-cp",
