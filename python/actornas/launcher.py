@@ -69,9 +69,8 @@ def failure(code: int, stderr: str) -> SearchError:
     """Returns the exception for an exit code, with the message that follows the log."""
     message = re.split(r"(?m)^(?:nas|error): ", stderr)[-1].strip()
     if code < 0 or code > 128:
-        message = f"nas was ended by signal {abs(code) % 128}. Repeat the call to continue."
-        if abs(code) % 128 == signal.SIGKILL:
-            message += " If Java ran out of memory, first give it a larger heap, such as NAS_JAVA_OPTS=-Xmx8g."
+        cause = message.splitlines()[0] + " " if re.search(r"(?m)^nas: ", stderr) and message else ""
+        message = f"{cause}nas was ended by signal {abs(code) % 128}. Repeat the call to continue."
     return (ConfigurationError if code in _WRONG_SETTINGS else SearchError)(message or f"nas ended with code {code}.")
 
 

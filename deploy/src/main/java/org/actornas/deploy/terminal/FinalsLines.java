@@ -46,18 +46,18 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
     sink.accept(
         String.format(
             Locale.ROOT,
-            "  %-14s %3d %%%s",
+            "  %-14s %s",
             candidate < 0 ? "the LSTM" : "candidate " + candidate,
-            100 * done / goal,
-            result(number(event, "perplexity").doubleValue(), done == goal)));
+            result(number(event, "perplexity").doubleValue(), done, goal)));
   }
 
   /** Only the value at the end of a round counts. Before that, it may be an old validation. */
-  private String result(double value, boolean endsRound) {
+  private String result(double value, long done, long goal) {
     if (!Double.isFinite(value)) {
-      return "  diverged or failed";
+      return "diverged or failed; it may start again at a lower learning rate";
     }
-    return endsRound ? "  " + Printable.of(objective.name()) + " " + objective.text(value) : "";
+    return String.format(Locale.ROOT, "%3d %%", 100 * done / goal)
+        + (done == goal ? "  " + Printable.of(objective.name()) + " " + objective.text(value) : "");
   }
 
   /** Looks a value up by its position, because the objective's key has the objective's name. */

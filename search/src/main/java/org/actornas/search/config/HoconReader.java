@@ -178,8 +178,7 @@ final class HoconReader {
       if (included.isEmpty()) {
         warn(
             including.toString(),
-            "it includes %s, which was not found and sets no key. Correct the path"
-                .formatted(name));
+            "it includes %s, which was not found and sets no key".formatted(name));
       }
       return included;
     }

@@ -14,12 +14,13 @@ public enum LstmSize {
     CellShape below = cell.asLstm(1);
     for (int hidden = 2; ; hidden++) {
       CellShape lstm = cell.asLstm(hidden);
+      if (lstm.sizes().tied() != cell.sizes().tied()) {
+        continue;
+      }
       if (lstm.parameters() >= wanted) {
         return wanted - below.parameters() < lstm.parameters() - wanted ? below : lstm;
       }
-      if (lstm.sizes().tied() == cell.sizes().tied()) {
-        below = lstm;
-      }
+      below = lstm;
     }
   }
 }
