@@ -69,7 +69,8 @@ def failure(code: int, stderr: str) -> SearchError:
     """Returns the exception for an exit code, with the message that follows the log."""
     message = re.split(r"(?m)^(?:nas|error): ", stderr)[-1].strip()
     if code < 0 or code > 128:
-        cause = message.splitlines()[0] + " " if re.search(r"(?m)^nas: ", stderr) and message else ""
+        first = message.partition("\n")[0]
+        cause = first + " " if "NAS_JAVA_OPTS" in first else ""
         message = f"{cause}nas was ended by signal {abs(code) % 128}. Repeat the call to continue."
     return (ConfigurationError if code in _WRONG_SETTINGS else SearchError)(message or f"nas ended with code {code}.")
 
