@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
@@ -145,6 +146,12 @@ public final class WeightsServer implements AutoCloseable {
     listener.close();
     stallWatch.cancel();
     threads.shutdownNow(); // interrupting the threads also closes their sockets
+    try {
+      // Until accept() has returned, the port can take a connection that nobody would answer.
+      var unused = threads.awaitTermination(1, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void acceptAll() {
