@@ -5,6 +5,8 @@ import java.nio.file.Path;
 /** The files and folders of a run. docs/files.md describes their content. */
 public enum RunFile {
   CONFIG("config.conf"),
+  /** The settings that repeat a search which divided a budget of time. */
+  PLAN("plan.conf"),
   CORPUS("corpus.json"),
   FACTS("run.json"),
   HISTORY("history.jsonl"),

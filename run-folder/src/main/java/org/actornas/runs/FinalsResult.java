@@ -31,7 +31,7 @@ public record FinalsResult(
 
   public static FinalsResult of(Finals.Result result) {
     return new FinalsResult(
-        result.finalists(),
+        result.plan().finalists(),
         result.winner().done(),
         result.winner().trial().result().numbersByName(),
         result.yardstick().map(one -> one.trial().result().numbersByName()).orElse(Map.of()));

@@ -99,7 +99,7 @@ public final class RemainingTime {
    * is not running or no epoch has finished.
    */
   static Optional<Duration> of(RunSnapshot run, Instant now) {
-    if (run.state() == RunState.RUNNING && !run.problem().schedule().budget().parts().isEmpty()) {
+    if (run.state() == RunState.RUNNING && budgetUse(run, now).isPresent()) {
       return budgetUse(run, now).flatMap(BudgetUse::remaining);
     } else if (run.state() != RunState.RUNNING || run.epochs().isEmpty()) {
       return Optional.empty();

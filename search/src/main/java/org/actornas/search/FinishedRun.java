@@ -21,6 +21,9 @@ import org.actornas.controller.Controller;
 import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
+import org.actornas.controller.search.Budget;
+import org.actornas.controller.search.Finals;
+import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
@@ -107,6 +110,11 @@ public final class FinishedRun {
       throw new SearchFailedException(Reason.SEARCH, "the search failed: " + end.reason());
     }
     Summary summary = summary(ended, preparing);
+    if (ended.how() instanceof SearchEnd.Completed end
+        && parts.supernet().isPresent()
+        && problem.schedule().budget().has(Budget.Part.TIME)) {
+      writePlan(ended.epochs(), end.finals().map(Finals.Result::plan));
+    }
     writeFacts(summary, started, workers, devices);
     if (summary.run().complete()) {
       new WinnerFiles(fence).deleteStates();
@@ -235,6 +243,7 @@ public final class FinishedRun {
     }
     files.put("weights", RunFile.WINNER_WEIGHTS.in(run));
     files.put("Pareto front", RunFile.FRONT.in(run));
+    files.put("plan", RunFile.PLAN.in(run));
     files.put("epochs", RunFile.EPOCHS.in(run));
     files.put("history", RunFile.HISTORY.in(run));
     files.put("TensorBoard", RunFile.CURVES.in(run));
@@ -265,6 +274,34 @@ public final class FinishedRun {
           Reason.SEARCH,
           "the best architecture (%s) can't be written: %s".formatted(architecture, e),
           e);
+    }
+  }
+
+  private void writePlan(int epochs, Optional<FinalsPlan> finals) throws SearchFailedException {
+    StringBuilder text =
+        new StringBuilder(
+            """
+            # How this run divided its time. nas run --config plan.conf repeats it at any speed.
+            include "config.conf"
+            nas.budget.time = 0
+            nas.search.epochs = %d
+            """
+                .formatted(epochs));
+    finals.ifPresent(
+        plan -> {
+          text.append("nas.finals.candidates = " + plan.finalists() + "\nnas.finals.rounds = [\n");
+          plan.rounds()
+              .forEach(
+                  one ->
+                      text.append(
+                          "  { goal = " + one.goal() + ", total = " + one.total() + " }\n"));
+          text.append("]\n");
+        });
+    try {
+      write(RunFile.PLAN.in(fence.run()), text.toString());
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          Reason.SEARCH, "%s can't be written: %s".formatted(RunFile.PLAN, e), e);
     }
   }
 

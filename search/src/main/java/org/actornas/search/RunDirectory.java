@@ -230,7 +230,7 @@ public record RunDirectory(String id, Path path) {
   public void requireResumable(SearchConfig config) throws SearchFailedException {
     Budget budget = config.search().budget();
     if (!budget.parts().isEmpty() && isComplete(path)) {
-      Optional<Budget.Part> reached = reached(budget, config);
+      Optional<Budget.Part> reached = reached(config);
       if (reached.isPresent()) {
         String name = reached.get().label();
         throw new SearchFailedException(
@@ -241,14 +241,18 @@ public record RunDirectory(String id, Path path) {
                     name,
                     budget.text(reached.get()),
                     name,
-                    reached.get() == Budget.Part.TARGET ? "better value" : "larger total"));
+                    reached.get() == Budget.Part.TARGET
+                        ? "better value"
+                        : reached.get() == Budget.Part.TIME
+                                && config.problem().schedule().shared().minibatches() > 0
+                            ? "total of at least twice that"
+                            : "larger total"));
       }
     }
-    requireUnfinished(config.search().mostEpochs());
+    requireUnfinished(config.problem().schedule().mostEpochs());
   }
 
-  private Optional<Budget.Part> reached(Budget budget, SearchConfig config)
-      throws SearchFailedException {
+  private Optional<Budget.Part> reached(SearchConfig config) throws SearchFailedException {
     double seconds =
         facts(path).seconds().entrySet().stream()
             .filter(phase -> !phase.getKey().equals(ShownPhase.PREPARING.key()))
@@ -256,11 +260,14 @@ public record RunDirectory(String id, Path path) {
             .sum();
     try {
       RunSnapshot run = Runs.at(path).read();
-      return budget.reached(
-          BudgetUse.trialsIn(run.history(), config.evaluation().repeats()),
-          Duration.ofMillis(Math.round(1000 * seconds)),
-          run.best(),
-          run.objectives());
+      return config
+          .problem()
+          .schedule()
+          .reachedAtEnd(
+              BudgetUse.trialsIn(run.history(), config.evaluation().repeats()),
+              Duration.ofMillis(Math.round(1000 * seconds)),
+              run.best(),
+              run.objectives());
     } catch (UnreadableRunException e) {
       throw new SearchFailedException(Reason.FILES, String.valueOf(e.getMessage()), e);
     }

@@ -102,8 +102,13 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
       try {
         requireEpochs(parts, saved);
         RunFacts.delete(storage.fence());
-        int begun = saved.map(search -> search.search().point().epoch()).orElse(0);
-        if (begun < parts.config().search().mostEpochs()) {
+        if (saved.stream()
+            .allMatch(
+                search ->
+                    search
+                        .search()
+                        .allowsAnotherEpoch(
+                            parts.problem().schedule(), parts.problem().objectives()))) {
           KeptModel.setAside(run, "the search goes on");
         }
         if (parts.corpusFacts().isPresent()) {
@@ -136,7 +141,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
 
     private static void requireEpochs(SearchParts parts, Optional<SavedSearch> saved)
         throws UnfitFilesException {
-      int epochs = parts.config().search().mostEpochs();
+      int epochs = parts.problem().schedule().mostEpochs();
       int begun = saved.map(search -> search.search().point().epoch()).orElse(0);
       if (begun > epochs) {
         throw new UnfitFilesException(

@@ -202,7 +202,8 @@ public final class SearchParts {
             sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
             corpusFacts().flatMap(problem::finals).or(problem::finals),
             config.startingPoints(),
-            config.hasCommand()),
+            config.hasCommand(),
+            config.finals()),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),

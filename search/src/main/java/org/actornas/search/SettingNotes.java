@@ -136,6 +136,12 @@ public final class SettingNotes {
         "finals.budget",
         "with a number for finals.minibatches");
     idle(
+        kind.reads(Keys.RETRAINING)
+            && config.finals().budget() > 0
+            && !config.search().budget().time().isZero(),
+        "finals.budget finals.minibatches finals.rounds",
+        "with budget.time, which decides the length of the finals");
+    idle(
         config.hasCommand()
             && config.evaluation().program().folders().working() == WorkingDirectory.START,
         "evaluation.link-paths",

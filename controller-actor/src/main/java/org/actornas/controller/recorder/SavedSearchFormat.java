@@ -47,8 +47,11 @@ import org.actornas.protocol.work.Outcome;
  * outer optimizer, and {@code momentum} has its blocks in the form of {@code weights}.
  */
 final class SavedSearchFormat {
-  /** The version of the format. 11, which lacks the finals, and {@link Format10} are read too. */
-  private static final int VERSION = 12;
+  /**
+   * The version of the format. 12, whose finals list no rounds, 11, which lacks the finals, and
+   * {@link Format10} are read too.
+   */
+  private static final int VERSION = 13;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";
@@ -210,7 +213,7 @@ final class SavedSearchFormat {
 
   /** Returns the reader of a format's state. */
   static JsonMapper reader(int format, Map<String, String> settings) {
-    if (format == VERSION) {
+    if (format >= 12) {
       return JSON;
     }
     JsonMapper reader = format == Format10.VERSION ? Format10.reader(JSON, settings) : JSON.copy();

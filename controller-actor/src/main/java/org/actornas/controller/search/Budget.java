@@ -13,8 +13,8 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
- * What ends a search by program besides its epochs. When one part is reached, no further trial
- * starts, and the running ones finish.
+ * What ends a search besides its epochs. When one part is reached, no further trial starts, and the
+ * running ones finish. With shared weights, the epoch ends and the finals follow, within the time.
  *
  * @param evaluations the number of trials; 0 for any number. The repeats of a step count as one
  * @param time summed over all processes that have led the search; 0 for any time

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report.NamedNumber;
 
@@ -22,13 +23,17 @@ public record BudgetUse(long trials, double seconds, double share) {
   private static final String SECONDS = "budget_seconds";
   private static final String SHARE = "budget_share";
 
-  /** Empty if the search has no budget. */
+  /** Empty if no budget says when the search ends. With shared weights, only time does. */
   public static Optional<BudgetUse> of(SearchSettings settings, long trials, Duration spent) {
     Budget budget = settings.budget();
-    if (budget.parts().isEmpty()) {
+    if (settings.usesSharedWeights() ? !budget.has(Budget.Part.TIME) : budget.parts().isEmpty()) {
       return Optional.empty();
     }
     double seconds = spent.toMillis() / 1000.0;
+    if (settings.usesSharedWeights()) {
+      return Optional.of(
+          new BudgetUse(trials, seconds, Math.min(1, 1000 * seconds / budget.time().toMillis())));
+    }
     double ofEpochs =
         budget.replacesEpochs() ? 0 : (double) settings.epochs() * settings.trialsPerEpoch();
     double share =
@@ -70,6 +75,7 @@ public record BudgetUse(long trials, double seconds, double share) {
   /** Counts the trials in a history of a program. The repeats of a step count as one. */
   public static long trialsIn(List<Trial> history, int repeats) {
     return history.stream()
+        .filter(trial -> trial.stage() == Phase.CONTROLLER)
         .collect(Collectors.groupingBy(Trial::step, Collectors.counting()))
         .values()
         .stream()

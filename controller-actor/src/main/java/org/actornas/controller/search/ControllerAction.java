@@ -44,13 +44,13 @@ public sealed interface ControllerAction<W> {
       implements ControllerAction<W> {
     /** Asks the strategy, which may take long. */
     public List<SampledArchitecture> from(SearchStrategy strategy) {
-      if (isLast) {
-        return strategy.best(firstCounter, count);
-      }
+
       List<SampledArchitecture> samples =
           new ArrayList<>(given.stream().map(strategy::describe).toList());
       long counter = firstCounter + given.size();
-      if (untried.isPresent()) {
+      if (isLast) {
+        samples.addAll(strategy.best(counter, count - given.size()));
+      } else if (untried.isPresent()) {
         int left = (int) untried.get().untried().stream().limit(count).count();
         samples.addAll(untried.get().from(strategy, counter, left - given.size()));
       } else if (count - given.size() == 1 && !running.isEmpty()) {

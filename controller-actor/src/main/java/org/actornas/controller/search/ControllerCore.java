@@ -208,6 +208,9 @@ public final class ControllerCore<W> {
 
   private void count(TaskResult result) {
     effort = effort.plus(result.outcome());
+    if (state.epochsDone() == state.epoch()) {
+      reviewBudget(); // the result may end a round of the finals
+    }
     happened(SearchEvent.ofResult(result.task(), result.worker(), result.outcome()));
   }
 
@@ -510,7 +513,8 @@ public final class ControllerCore<W> {
     if (budget.parts().isEmpty() || stage != Stage.SEARCHING) {
       return;
     }
-    Optional<Budget.Part> reached = state.reviewBudget(effort.lasting(clock.spent(now)).time());
+    Optional<Budget.Part> reached =
+        state.reviewBudget(effort.lasting(clock.spent(now)), desk.workerCount());
     if (reached.isPresent() && !isBudgetLogged) {
       isBudgetLogged = true;
       log.budgetReached(budget, reached.get(), state.runningTrials());

@@ -48,6 +48,7 @@ public record ControllerSettings(
    * @param guessing the value of the objective that mere guessing reaches; empty if it is unknown
    * @param hasCommand whether a user's command computes the results. Its rewards have no known
    *     scale, and the user can mend its failures
+   * @param limits shape the finals if a budget of time replaces their plan
    */
   public record Subject(
       Objectives objectives,
@@ -55,7 +56,8 @@ public record ControllerSettings(
       OptionalDouble guessing,
       Optional<FinalsPlan> finals,
       List<StartingPoint> startWith,
-      boolean hasCommand) {
+      boolean hasCommand,
+      FinalsPlan.Limits limits) {
     /** A problem without a command. */
     public Subject(
         Objectives objectives,
@@ -63,7 +65,14 @@ public record ControllerSettings(
         OptionalDouble guessing,
         Optional<FinalsPlan> finals,
         List<StartingPoint> startWith) {
-      this(objectives, starts, guessing, finals, startWith, false);
+      this(
+          objectives,
+          starts,
+          guessing,
+          finals,
+          startWith,
+          false,
+          new FinalsPlan.Limits(1, 0.2f, 8, 1000));
     }
 
     /** A problem without settings that run first. */

@@ -21,7 +21,14 @@ final class Coverage {
   private final List<StartingPoint> startWith;
   private List<StartingPoint> waiting;
 
-  Coverage(Optional<ControllerSettings.Distinct> settings, List<StartingPoint> startWith) {
+  /** Shared weights say nothing at first, so their starting points are final candidates. */
+  private final Next.Purpose startsAt;
+
+  Coverage(
+      Optional<ControllerSettings.Distinct> settings,
+      List<StartingPoint> startWith,
+      boolean sharesWeights) {
+    this.startsAt = sharesWeights ? Next.Purpose.CANDIDATES : Next.Purpose.STEP;
     this.startWith = startWith;
     this.waiting = new ArrayList<>(startWith);
     this.settings = settings;
@@ -33,9 +40,14 @@ final class Coverage {
     waiting.removeIf(point -> architectures.stream().anyMatch(point::isMetBy));
   }
 
-  /** The architectures of the next untried starting points. */
-  List<Architecture> first(int most) {
-    return waiting.stream().map(StartingPoint::architecture).distinct().limit(most).toList();
+  /** The architectures of the starting points with which a sample begins. */
+  List<Architecture> first(Next.Sample sample) {
+    return (startsAt == Next.Purpose.STEP ? waiting : startWith)
+        .stream()
+            .map(StartingPoint::architecture)
+            .distinct()
+            .limit(sample.purpose() == startsAt ? sample.count() : 0)
+            .toList();
   }
 
   /**

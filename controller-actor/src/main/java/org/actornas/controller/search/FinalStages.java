@@ -14,11 +14,14 @@ import org.actornas.protocol.trial.Trial;
 final class FinalStages {
   private final SearchSettings.Candidates settings;
   private final Derivation derivation;
+  private final FinalsPace pace;
   private final Retraining retraining;
   private final ControllerSettings.Subject subject;
   private Optional<Finals> finals = Optional.empty();
 
-  FinalStages(SearchSettings.Candidates settings, ControllerSettings.Subject subject) {
+  FinalStages(
+      SearchSettings.Candidates settings, ControllerSettings.Subject subject, FinalsPace pace) {
+    this.pace = pace;
     this.subject = subject;
     this.settings = settings;
     this.derivation = new Derivation(settings.raceSize());
@@ -56,7 +59,16 @@ final class FinalStages {
       if (derivation.isDone()) {
         tasks.addAll(retraining.plan(scored(), nextTask));
         finals =
-            subject.finals().flatMap(plan -> Finals.among(scored(), subject.objectives(), plan));
+            subject
+                .finals()
+                .flatMap(
+                    plan ->
+                        Finals.among(
+                            scored(),
+                            subject.startWith().stream().map(StartingPoint::architecture).toList(),
+                            subject.objectives(),
+                            plan,
+                            pace));
         finals.ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
       }
       return Optional.of(new Effects(tasks, lines, List.of()));
@@ -143,6 +155,6 @@ final class FinalStages {
                 saved ->
                     subject.finals().isPresent()
                         || saved.open().stream().allMatch(task -> task.finalist().yardstick()))
-            .map(saved -> new Finals(subject.objectives(), saved));
+            .map(saved -> new Finals(subject.objectives(), pace, saved));
   }
 }

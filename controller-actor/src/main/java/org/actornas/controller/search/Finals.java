@@ -37,7 +37,8 @@ public final class Finals {
   private static final double DIVERSITY = 0.25;
 
   private final Objectives objectives;
-  private final FinalsPlan plan;
+  private final FinalsPace pace;
+  private FinalsPlan plan;
 
   /** The candidates, best first as of the last round, and then the yardstick. */
   private final List<Finalist> all;
@@ -49,9 +50,9 @@ public final class Finals {
    * The end of finals that have a winner.
    *
    * @param yardstick empty if there is none, or if it diverged each time
-   * @param finalists the number of candidates that took part
+   * @param plan the rounds as they took place
    */
-  public record Result(Finalist winner, Optional<Finalist> yardstick, int finalists) {}
+  public record Result(Finalist winner, Optional<Finalist> yardstick, FinalsPlan plan) {}
 
   /**
    * The round that is under way.
@@ -79,7 +80,8 @@ public final class Finals {
     }
   }
 
-  Finals(Objectives objectives, Snapshot snapshot) {
+  Finals(Objectives objectives, FinalsPace pace, Snapshot snapshot) {
+    this.pace = pace;
     this.objectives = objectives;
     this.plan = snapshot.plan();
     this.all = new ArrayList<>(snapshot.all());
@@ -89,8 +91,15 @@ public final class Finals {
 
   /**
    * Chooses the finalists. Returns nothing if no candidate has a value and meets the constraints.
+   *
+   * @param starts the architectures that enter whatever their rank is
    */
-  static Optional<Finals> among(List<Trial> scored, Objectives objectives, FinalsPlan plan) {
+  static Optional<Finals> among(
+      List<Trial> scored,
+      List<Architecture> starts,
+      Objectives objectives,
+      FinalsPlan usual,
+      FinalsPace pace) {
     List<Trial> ranked =
         objectives.rank(scored).best(Integer.MAX_VALUE).stream()
             .map(Ranking.Entry::trial)
@@ -99,13 +108,23 @@ public final class Finals {
     if (ranked.isEmpty()) {
       return Optional.empty();
     }
+    List<Trial> given =
+        objectives.rank(scored).all().stream()
+            .map(Ranking.Entry::trial)
+            .filter(trial -> starts.contains(trial.architecture()) && !trial.result().hasFailed())
+            .filter(trial -> objectives.violation(trial.result()) == 0)
+            .toList();
+    List<Trial> found =
+        ranked.stream().filter(trial -> !starts.contains(trial.architecture())).toList();
+    FinalsPlan plan =
+        pace.begin(usual, given.size() + Math.min(1, found.size()), given.size() + found.size());
     List<Finalist> all = new ArrayList<>();
-    diverse(ranked, plan.finalists()).forEach(trial -> all.add(new Finalist(trial, false, 0, 0)));
+    Stream.concat(given.stream(), diverse(found, plan.finalists() - given.size()).stream())
+        .forEach(trial -> all.add(new Finalist(trial, false, 0, 0)));
     if (plan.yardstick()) {
       all.add(new Finalist(ranked.get(0), true, 0, 0));
     }
-    return Optional.of(
-        new Finals(objectives, new Snapshot(plan.among(ranked.size()), all, List.of(), 0)));
+    return Optional.of(new Finals(objectives, pace, new Snapshot(plan, all, List.of(), 0)));
   }
 
   /** Takes the best candidates. One that is like a better one only fills a place that is left. */
@@ -131,19 +150,22 @@ public final class Finals {
    * @param first the number of the first task
    */
   List<Task> plan(long first) {
-    if (open.isEmpty() && round < plan.halvings() && behind().isEmpty()) {
+    if (open.isEmpty() && plan.goal(round) < plan.total() && behind().isEmpty()) {
       all.subList(0, plan.finalists())
           .sort(
               Comparator.comparingLong((Finalist one) -> -one.done())
                   .thenComparing(Finalist::trial, objectives.bestFirst()));
       round++;
+      if (round == plan.rounds().size()) {
+        plan = pace.extend(plan);
+      }
     }
     List<Task> tasks = new ArrayList<>();
     for (Finalist one : behind()) {
       if (open.values().stream().noneMatch(task -> task.finalist().number() == one.number())) {
-        long until =
-            one.yardstick() ? plan.towards(plan.total(), one.done()) : plan.next(one.done());
-        Task.FinalsLeg task = new Task.FinalsLeg(first + tasks.size(), one, until, plan.total());
+        FinalsPlan.Stretch lease = plan.next(one.done(), one.yardstick());
+        Task.FinalsLeg task =
+            new Task.FinalsLeg(first + tasks.size(), one, lease.goal(), lease.total());
         open.put(task.id(), task);
         tasks.add(task);
       }
@@ -166,7 +188,7 @@ public final class Finals {
 
   /** Those that have not reached the goal of this round. */
   private List<Finalist> behind() {
-    boolean compares = round == plan.halvings() && !field().isEmpty();
+    boolean compares = round >= plan.halvings() && !field().isEmpty();
     return Stream.concat(field().stream(), yardstick().filter(any -> compares).stream())
         .filter(one -> one.done() < plan.goal(round))
         .toList();
@@ -207,7 +229,7 @@ public final class Finals {
             : new Finalist(
                 failsIfDiverged ? earlier : trial, before.yardstick(), before.restarts() + 1, 0);
     all.replaceAll(one -> one.number() == after.number() ? after : one);
-    if (round == plan.halvings() && !after.yardstick() && after.done() == 0) {
+    if (round >= plan.halvings() && !after.yardstick() && after.done() == 0) {
       contenders()
           .limit(2)
           .filter(second -> second.restarts() < after.restarts())
@@ -258,7 +280,8 @@ public final class Finals {
         objectives.main().equals(Objective.PERPLEXITY)
             ? Stream.concat(only.numbers().stream(), tradeOffs(all)).toList()
             : all.numbers();
-    return trial.with(new Report(all.reward(), numbers, all.failure(), false, round));
+    return trial.with(
+        new Report(all.reward(), numbers, all.failure(), false, Math.min(round, plan.halvings())));
   }
 
   /** Empty until the finals are over, and if all candidates have given up. */
@@ -266,7 +289,7 @@ public final class Finals {
     return field().stream()
         .findFirst()
         .filter(any -> open.isEmpty())
-        .map(winner -> new Result(winner, yardstick(), plan.finalists()));
+        .map(winner -> new Result(winner, yardstick(), plan));
   }
 
   List<Task.FinalsLeg> openTasks() {
@@ -274,7 +297,10 @@ public final class Finals {
   }
 
   Position position() {
-    return new Position(round + 1, plan.halvings() + 1, plan.goal(round));
+    return new Position(
+        Math.min(round, plan.halvings()) + 1,
+        plan.halvings() + 1,
+        round < plan.halvings() ? plan.goal(round) : plan.total());
   }
 
   /** The planned minibatches. */

@@ -2,37 +2,70 @@ package org.actornas.controller.search;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The rounds of the finals. After each round the better half goes on, until it has twice as many
- * minibatches. The last round takes the winner and the yardstick to the end.
+ * The rounds of the finals. After each round the better half goes on. When one is left, the
+ * remaining rounds take it and the yardstick to the end.
  *
  * @param finalists the number of candidates in the first round
- * @param first the minibatches of a finalist in the first round
- * @param total the minibatches of a whole training
+ * @param rounds with a budget of time, only those that have begun; see {@link FinalsPace}
  * @param lease the most minibatches in one lease
  * @param yardstick whether the problem has a standard model. A checkpoint shows this by its
  *     finalists
+ * @param plannedAt the seconds that a search with a budget of time had spent when it planned the
+ *     latest round
  */
 @JsonIgnoreProperties("yardstick")
-public record FinalsPlan(int finalists, long first, long total, int lease, boolean yardstick) {
-
+public record FinalsPlan(
+    int finalists, List<Stretch> rounds, int lease, boolean yardstick, double plannedAt) {
   /** A shorter round says too little about a finalist. */
-  private static final int SHORTEST_ROUND = 50;
+  static final int SHORTEST_ROUND = 50;
 
-  /** A plan with a yardstick. */
-  @JsonCreator
-  public FinalsPlan(
-      @JsonProperty("finalists") int finalists,
-      @JsonProperty("first") long first,
-      @JsonProperty("total") long total,
-      @JsonProperty("lease") int lease) {
-    this(finalists, first, total, lease, true);
+  /**
+   * The training of one round.
+   *
+   * @param goal the minibatches that a finalist has at its end
+   * @param total the minibatch at which its falling learning rate would be 0
+   */
+  public record Stretch(long goal, long total) {}
+
+  /** A plan with a yardstick, in which each halving doubles the minibatches of a finalist. */
+  public FinalsPlan(int finalists, long first, long total, int lease) {
+    this(
+        finalists,
+        IntStream.rangeClosed(0, halvings(finalists))
+            .mapToObj(
+                round -> new Stretch(round < halvings(finalists) ? first << round : total, total))
+            .toList(),
+        lease,
+        true,
+        0);
+  }
+
+  /** Reads a checkpoint's plan. Format 12 has {@code first} and {@code total} instead of rounds. */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static FinalsPlan read(JsonNode saved) {
+    int finalists = saved.required("finalists").asInt();
+    int lease = saved.required("lease").asInt();
+    if (!saved.has("rounds")) {
+      return new FinalsPlan(
+          finalists, saved.required("first").asLong(), saved.required("total").asLong(), lease);
+    }
+    List<Stretch> rounds =
+        saved
+            .get("rounds")
+            .valueStream()
+            .map(one -> new Stretch(one.required("goal").asLong(), one.required("total").asLong()))
+            .toList();
+    return new FinalsPlan(finalists, rounds, lease, true, saved.required("plannedAt").asDouble());
   }
 
   /**
@@ -41,12 +74,18 @@ public record FinalsPlan(int finalists, long first, long total, int lease, boole
    * @param budget the training of the finals, as a multiple of the search's shared training
    * @param halvingShare the share of the budget that chooses the winner
    * @param minibatches the length of the winner's training, which replaces a budget above 0
+   * @param rounds unless empty, the whole plan
    */
   public record Limits(
-      float budget, float halvingShare, int finalists, int lease, OptionalInt minibatches) {
+      float budget,
+      float halvingShare,
+      int finalists,
+      int lease,
+      OptionalInt minibatches,
+      List<Stretch> rounds) {
     /** Limits by the budget alone. */
     public Limits(float budget, float halvingShare, int finalists, int lease) {
-      this(budget, halvingShare, finalists, lease, OptionalInt.empty());
+      this(budget, halvingShare, finalists, lease, OptionalInt.empty(), List.of());
     }
   }
 
@@ -72,6 +111,10 @@ public record FinalsPlan(int finalists, long first, long total, int lease, boole
     if (limits.budget() == 0) {
       return Optional.empty();
     }
+    if (!limits.rounds().isEmpty()) {
+      return Optional.of(
+          new FinalsPlan(limits.finalists(), limits.rounds(), limits.lease(), yardstick, 0));
+    }
     int trainings = yardstick ? 2 : 1;
     OptionalInt given = limits.minibatches();
     double all =
@@ -86,53 +129,87 @@ public record FinalsPlan(int finalists, long first, long total, int lease, boole
       long cost = unit.sum(unit.halvings(), unit::length);
       long first = Math.min(halving / cost, total >> unit.halvings());
       if (first >= SHORTEST_ROUND) {
-        return Optional.of(new FinalsPlan(count, first, total, limits.lease(), yardstick));
+        return Optional.of(
+            new FinalsPlan(count, first, total, limits.lease()).withYardstick(yardstick));
       }
     }
-    return Optional.of(new FinalsPlan(1, total, total, limits.lease(), yardstick));
+    return Optional.of(new FinalsPlan(1, total, total, limits.lease()).withYardstick(yardstick));
   }
 
   /** The plan for a search that has only this many usable candidates. */
   public FinalsPlan among(long candidates) {
-    return new FinalsPlan(
-        (int) Math.max(1, Math.min(finalists, candidates)), first, total, lease, yardstick);
+    int count = (int) Math.max(1, Math.min(finalists, candidates));
+    List<Stretch> fewer = new ArrayList<>(rounds);
+    fewer.subList(halvings(count), halvings()).clear();
+    return new FinalsPlan(count, fewer, lease, yardstick, plannedAt);
+  }
+
+  /** The plan for at least this many finalists, even if they exceed the budget. */
+  FinalsPlan withRoomFor(int count) {
+    if (count <= finalists) {
+      return this;
+    }
+    long first = Math.max(1, Math.min(SHORTEST_ROUND, total() >> halvings(count)));
+    return new FinalsPlan(count, first, Math.max(total(), first << halvings(count)), lease)
+        .withYardstick(yardstick);
   }
 
   FinalsPlan withYardstick(boolean has) {
-    return new FinalsPlan(finalists, first, total, lease, has);
+    return new FinalsPlan(finalists, rounds, lease, has, plannedAt);
   }
 
-  /** The number of rounds before the last one. */
+  FinalsPlan plus(Stretch round, double now) {
+    return new FinalsPlan(
+        finalists,
+        Stream.concat(rounds.stream(), Stream.of(round)).toList(),
+        lease,
+        yardstick,
+        now);
+  }
+
+  /** The minibatches of a whole training, as far as they are known. */
+  public long total() {
+    return rounds.get(rounds.size() - 1).total();
+  }
+
+  /** The number of rounds that choose the winner. */
   int halvings() {
+    return halvings(finalists);
+  }
+
+  public static int halvings(int finalists) {
     return Integer.SIZE - Integer.numberOfLeadingZeros(finalists - 1);
   }
 
   /** The number of finalists in a round, which counts from 0. */
   int field(int round) {
-    return ((finalists - 1) >> round) + 1;
+    return ((finalists - 1) >> Math.min(round, halvings())) + 1;
   }
 
   /** The minibatches that a finalist has after a round. */
   long goal(int round) {
-    return round < halvings() ? first << round : total;
+    return round < 0 ? 0 : round < rounds.size() ? rounds.get(round).goal() : total();
   }
 
   private long length(int round) {
-    return goal(round) - (round == 0 ? 0 : goal(round - 1));
+    return goal(round) - goal(round - 1);
   }
 
-  /** The end of the lease that follows some minibatches. All finalists have the same leases. */
-  long next(long done) {
+  /**
+   * The lease that follows some minibatches: the first of the equal ones that lead to the end of a
+   * round. The yardstick is not compared there, so it pauses only where the learning rate changes
+   * its course.
+   */
+  Stretch next(long done, boolean ofYardstick) {
     int round = 0;
-    while (goal(round) <= done) {
+    while (goal(round) <= done
+        || (ofYardstick
+            && round < halvings()
+            && rounds.get(round).total() == rounds.get(round + 1).total())) {
       round++;
     }
-    return towards(goal(round), done);
-  }
-
-  /** The end of the first of the equal leases that lead to a goal. */
-  long towards(long goal, long done) {
-    return done + (goal - done) / leasesFor(goal - done);
+    long rest = goal(round) - done;
+    return new Stretch(done + rest / leasesFor(rest), rounds.get(round).total());
   }
 
   private long leasesFor(long minibatches) {
@@ -141,16 +218,16 @@ public record FinalsPlan(int finalists, long first, long total, int lease, boole
 
   /** The minibatches of all finalists and the yardstick, if none diverges. */
   public long minibatches() {
-    return sum(halvings() + 1, this::length) + (yardstick ? total : 0);
+    return sum(rounds.size(), this::length) + length(rounds.size()) + (yardstick ? total() : 0);
   }
 
   /** The number of trials in the history, one for each lease of a finalist, if none diverges. */
   public long trials() {
-    return sum(halvings() + 1, round -> leasesFor(length(round)));
+    return sum(rounds.size(), round -> leasesFor(length(round)));
   }
 
-  private long sum(int rounds, IntToLongFunction ofFinalist) {
-    return IntStream.range(0, rounds)
+  private long sum(int count, IntToLongFunction ofFinalist) {
+    return IntStream.range(0, count)
         .mapToLong(round -> field(round) * ofFinalist.applyAsLong(round))
         .sum();
   }

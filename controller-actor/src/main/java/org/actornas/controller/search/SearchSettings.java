@@ -1,7 +1,11 @@
 package org.actornas.controller.search;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 
 /**
@@ -47,9 +51,21 @@ public record SearchSettings(
     this(epochs, shared, controller, asynchrony, memory, candidates, Budget.NONE);
   }
 
-  /** The number of epochs after which the search ends, whatever is left of its budget. */
+  /**
+   * The number of epochs after which the search ends, whatever is left of its budget. More time for
+   * a finished search with shared weights always gives it one more.
+   */
   public int mostEpochs() {
-    return budget.replacesEpochs() ? Integer.MAX_VALUE : epochs;
+    return budget.replacesEpochs() || (usesSharedWeights() && budget.has(Budget.Part.TIME))
+        ? Integer.MAX_VALUE
+        : epochs;
+  }
+
+  /** The part of the budget that keeps a finished search from going on. Finals need some time. */
+  public Optional<Budget.Part> reachedAtEnd(
+      long trials, Duration spent, Optional<Trial> best, Objectives objectives) {
+    return budget.reached(
+        trials, usesSharedWeights() ? spent.plus(spent.dividedBy(2)) : spent, best, objectives);
   }
 
   long trialsPerEpoch() {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 
@@ -83,6 +84,27 @@ public record SearchSnapshot(
   /** Whether the strategy has yet to learn from a controller step that was sampled. */
   public boolean awaitsUpdate(long step) {
     return phases.policy().steps().steps().stream().anyMatch(open -> open.task().step() == step);
+  }
+
+  long trials(SearchSettings settings) {
+    return phases.policy().stepsInSearch() * settings.controller().architecturesPerStep();
+  }
+
+  /**
+   * Whether these settings let the search go on after its last epoch. If time or a target has ended
+   * the epochs, the finals are finished first.
+   */
+  public boolean allowsAnotherEpoch(SearchSettings settings, Objectives objectives) {
+    Budget budget = settings.budget();
+    boolean waits =
+        (budget.has(Budget.Part.TIME) || budget.has(Budget.Part.TARGET))
+            && point.phase() != Phase.DONE;
+    return point.epoch() < settings.mostEpochs()
+        && (!settings.usesSharedWeights()
+            || (!waits
+                && settings
+                    .reachedAtEnd(trials(settings), effort.time(), best, objectives)
+                    .isEmpty()));
   }
 
   /** Whether finals have begun and not ended. */

@@ -1,6 +1,5 @@
 package org.actornas.controller.search;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,6 +52,7 @@ public final class SearchState {
   private final Coverage coverage;
   private final BestTrial best;
   private final Spending spending;
+  private final FinalsPace pace;
 
   /**
    * Creates the state of a new search.
@@ -67,8 +67,9 @@ public final class SearchState {
       float rewardEntropyWeight,
       ControllerSettings.Subject subject,
       Optional<ControllerSettings.Distinct> distinct) {
-    this.coverage = new Coverage(distinct, subject.startWith());
-    this.spending = new Spending(settings);
+    this.coverage = new Coverage(distinct, subject.startWith(), settings.usesSharedWeights());
+    this.spending = new Spending(settings, subject.finals().isPresent());
+    this.pace = new FinalsPace(settings, subject.limits());
     this.settings = settings;
     this.objectives = subject.objectives();
     this.usesMemory = usesMemory;
@@ -81,7 +82,7 @@ public final class SearchState {
                 rewardEntropyWeight,
                 coverage.repeats(),
                 subject.hasCommand() && settings.usesSharedWeights()));
-    this.finals = new FinalStages(settings.candidates(), subject);
+    this.finals = new FinalStages(settings.candidates(), subject, pace);
     this.best = new BestTrial(objectives);
     this.phase = firstPhase();
   }
@@ -120,9 +121,23 @@ public final class SearchState {
 
   /** Whether it is time to sample more cells for shared training. */
   private boolean trainingIsDue() {
-    boolean aheadIsDue =
-        phase == Phase.OVERLAPPED && !training.isPlannedAhead() && training.runsShort();
+    boolean aheadIsDue = phase == Phase.OVERLAPPED && !isPlannedAhead() && training.runsShort();
     return !training.isPlanned() || aheadIsDue;
+  }
+
+  private boolean isPlannedAhead() {
+    return training.isPlannedAhead() || isLastEpoch();
+  }
+
+  /** Shared weights finish each epoch whose training is planned. */
+  private boolean isLastEpoch() {
+    if (!settings.usesSharedWeights()) {
+      return epoch >= settings.mostEpochs() || isExhausted();
+    }
+    int steps =
+        phase == Phase.OVERLAPPED ? settings.controller().steps() - policy.sampledInPhase() : 0;
+    return epoch >= settings.mostEpochs()
+        || (!training.isPlannedAhead() && spending.endsWith(epoch, steps));
   }
 
   /**
@@ -271,7 +286,7 @@ public final class SearchState {
   private void endStepsIfDone() {
     boolean othersDone =
         phase == Phase.CONTROLLER
-            || (phase == Phase.OVERLAPPED && training.isDone() && training.isPlannedAhead());
+            || (phase == Phase.OVERLAPPED && training.isDone() && isPlannedAhead());
     if (othersDone && (policy.updatesInPhase() == settings.controller().steps() || isExhausted())) {
       boolean stores = usesMemory && settings.memory().wanted(epoch, bufferSize) > 0;
       enter(stores ? Phase.MEMORY : Phase.EPOCH_END);
@@ -290,10 +305,17 @@ public final class SearchState {
   /**
    * Checks the budget, and ends the epoch if it is reached and no trial is running.
    *
-   * @param spent the time that the whole search has taken
+   * @param spent the cost of the whole search
    */
-  Optional<Budget.Part> reviewBudget(Duration spent) {
-    spending.review(spent, best.get(), objectives);
+  Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
+    pace.review(spent, workers);
+    spending.review(spent.time(), best.get(), objectives);
+    if (settings.usesSharedWeights()) {
+      endStepsIfDone();
+      return spending
+          .reached()
+          .filter(part -> part != Budget.Part.TIME); // the finals have the rest
+    }
     if (phase == Phase.CONTROLLER && isExhausted()) {
       if (epoch > 1 && policy.updatesInPhase() == 0) { // an empty epoch is not recorded
         epoch--;
@@ -328,8 +350,7 @@ public final class SearchState {
 
   private Effects endEpoch(SearchEvent.EpochEnded event) {
     require(phase == Phase.EPOCH_END, event);
-    if (epoch >= settings.mostEpochs()
-        || isExhausted()) { // keep the last epoch's metrics for the status
+    if (isLastEpoch()) { // keep the last epoch's metrics for the status
       enter(finals.phase());
     } else {
       beginNextEpoch();
@@ -440,9 +461,14 @@ public final class SearchState {
     coverage.restore(objectives, lasting, running());
     best.restore(snapshot.best(), lasting);
     halving.restore(snapshot.rungs());
-    spending.started(BudgetUse.trialsIn(lasting, coverage.repeats()) + runningTrials());
+    spending.started(
+        settings.usesSharedWeights()
+            ? snapshot.trials(settings)
+            : BudgetUse.trialsIn(lasting, coverage.repeats()) + runningTrials());
     spending.review(snapshot.effort().time(), best.get(), objectives);
-    if (epochsDone() == epoch && epoch < settings.mostEpochs() && !isExhausted()) {
+    if (epochsDone() == epoch
+        && snapshot.allowsAnotherEpoch(settings, objectives)
+        && !isExhausted()) {
       beginNextEpoch();
     } else {
       finals.restore(snapshot.phases());
@@ -565,7 +591,9 @@ public final class SearchState {
     long learned = phase == Phase.CONTROLLER ? 0 : settings.controller().steps();
     return new Standing(
         epoch,
-        spending.lastEpoch(epoch, learned + policy.sampledInPhase()),
+        settings.usesSharedWeights() && epochsDone() == epoch
+            ? epoch
+            : spending.lastEpoch(epoch, learned + policy.sampledInPhase()),
         phase.label(),
         done,
         total,

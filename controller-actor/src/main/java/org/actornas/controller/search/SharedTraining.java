@@ -34,9 +34,9 @@ final class SharedTraining {
     return plannedEpochs >= epoch;
   }
 
-  /** Whether the cells of the next epoch have been sampled, or there is no next epoch. */
+  /** Whether the cells of the next epoch have been sampled. */
   boolean isPlannedAhead() {
-    return plannedEpochs > epoch || epoch >= settings.epochs();
+    return plannedEpochs > epoch;
   }
 
   /** Whether workers may soon run out of training tasks. */

@@ -9,11 +9,16 @@ import org.actornas.protocol.trial.Trial;
 final class Spending {
 
   private final SearchSettings settings;
+
+  /** The percentage of a budget of time after which no epoch of shared training begins. */
+  private final int percent;
+
   private long started;
   private Duration time = Duration.ZERO;
   private Optional<Budget.Part> reached = Optional.empty();
 
-  Spending(SearchSettings settings) {
+  Spending(SearchSettings settings, boolean hasFinals) {
+    this.percent = !settings.usesSharedWeights() ? 100 : hasFinals ? 25 : 85;
     this.settings = settings;
   }
 
@@ -24,11 +29,23 @@ final class Spending {
   /** Checks the budget. The first part that is reached stays reached. */
   void review(Duration spent, Optional<Trial> best, Objectives objectives) {
     time = spent;
-    reached = reached.or(() -> settings.budget().reached(started, time, best, objectives));
+    reached =
+        reached.or(
+            () ->
+                settings
+                    .budget()
+                    .reached(started, time.multipliedBy(100).dividedBy(percent), best, objectives));
   }
 
   Optional<Budget.Part> reached() {
     return reached;
+  }
+
+  /** Whether a search with shared weights ends with an epoch that has some steps yet to sample. */
+  boolean endsWith(int epoch, int steps) {
+    return reached.isPresent()
+        || left() <= (long) steps * settings.controller().architecturesPerStep()
+        || (epoch >= settings.epochs() && !settings.budget().replacesEpochs());
   }
 
   /** How many of some further trials may start. */
@@ -37,7 +54,7 @@ final class Spending {
   }
 
   private long left() {
-    if (reached.isPresent()) {
+    if (reached.isPresent() && !settings.usesSharedWeights()) {
       return 0;
     }
     Budget budget = settings.budget();

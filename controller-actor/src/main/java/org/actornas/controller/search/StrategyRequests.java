@@ -31,7 +31,7 @@ final class StrategyRequests<W> {
     open = Optional.of(next);
     if (next instanceof Next.Sample sample) {
       boolean isStep = sample.purpose() == Next.Purpose.STEP;
-      List<Architecture> given = coverage.first(isStep ? sample.count() : 0);
+      List<Architecture> given = coverage.first(sample);
       return new ControllerAction.Draw<>(
           sample.firstCounter(),
           sample.count(),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
@@ -27,6 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FinalsTest {
 
   private static final FinalsPlan PLAN = new FinalsPlan(5, 50, 1000, 300);
+  private static final FinalsPace PACE =
+      new FinalsPace(
+          SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0)),
+          new FinalsPlan.Limits(1, 0.2f, 5, 300));
 
   private final List<Trial> history = new ArrayList<>();
   private final List<Task.FinalsLeg> done = new ArrayList<>();
@@ -39,10 +44,15 @@ class FinalsTest {
         new Trial.Origin(1, "w", 3, 4));
   }
 
+  private static Optional<Finals> among(
+      List<Trial> scored, Objectives objectives, FinalsPlan plan) {
+    return Finals.among(scored, List.of(), objectives, plan, PACE);
+  }
+
   /** Plays the finals in a random order, and restores them from a snapshot after each task. */
   private Finals play(long seed, ToDoubleFunction<Task.FinalsLeg> perplexity) {
     Finals finals =
-        Finals.among(
+        among(
                 IntStream.range(0, 9).mapToObj(i -> candidate(i, i)).toList(),
                 Objectives.PERPLEXITY,
                 PLAN)
@@ -61,7 +71,7 @@ class FinalsTest {
       next += effects.tasks().size();
       history.addAll(effects.history());
       done.add(task);
-      finals = new Finals(Objectives.PERPLEXITY, finals.snapshot());
+      finals = new Finals(Objectives.PERPLEXITY, PACE, finals.snapshot());
     }
     return finals;
   }
@@ -142,7 +152,7 @@ class FinalsTest {
   @Test
   void a_near_copy_of_a_better_candidate_comes_last_and_a_copy_not_at_all() {
     Finals finals =
-        Finals.among(
+        among(
                 List.of(
                     candidate(0, 0, 0, 0, 0, 0),
                     candidate(1, 0, 0, 0, 0, 1),
@@ -165,15 +175,14 @@ class FinalsTest {
 
     assertThat(plan.minibatches()).isBetween(2L, 3L * searched);
     assertThat(plan.total()).isLessThanOrEqualTo(20_000);
-    assertThat(plan.finalists() == 1 || plan.first() >= 50).isTrue();
+    assertThat(plan.finalists() == 1 || plan.goal(0) >= 50).isTrue();
     assertThat(FinalsPlan.of(new FinalsPlan.Limits(0, 0.3f, 8, 500), searched, 20_000)).isEmpty();
   }
 
   @Test
   void a_finalist_at_which_the_workers_fail_is_not_started_again() {
     Finals finals =
-        Finals.among(List.of(candidate(0, 0), candidate(1, 1)), Objectives.PERPLEXITY, PLAN)
-            .orElseThrow();
+        among(List.of(candidate(0, 0), candidate(1, 1)), Objectives.PERPLEXITY, PLAN).orElseThrow();
     Task.FinalsLeg first = (Task.FinalsLeg) finals.plan(0).get(0);
 
     Effects effects =
@@ -195,9 +204,9 @@ class FinalsTest {
             List.of(new Constraint("time", 0, 40)));
     Trial slow = candidate(0, 0).with(timed(50, 41));
     Trial fast = candidate(1, 1).with(timed(60, 40));
-    assertThat(Finals.among(List.of(slow), bounded, PLAN)).isEmpty();
+    assertThat(among(List.of(slow), bounded, PLAN)).isEmpty();
 
-    Finals finals = Finals.among(List.of(slow, fast), bounded, PLAN).orElseThrow();
+    Finals finals = among(List.of(slow, fast), bounded, PLAN).orElseThrow();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
       Effects effects =
@@ -235,7 +244,8 @@ class FinalsTest {
 
   @Test
   void a_given_number_of_minibatches_replaces_the_budget() {
-    FinalsPlan.Limits limits = new FinalsPlan.Limits(1, 0.3f, 8, 500, OptionalInt.of(777));
+    FinalsPlan.Limits limits =
+        new FinalsPlan.Limits(1, 0.3f, 8, 500, OptionalInt.of(777), List.of());
 
     assertThat(FinalsPlan.withoutYardstick(limits, 1).orElseThrow().total()).isEqualTo(777);
     assertThat(FinalsPlan.withoutYardstick(limits, 1).orElseThrow().finalists()).isEqualTo(4);
@@ -247,8 +257,7 @@ class FinalsTest {
       throws Exception {
     Objectives own =
         new Objectives(new Objective("perplexity", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
-    Finals finals =
-        Finals.among(List.of(candidate(0, 0)), own, PLAN.withYardstick(false)).orElseThrow();
+    Finals finals = among(List.of(candidate(0, 0)), own, PLAN.withYardstick(false)).orElseThrow();
     JsonMapper json = new JsonMapper();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
@@ -260,7 +269,9 @@ class FinalsTest {
               .history());
       Finals.Snapshot saved = finals.snapshot();
       FinalsPlan plan = json.readValue(json.writeValueAsString(saved.plan()), FinalsPlan.class);
-      finals = new Finals(own, new Finals.Snapshot(plan, saved.all(), saved.open(), saved.round()));
+      finals =
+          new Finals(
+              own, PACE, new Finals.Snapshot(plan, saved.all(), saved.open(), saved.round()));
     }
 
     assertThat(json.writeValueAsString(PLAN)).doesNotContain("yardstick");
@@ -268,5 +279,28 @@ class FinalsTest {
     assertThat(finals.result().orElseThrow().winner().restarts()).isEqualTo(1);
     assertThat(history.get(0).result().failure()).isEqualTo("not finite");
     assertThat(history.get(history.size() - 1).result().number("time")).isEqualTo(40);
+  }
+
+  @Test
+  void starting_points_enter_beside_the_best_candidate_even_if_the_budget_has_one_place() {
+    List<Trial> scored =
+        List.of(
+            candidate(0, 0),
+            candidate(1, 1),
+            candidate(2, 2),
+            candidate(3, 3).with(Objective.PERPLEXITY.report(Double.POSITIVE_INFINITY, 0)));
+
+    Finals finals =
+        Finals.among(
+                scored,
+                List.of(Architecture.of(3), Architecture.of(2)),
+                Objectives.PERPLEXITY,
+                new FinalsPlan(1, 2, 2, 50),
+                PACE)
+            .orElseThrow();
+
+    assertThat(finals.plan(0))
+        .extracting(task -> ((Task.FinalsLeg) task).finalist().number())
+        .containsExactly(2L, 3L, 0L);
   }
 }

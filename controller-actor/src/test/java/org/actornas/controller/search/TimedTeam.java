@@ -40,6 +40,7 @@ final class TimedTeam {
   final List<Integer> rounds = new ArrayList<>();
 
   final List<Work.TrainShared> training = new ArrayList<>();
+  final List<Work.TrainFinalist> legs = new ArrayList<>();
   final List<Results> updates = new ArrayList<>();
   final List<Trial> history = new ArrayList<>();
   final List<EpochSummary> epochs = new ArrayList<>();
@@ -52,6 +53,10 @@ final class TimedTeam {
 
   Duration transfer = Duration.ZERO;
   long policyNanos;
+
+  /** The cost of a finalist's minibatch, in minibatches of shared training. */
+  double finalsCost = 1;
+
   long now;
 
   private final Map<String, Double> slowness = new HashMap<>();
@@ -65,15 +70,28 @@ final class TimedTeam {
   }
 
   TimedTeam(int epochCount, Team team, OptionalInt stepsPerUpdate, double... workers) {
+    this(epochCount, team, stepsPerUpdate, Budget.NONE, Schedule.ALTERNATING, workers);
+  }
+
+  /** With a budget, the search has finals. */
+  TimedTeam(
+      int epochCount,
+      Team team,
+      OptionalInt stepsPerUpdate,
+      Budget budget,
+      Schedule schedule,
+      double... workers) {
+    boolean overlaps = schedule == Schedule.OVERLAPPED;
     SearchSettings search =
         new SearchSettings(
             epochCount,
             new SearchSettings.SharedPhase(
                 MINIBATCHES, 2, new SearchSettings.LearningRate(1, 1, 1)),
             new SearchSettings.ControllerPhase(STEPS, 1, 80, 0.95f, stepsPerUpdate),
-            new Asynchrony(Schedule.ALTERNATING, 0, 0, 2),
+            new Asynchrony(schedule, overlaps ? 2 : 0, overlaps ? 100 : 0, 2),
             new MemorySchedule(1, 5, 10, 5, 2, 4),
-            new SearchSettings.Candidates(8, 1, 0));
+            new SearchSettings.Candidates(8, 1, 0),
+            budget);
     core =
         new ControllerCore<>(
             new ControllerSettings(
@@ -83,7 +101,9 @@ final class TimedTeam {
                 new ControllerSettings.Subject(
                     Objectives.PERPLEXITY,
                     id -> new StreamCursor(id, 0, new float[0]),
-                    OptionalDouble.empty()),
+                    OptionalDouble.empty(),
+                    Optional.of(new FinalsPlan(2, 50, 200, 100))
+                        .filter(any -> !budget.equals(Budget.NONE))),
                 new LeaseDesk.Rules("", Duration.ofHours(1), team, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofHours(1), Duration.ofHours(2)),
                 Optional.empty()),
@@ -174,14 +194,17 @@ final class TimedTeam {
       return;
     }
     Duration moving = work instanceof Work.TrainShared ? transfer : Duration.ZERO;
-    if (work instanceof Work.TrainShared train) {
+    double size = work.architectures().size();
+    if (work instanceof Work.TrainFinalist leg) {
+      legs.add(leg);
+      size = finalsCost * (leg.until() - leg.from());
+    } else if (work instanceof Work.TrainShared train) {
       training.add(train);
     } else if (trainedAt.size() == epochs.size()) {
       trainedAt.add(now);
     }
     after(
-        (long) (slowness.getOrDefault(id, 0.0) * SECOND * work.architectures().size())
-            + moving.toNanos(),
+        (long) (slowness.getOrDefault(id, 0.0) * SECOND * size) + moving.toNanos(),
         () -> {
           if (!slowness.getOrDefault(id, 0.0).isNaN()) {
             pushes += work instanceof Work.TrainShared ? 1 : 0;

@@ -6,19 +6,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that end a search by program. */
+/** The options that end a search. */
 final class BudgetOptions {
 
   @Option(
       names = "--evaluations",
       paramLabel = "N",
-      description = "End a search by program after N trials in all.")
+      description = "End the search after N trials in all.")
   private @Nullable String evaluations;
 
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "Start no trial after this time in all, such as 90s, 30m or 2h.")
+      description =
+          "Start no trial after this time in all, such as 90s, 30m or 2h. With shared weights, the finals end by then too.")
   private @Nullable String time;
 
   @Option(

@@ -213,4 +213,27 @@ class FinalsRunTest {
     assertThat(RunFile.BEST_ARCHITECTURE.in(folder.resolve("run"))).exists();
     assertThat(RunFile.TRAINING_RESULT.in(folder.resolve("run"))).doesNotExist();
   }
+
+  @Test
+  void the_plan_of_a_search_by_time_repeats_it_and_its_start_is_a_finalist() throws IOException {
+    Path run = folder.resolve("run");
+    Ended timed =
+        nas(
+            search(
+                    folder,
+                    "--time=4s",
+                    "--set=start-with=[{cell=\"3 0 3 1 3\"}]",
+                    "--set=finals.minibatches-per-lease=1000")
+                .toArray(String[]::new));
+
+    nas("run", "--config", RunFile.PLAN.in(run).toString(), "--run-id=again");
+
+    assertThat(timed.err()).contains("candidate 0 ");
+    assertThat(Files.readAllLines(RunFile.HISTORY.in(run)))
+        .anyMatch(line -> line.contains("\"finals\"") && line.contains("[3,0,3,1,3]"));
+    assertThat(folder.resolve("again/best/weights.npz"))
+        .hasSameBinaryContentAs(run.resolve("best/weights.npz"));
+    assertThat(SmallSearch.plain("resume", run.toString()).err())
+        .contains("has reached budget.time");
+  }
 }

@@ -111,12 +111,12 @@ public final class FinalistTraining {
 
   private Outcome.Evaluated run(Work.TrainFinalist work, Path before, Path after)
       throws IOException {
-    ScratchSettings.Limits limits = recipe.settings().limits();
+
     ScratchSettings settings =
         recipe
             .settings()
             .slowed(work.rateFactor())
-            .within(new ScratchSettings.Limits(limits.maxEpochs(), 0, Optional.empty()));
+            .within(new ScratchSettings.Limits(Integer.MAX_VALUE, 0, Optional.empty()));
     TrainingPlan plan =
         new TrainingPlan(
             after,

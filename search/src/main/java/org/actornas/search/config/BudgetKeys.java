@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.actornas.controller.search.Budget;
+import org.actornas.controller.search.FinalsPlan;
+import org.actornas.controller.search.FinalsPlan.Stretch;
 
 /** The keys that say when a search ends, and the rules between them. */
 final class BudgetKeys {
@@ -33,7 +35,31 @@ final class BudgetKeys {
               target -> Double.isFinite(target.orElse(0))),
           EPOCHS.as(OptionalInt::isEmpty));
 
+  static final Key<List<Stretch>> ROUNDS =
+      new Key<>(
+          "finals.rounds",
+          "a list such as [{ goal = 100, total = 900 }, { goal = 800, total = 800 }], in which the goals rise and only the last one reaches its total",
+          List.of(),
+          (config, key) ->
+              config.getConfigList(key).stream()
+                  .map(one -> new Stretch(one.getLong("goal"), one.getLong("total")))
+                  .toList(),
+          BudgetKeys::leadToTheEnd);
+
   private BudgetKeys() {}
+
+  private static boolean leadToTheEnd(List<Stretch> rounds) {
+    long done = 0;
+    boolean isOver = false;
+    for (Stretch round : rounds) {
+      if (isOver || round.goal() <= done || round.goal() > round.total()) {
+        return false;
+      }
+      done = round.goal();
+      isOver = done == round.total();
+    }
+    return isOver || rounds.isEmpty();
+  }
 
   private static Duration time(Config config, String key) {
     Duration time = config.getDuration(key);
@@ -57,13 +83,20 @@ final class BudgetKeys {
       keys.reject(
           EPOCHS.path(),
           "nothing would end the search: set --epochs, --evaluations, --time or --target");
+    } else if (budget.replacesEpochs()
+        && !budget.has(Budget.Part.EVALUATIONS)
+        && config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+      keys.reject(
+          EPOCHS.path(),
+          "expected a number, or --evaluations: the learning rate of shared weights falls with each epoch, so their number needs a limit");
     }
-    if (config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
-      for (Budget.Part part : budget.parts()) {
-        keys.reject(
-            "budget." + part.label(),
-            "a search with shared weights takes no budget, because its learning rate and its finals follow the number of epochs. Set --epochs instead");
-      }
+    int rounds = config.finals().rounds().size();
+    int needed = FinalsPlan.halvings(config.finals().finalists()) + 1;
+    if (rounds > 0 && rounds < needed) {
+      keys.reject(
+          ROUNDS.path(),
+          "expected at least %d rounds with nas.finals.candidates = %d"
+              .formatted(needed, config.finals().finalists()));
     }
   }
 }

@@ -12,8 +12,8 @@ import org.actornas.controller.strategy.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 
 /**
- * Sets the defaults that only a search by program has. They become ordinary values, so config.conf
- * records them.
+ * Sets the defaults that depend on the kind of search and on its budget. They become ordinary
+ * values, so config.conf records them.
  *
  * @param commandLine the options and assignments
  * @param files the user's file and the preset
@@ -23,6 +23,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
 
   private static final String STRATEGY = "nas.run.strategy";
   private static final String EPOCHS = "nas.search.epochs";
+  private static final String SAMPLES = "nas.search.final-samples";
 
   /** Returns the defaults for the kind that the user's unresolved sources name. */
   static Config below(Config given, ConfigResolveOptions resolving) {
@@ -45,17 +46,36 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   Config over(Config merged) {
     SettingsReader reader = new SettingsReader(merged, new ArrayList<>());
     Optional<ProblemKind> kind = SearchKeys.KIND.read(reader);
-    if (kind.isEmpty() || kind.get().reads(Keys.SHARED_WEIGHTS)) {
+    Budget budget = BudgetKeys.BUDGET.read(reader).orElse(Budget.NONE);
+    if (kind.isEmpty()) {
       return merged;
+    } else if (kind.get().reads(Keys.SHARED_WEIGHTS)) {
+      return withSharedWeights(merged, budget);
     }
     boolean isTuning = kind.get().reads(Keys.COMMAND) || kind.get().reads(Keys.JAVA);
     Config config =
         isTuning && !isGiven(STRATEGY) && !sets(stored, STRATEGY)
             ? with(merged, STRATEGY, StrategyName.PREDICTOR.label())
             : merged;
-    return BudgetKeys.BUDGET.read(reader).orElse(Budget.NONE).parts().stream()
-            .anyMatch(this::replacesEpochs)
+    return budget.parts().stream().anyMatch(this::replacesEpochs)
         ? with(config, EPOCHS, Key.AUTO)
+        : config;
+  }
+
+  /** A short search has one final sample for every three seconds. */
+  private Config withSharedWeights(Config merged, Budget budget) {
+    Config config =
+        budget.has(Budget.Part.EVALUATIONS) && replacesEpochs(Budget.Part.EVALUATIONS)
+            ? with(merged, EPOCHS, Key.AUTO)
+            : merged;
+    return budget.has(Budget.Part.TIME)
+            && !isGiven(SAMPLES)
+            && !sets(stored, SAMPLES)
+            && config.hasPath(SAMPLES)
+        ? with(
+            config,
+            SAMPLES,
+            Math.min(config.getInt(SAMPLES), Math.max(8, budget.time().toSeconds() / 3)))
         : config;
   }
 
@@ -84,7 +104,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
     }
   }
 
-  private static Config with(Config config, String key, String value) {
+  private static Config with(Config config, String key, Object value) {
     return config.hasPath(key)
         ? config.withValue(key, ConfigValueFactory.fromAnyRef(value, "reference.conf"))
         : config;

@@ -315,7 +315,8 @@ final class SearchKeys {
               real("finals.halving-share", Range.BELOW_ONE),
               whole("finals.candidates", 1, 1024),
               whole("finals.minibatches-per-lease", 50),
-              Key.wholeOrAuto("finals.minibatches", 1, 1_000_000_000)),
+              Key.wholeOrAuto("finals.minibatches", 1, 1_000_000_000),
+              BudgetKeys.ROUNDS),
           choice("finals.yardstick", LstmSize.class),
           record(
               SearchConfig.Study.class,

@@ -18,6 +18,8 @@ import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.form.ArchitectureText;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.search.text.Printable;
 
 /** The key {@code start-with}. An object of this class completes one entry to an architecture. */
@@ -54,10 +56,13 @@ final class StartWith {
     if (config.startWith().isEmpty()) {
       return;
     }
-    if (config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+    int samples = config.problem().schedule().candidates().count();
+    if (samples > 0 && config.startWith().size() >= samples) {
       keys.reject(
           KEY.path(),
-          "expected [] in a search with shared weights, whose first results say nothing. To try one cell, use nas train --architecture");
+          "expected fewer entries than nas.search.final-samples, which is "
+              + samples
+              + ": each takes the place of one");
       return;
     }
     try {
@@ -80,7 +85,14 @@ final class StartWith {
     for (ConfigObject entry : config.startWith()) {
       try {
         StartWith start = new StartWith(space, names);
-        entry.forEach(start::add);
+        entry.forEach(
+            (name, value) -> {
+              if (config.searchesCells() && name.equals("cell")) {
+                start.addCell(String.valueOf(value.unwrapped()));
+              } else {
+                start.add(name, value);
+              }
+            });
         points.add(start.complete(random.at(CounterRandom.Purpose.ARCHITECTURE, points.size())));
       } catch (IllegalArgumentException e) {
         throw new InvalidValueException(
@@ -88,6 +100,18 @@ final class StartWith {
       }
     }
     return points;
+  }
+
+  private void addCell(String text) {
+    RecurrentCell cell = ArchitectureText.parse(text).architecture();
+    int nodes = (space.size() + 1) / 2;
+    if (cell.nodes() != nodes) {
+      throw new IllegalArgumentException(
+          "the cell has %d nodes, but nas.search-space.nodes is %d".formatted(cell.nodes(), nodes));
+    }
+    for (int step = 0; step < space.size(); step++) {
+      places.add(List.of(new Place(step, cell.architecture().decision(step))));
+    }
   }
 
   private void add(String name, ConfigValue value) {

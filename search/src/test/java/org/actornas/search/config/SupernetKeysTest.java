@@ -59,8 +59,10 @@ class SupernetKeysTest {
           run.strategy=darts             | needs gradients
           evaluation.compare-from-step=1 | stopped early
           evaluation.repeats=2           | expected 1
-          budget.time=1h                 | takes no budget
-          start-with=[{x=1}]             | shared weights
+          budget.time=1h search.epochs=auto | their number needs a limit
+          start-with=[{x=1}] search.final-samples=1 | expected fewer entries
+          finals.rounds=[{goal=5,total=9}] | only the last one reaches its total
+          finals.rounds=[{goal=9,total=9}] | expected at least
           evaluation.command=sh,a,{x}    | filled in with nas.evaluation.kind = supernet
           evaluation.command=sh,a,{x} evaluation.kind=command evaluation.keep-alive=true | filled in with nas.evaluation.keep-alive
           """)
