@@ -28,6 +28,7 @@
     <module>analysis</module>
     <module>run-folder</module>
     <module>recurrent</module>
+    <module>programs</module>
     <module>search</module>
     <module>web</module>
     <module>cluster-node</module>
@@ -171,6 +172,11 @@
       <dependency>
         <groupId>org.actornas</groupId>
         <artifactId>recurrent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>programs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

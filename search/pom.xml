@@ -33,6 +33,10 @@
       <artifactId>recurrent</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.actornas</groupId>
+      <artifactId>programs</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-slf4j_${scala.binary.version}</artifactId>
     </dependency>

@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>worker-actor</artifactId>
-  <description>The worker: its leases, its replica of the shared weights, and users' programs</description>
+  <description>The worker: its leases and its replica of the shared weights</description>
 
   <dependencies>
     <dependency>
@@ -19,19 +19,11 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>checkpoint</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
       <artifactId>tensorflow</artifactId>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -48,17 +40,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <resources>
-      <resource>
-        <!-- users' programs import the package from the jar -->
-        <directory>../python/actornas</directory>
-        <targetPath>python/actornas</targetPath>
-        <includes>
-          <include>**/*.py</include>
-        </includes>
-      </resource>
-    </resources>
-  </build>
 </project>

@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.CancellationException;
+import org.actornas.programs.EvaluationMethod;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.Scoring;
+import org.actornas.programs.Tally;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
-import org.actornas.worker.program.EvaluationMethod;
-import org.actornas.worker.program.ProgramSettings;
-import org.actornas.worker.program.Scoring;
-import org.actornas.worker.program.Tally;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.programs.ProgramSettings;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.FolderLock;
@@ -31,7 +32,6 @@ import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.NativeCache;
-import org.actornas.worker.program.ProgramSettings;
 
 /**
  * Describes a search and starts it. Everything except the evaluator and the decisions has a

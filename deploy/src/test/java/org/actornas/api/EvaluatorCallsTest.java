@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.Scoring;
+import org.actornas.programs.TrialSettings;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
-import org.actornas.worker.program.ProgramSettings;
-import org.actornas.worker.program.Scoring;
-import org.actornas.worker.program.TrialSettings;
 import org.junit.jupiter.api.Test;
 
 class EvaluatorCallsTest {

@@ -69,6 +69,8 @@ class ArchitectureRulesTest {
           .definedBy("org.actornas.web..")
           .layer("search")
           .definedBy("org.actornas.search..")
+          .layer("programs")
+          .definedBy("org.actornas.programs..")
           .layer("recurrent")
           .definedBy("org.actornas.recurrent..")
           .layer("runs")
@@ -97,10 +99,12 @@ class ArchitectureRulesTest {
           .mayOnlyBeAccessedByLayers("deploy", "cluster")
           .whereLayer("search")
           .mayOnlyBeAccessedByLayers("deploy", "cluster", "web")
+          .whereLayer("programs")
+          .mayOnlyBeAccessedByLayers("deploy", "search")
           .whereLayer("recurrent")
           .mayOnlyBeAccessedByLayers("deploy", "search")
           .whereLayer("runs")
-          .mayOnlyBeAccessedByLayers("deploy", "cluster", "web", "search", "recurrent")
+          .mayOnlyBeAccessedByLayers("deploy", "cluster", "web", "search", "programs", "recurrent")
           .whereLayer("analysis")
           .mayOnlyAccessLayers("checkpoint", "protocol")
           .whereLayer("controller")
@@ -128,13 +132,16 @@ class ArchitectureRulesTest {
           .resideInAPackage("org.actornas.deploy.terminal");
 
   @ArchTest
-  static final ArchRule the_worker_builds_no_graph =
+  static final ArchRule the_worker_builds_no_graph_and_starts_no_process =
       noClasses()
           .that()
           .resideInAPackage("org.actornas.worker..")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("org.tensorflow..");
+          .resideInAPackage("org.tensorflow..")
+          .orShould()
+          .dependOnClassesThat()
+          .belongToAnyOf(ProcessBuilder.class, Process.class);
 
   @ArchTest
   static final ArchRule the_core_has_no_akka =

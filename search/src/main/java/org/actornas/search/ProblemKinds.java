@@ -3,6 +3,7 @@ package org.actornas.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.actornas.programs.ProgramSettings;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
@@ -17,7 +18,6 @@ import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
-import org.actornas.worker.program.ProgramSettings;
 
 /** The values of {@code evaluation.kind} that every installation has. */
 public final class ProblemKinds {

@@ -9,6 +9,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.HistoryFile;
+import org.actornas.programs.CheckedProgram;
+import org.actornas.programs.EvaluationMethod;
+import org.actornas.programs.PortableProgram;
+import org.actornas.programs.Program;
+import org.actornas.programs.ProgramEngine;
+import org.actornas.programs.Scoring;
+import org.actornas.programs.StepWatch;
+import org.actornas.programs.TrialSettings;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Problem;
 import org.actornas.runs.Run;
@@ -17,14 +25,6 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
-import org.actornas.worker.program.CheckedProgram;
-import org.actornas.worker.program.EvaluationMethod;
-import org.actornas.worker.program.PortableProgram;
-import org.actornas.worker.program.Program;
-import org.actornas.worker.program.ProgramEngine;
-import org.actornas.worker.program.Scoring;
-import org.actornas.worker.program.StepWatch;
-import org.actornas.worker.program.TrialSettings;
 
 /** Lets a program or a Java method evaluate each architecture. */
 public final class ProgramWorkload implements Workload {

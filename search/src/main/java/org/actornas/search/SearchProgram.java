@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.programs.Program;
+import org.actornas.programs.ProgramMissingException;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.PythonPackage;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
-import org.actornas.worker.program.Program;
-import org.actornas.worker.program.ProgramMissingException;
-import org.actornas.worker.program.ProgramSettings;
-import org.actornas.worker.program.PythonPackage;
 
 /**
  * The program that evaluates a search's architectures: either the user's program or {@code nas

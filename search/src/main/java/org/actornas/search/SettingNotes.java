@@ -12,6 +12,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.programs.CommandPaths;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.ProgramSettings.WorkingDirectory;
+import org.actornas.programs.TrialSettings;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ProblemKind;
@@ -20,10 +24,6 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
-import org.actornas.worker.program.CommandPaths;
-import org.actornas.worker.program.ProgramSettings;
-import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
-import org.actornas.worker.program.TrialSettings;
 
 /**
  * Finds the settings of a search that have no effect, or one that is easy to overlook. It needs the

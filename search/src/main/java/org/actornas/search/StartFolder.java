@@ -11,15 +11,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.programs.CommandPaths;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.ProgramSettings.WorkingDirectory;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.worker.program.CommandPaths;
-import org.actornas.worker.program.ProgramSettings;
-import org.actornas.worker.program.ProgramSettings.WorkingDirectory;
 
 /**
  * Finds the folder to which the relative paths of a search refer. A project may have been moved or

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchSettings;
+import org.actornas.programs.supernet.SupernetPresentation;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;

@@ -2,6 +2,8 @@ package org.actornas.search;
 
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.programs.Resident;
+import org.actornas.programs.supernet.SupernetEngine;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.runs.Problem;
@@ -9,8 +11,6 @@ import org.actornas.runs.Workload;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
-import org.actornas.worker.program.Resident;
-import org.actornas.worker.supernet.SupernetEngine;
 
 /**
  * Lets each worker keep a process of the user's program, which has the supernet.

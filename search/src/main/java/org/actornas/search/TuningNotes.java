@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.actornas.programs.CommandTemplate;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.Printable;
-import org.actornas.worker.program.CommandTemplate;
 
 /** Finds ranges and placeholders that probably do not mean what their author expects. */
 final class TuningNotes {

@@ -17,6 +17,8 @@ import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.StartingPoint;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.TrialSettings;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
@@ -29,8 +31,6 @@ import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.SessionSettings;
-import org.actornas.worker.program.ProgramSettings;
-import org.actornas.worker.program.TrialSettings;
 import org.slf4j.event.Level;
 
 /**

@@ -32,6 +32,8 @@ import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.TrialSettings;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.buffer.MemorySchedule;
@@ -51,8 +53,6 @@ import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.search.config.Key.Range;
 import org.actornas.tensorflow.GpuMath;
-import org.actornas.worker.program.ProgramSettings;
-import org.actornas.worker.program.TrialSettings;
 import org.slf4j.event.Level;
 
 /**

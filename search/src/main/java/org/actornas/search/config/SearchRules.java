@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.actornas.controller.search.Schedule;
 import org.actornas.controller.strategy.StrategyName;
+import org.actornas.programs.CommandTemplate;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
@@ -17,7 +18,6 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.text.Printable;
-import org.actornas.worker.program.CommandTemplate;
 
 /** Validation rules that involve two search configuration keys. */
 final class SearchRules {

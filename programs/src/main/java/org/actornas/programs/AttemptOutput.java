@@ -1,0 +1,100 @@
+package org.actornas.programs;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.actornas.protocol.work.Report;
+
+/** Saves what a program prints in one attempt, and finds the result or the cause of a failure. */
+final class AttemptOutput {
+  /** How far from the end of stderr a message can be the cause of a failure, in lines. */
+  private static final int TRACEBACK = 30;
+
+  private static final Duration LAST_OUTPUT = Duration.ofSeconds(10);
+  private static final int LONGEST_QUOTE = 300;
+
+  /** Matches terminal colour codes and control characters. */
+  private static final Pattern CONTROL = Pattern.compile("\u001B\\[[\\d;]*[A-Za-z]|\\p{Cntrl}");
+
+  private final Path own;
+  private final long maxBytes;
+  private final OutputReading reading;
+  private final AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
+  private final CountDownLatch unread = new CountDownLatch(2);
+  private volatile String lastError = "";
+
+  AttemptOutput(Path own, long maxBytes, OutputReading reading) {
+    this.own = own;
+    this.maxBytes = maxBytes;
+    this.reading = reading;
+  }
+
+  /** Begins to read both streams. */
+  void read(InputStream stdout, InputStream stderr, Executor threads) throws IOException {
+    save(stdout, Program.STDOUT, threads, reading.stdout());
+    save(
+        stderr,
+        Program.STDERR,
+        threads,
+        line -> {
+          lastError = line;
+          sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
+          reading.stderr().accept(line);
+        });
+  }
+
+  private void save(InputStream stream, String name, Executor threads, Consumer<String> lines)
+      throws IOException {
+    Runnable output = new ProgramOutput(stream, new OutputFile(own.resolve(name), maxBytes), lines);
+    threads.execute(
+        () -> {
+          try {
+            output.run();
+          } finally {
+            unread.countDown();
+          }
+        });
+  }
+
+  /** Returns whether both streams end soon. An unkillable process can hold them open. */
+  boolean awaitEnd() throws InterruptedException {
+    return unread.await(LAST_OUTPUT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the result of a program that has ended the attempt by itself. */
+  Report result(int exitCode, Launch launch) {
+    Report result =
+        exitCode == 0 ? reading.result().get() : Report.failed(ProgramExit.explain(exitCode));
+    return result.hasFailed()
+        ? Report.failed(
+            result.failure()
+                + quote(lastError, exitCode == 0)
+                + (sinceNotFound.get() < TRACEBACK ? launch.adviceOnMissingFile(lastError) : ""))
+        : result;
+  }
+
+  /** Returns the result of a program that was killed. */
+  Report failed(String reason) {
+    return Report.failed(reason + quote(lastError, false));
+  }
+
+  /** Returns an error message suffix with the last line of stderr, and the files to look at. */
+  private String quote(String lastLine, boolean lacksOnlyResult) {
+    Path errorFile = own.resolve(Program.STDERR);
+    String output =
+        lacksOnlyResult ? " Its output is in %s.".formatted(own.resolve(Program.STDOUT)) : "";
+    String text = CONTROL.matcher(lastLine).replaceAll("").strip();
+    if (text.isEmpty()) {
+      return lacksOnlyResult ? "." + output : ". Its stderr is empty: %s.".formatted(errorFile);
+    }
+    String end = text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "..." : text;
+    return " (%s ends with: %s).".formatted(errorFile, end) + output;
+  }
+}

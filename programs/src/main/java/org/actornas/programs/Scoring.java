@@ -1,0 +1,56 @@
+package org.actornas.programs;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+
+/**
+ * Says which numbers of a trial count.
+ *
+ * @param named whether the main objective has a name of its own. Otherwise it is the reward, or
+ *     minus the loss
+ */
+public record Scoring(
+    Objectives objectives, boolean named, String stepName, TrialSettings.Score score) {
+  /** The last reward or loss. */
+  public static final Scoring DEFAULT =
+      new Scoring(Objectives.REWARD, false, "step", TrialSettings.Score.LAST);
+
+  static final String REWARD = "reward";
+  static final String LOSS = "loss";
+
+  /** Whether the last reward or loss is the whole result, so that no {@link Tally} is needed. */
+  public boolean takesLastReward() {
+    return !named && !objectives.hasTradeOffs() && score == TrialSettings.Score.LAST;
+  }
+
+  /** The names under which the main objective may come. */
+  List<String> mainNames() {
+    return named ? List.of(objectives.main().name()) : List.of(REWARD, LOSS);
+  }
+
+  /** The name of the main objective among some numbers. */
+  String mainName(Map<String, Double> numbers) {
+    return named ? objectives.main().name() : numbers.containsKey(REWARD) ? REWARD : LOSS;
+  }
+
+  /** The reward for some numbers; NaN if they lack the main objective. */
+  double reward(Map<String, Double> numbers) {
+    String name = mainName(numbers);
+    double value = numbers.getOrDefault(name, Double.NaN);
+    return !named && name.equals(LOSS) ? -value : -objectives.main().cost(value);
+  }
+
+  /** The objectives and constraints that the user has named. */
+  public List<String> names() {
+    return Stream.concat(
+            objectives.all().stream().map(Objective::name),
+            objectives.constraints().stream().map(Constraint::name))
+        .filter(name -> named || !name.equals(REWARD))
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,234 @@
+package org.actornas.programs.supernet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.actornas.programs.Resident;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.worker.engine.ExplainedFailureException;
+import org.actornas.worker.engine.UnfitEngineException;
+import org.jspecify.annotations.Nullable;
+
+/** The model inside a user's program. This class sends the requests, and checks the answers. */
+final class ProgramModel {
+
+  /** One step of training. The choices are JSON. */
+  record Step(long number, double rate, String choices) {}
+
+  /** The mean loss of some steps, and how many of them the program skipped. */
+  record Losses(double mean, int dropped) {}
+
+  /** The program has sent weights that are not finite. */
+  static final class DivergedException extends ExplainedFailureException {
+    private static final long serialVersionUID = 1L;
+
+    DivergedException(ExplainedFailureException failure) {
+      super(String.valueOf(failure.getMessage()));
+    }
+  }
+
+  private final Resident program;
+  private final long seed;
+
+  /**
+   * The last array that went to or came from the program, for each block since its reset. Weak,
+   * because an outdated array may have gigabytes.
+   */
+  private final Map<BlockName, WeakReference<float[]>> held = new HashMap<>();
+
+  private @Nullable ModelDescription description;
+  private Optional<ModelDescription> expected = Optional.empty();
+
+  ProgramModel(Resident program, long seed) {
+    this.program = program;
+    this.seed = seed;
+  }
+
+  /** Sets the description that the program must give. */
+  void expect(ModelDescription ofSearch) {
+    expected = Optional.of(ofSearch);
+  }
+
+  ModelDescription description() {
+    return Objects.requireNonNull(description, "the program was not started");
+  }
+
+  /**
+   * Gives the model these blocks, and untrained values for all others. Starts the program if
+   * necessary, and sends only what it lacks.
+   *
+   * @throws UnfitEngineException if the program has another model than the search
+   */
+  void hold(Map<BlockName, float[]> blocks) {
+    if (program.start() || !blocks.keySet().containsAll(held.keySet())) {
+      held.clear();
+      JsonNode answer = ask(Resident.message("reset").put("seed", seed));
+      description = valid(() -> ModelDescription.of(answer));
+    }
+    Optional<String> difference = expected.flatMap(description()::differenceFrom);
+    if (difference.isPresent()) {
+      throw new UnfitEngineException(
+          "the program differs from the one that began the search: %s. Use the same code and data, or start a new search"
+              .formatted(difference.get()));
+    }
+    blocks.forEach(this::send);
+  }
+
+  private void send(BlockName name, float[] block) {
+    WeakReference<float[]> before = held.put(name, new WeakReference<>(block));
+    if (before == null || !before.refersTo(block)) {
+      boolean isState = description().isState(name);
+      program.send(
+          Resident.message("block")
+              .put("name", name.text())
+              .put("bytes", BlockBytes.size(block, isState)));
+      BlockBytes.write(block, isState, program::write);
+    }
+  }
+
+  /** Returns all blocks. */
+  Map<BlockName, float[]> dump() {
+    Map<BlockName, float[]> blocks = new TreeMap<>();
+    ask(Resident.message("dump"), blocks::put);
+    for (String name : description().weights().keySet()) {
+      if (!blocks.containsKey(new BlockName(name))) {
+        throw program.failure(
+            "The program described block %s, but did not send it".formatted(name));
+      }
+    }
+    return blocks;
+  }
+
+  /**
+   * Trains the model.
+   *
+   * @param changed receives each block that has changed, in a new array
+   */
+  Losses train(List<Step> steps, BiConsumer<BlockName, float[]> changed) {
+    ObjectNode request = Resident.message("train");
+    ArrayNode list = request.putArray("steps");
+    for (Step step : steps) {
+      with(list.addObject().put("step", step.number()).put("rate", step.rate()), step.choices());
+    }
+    JsonNode done = ask(request, changed);
+    int dropped = done.path("dropped").asInt();
+    if (!done.has("loss") || dropped < 0 || dropped > steps.size()) {
+      throw unexpected(done, "a loss, and at most %d dropped steps".formatted(steps.size()));
+    }
+    return new Losses(done.path("loss").asDouble(Double.NaN), dropped);
+  }
+
+  /**
+   * Measures an architecture.
+   *
+   * @param batch empty for all validation data
+   */
+  Map<String, Double> evaluate(String choices, Optional<Long> batch) {
+    return numbers(
+        ask(with(Resident.message("evaluate"), choices).put("batch", batch.orElse(null))));
+  }
+
+  /** Lets the program write its model, and returns further numbers about it. */
+  Map<String, Double> export(String choices, Path folder) {
+    JsonNode done = ask(with(Resident.message("export"), choices).put("folder", folder.toString()));
+    if (!Files.isRegularFile(folder.resolve("weights.safetensors"))) {
+      throw program.failure("The program wrote no weights.safetensors into " + folder);
+    }
+    return numbers(done);
+  }
+
+  private static ObjectNode with(ObjectNode message, String choices) {
+    return message.putRawValue("choices", new RawValue(choices.replace('\n', ' ')));
+  }
+
+  private Map<String, Double> numbers(JsonNode done) {
+    Map<String, Double> numbers = new LinkedHashMap<>();
+    for (Map.Entry<String, JsonNode> number : done.path("numbers").properties()) {
+      if (!(number.getValue().isNumber() || number.getValue().isNull())
+          || !number.getKey().matches("\\P{Cc}{1,100}")) {
+        throw unexpected(done, "numbers whose names have 1 to 100 printable characters");
+      }
+      numbers.put(number.getKey(), number.getValue().asDouble(Double.NaN));
+    }
+    return numbers;
+  }
+
+  private JsonNode ask(ObjectNode request) {
+    program.send(request);
+    return requireDone(program.receive());
+  }
+
+  private JsonNode ask(ObjectNode request, BiConsumer<BlockName, float[]> blocks) {
+    program.send(request);
+    Set<BlockName> received = new HashSet<>();
+    while (true) {
+      JsonNode message = program.receive();
+      if (!message.path("type").asText().equals("block")) {
+        return requireDone(message);
+      }
+      BlockName name = valid(() -> ModelDescription.name(message.path("name").asText()));
+      long bytes = message.path("bytes").asLong(-1);
+      if (bytes < 0 || bytes >= BlockBytes.MOST || !received.add(name)) {
+        throw unexpected(message, "each block once, with less than 8 GB");
+      }
+      float[] block =
+          description().isState(name)
+              ? BlockBytes.read(bytes, true, program::read)
+              : weights(name, bytes);
+      held.put(name, new WeakReference<>(block));
+      blocks.accept(name, block);
+    }
+  }
+
+  private float[] weights(BlockName name, long bytes) {
+    if (bytes != description().bytesOf(name)) {
+      throw program.failure(
+          "The program sent %d bytes for block %s, whose shape %s has %d. Weights must keep their shapes"
+              .formatted(bytes, name, description().shapeOf(name), description().bytesOf(name)));
+    }
+    float[] block = BlockBytes.read(bytes, false, program::read);
+    for (float value : block) {
+      if (!Float.isFinite(value)) {
+        throw new DivergedException(
+            program.failure(
+                "The program sent the weight %s in block %s, so nothing of this task was stored. If training diverges, lower the program's learning rate"
+                    .formatted(value, name)));
+      }
+    }
+    return block;
+  }
+
+  private JsonNode requireDone(JsonNode message) {
+    if (!message.path("type").asText().equals("done")) {
+      throw unexpected(message, "the type done");
+    }
+    return message;
+  }
+
+  private <T> T valid(Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (IllegalArgumentException e) {
+      throw program.failure("The program cannot be used: %.600s".formatted(e.getMessage()));
+    }
+  }
+
+  private ExplainedFailureException unexpected(JsonNode message, String right) {
+    return program.failure("The program sent %.200s: expected %s".formatted(message, right));
+  }
+}

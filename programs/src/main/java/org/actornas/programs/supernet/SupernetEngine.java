@@ -1,0 +1,199 @@
+package org.actornas.programs.supernet;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.actornas.programs.Resident;
+import org.actornas.programs.Scoring;
+import org.actornas.programs.Tally;
+import org.actornas.programs.TrialSettings;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.transfer.FolderShelf;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.ExplainedFailureException;
+
+/** Does a worker's tasks with the supernet of a user's program. */
+public final class SupernetEngine implements Engine {
+
+  /** The role that the program names in its first message. */
+  public static final String ROLE = "supernet";
+
+  /**
+   * What the engine knows of the search.
+   *
+   * @param json writes the choices that the program gets
+   * @param retrainingSteps the minibatches of a candidate that is trained outside the finals
+   * @param shelf keeps the states of finalists
+   * @param progress shows the worker that the lease advances
+   */
+  public record Settings(
+      long seed,
+      Objectives objectives,
+      Function<Architecture, String> json,
+      long retrainingSteps,
+      FolderShelf shelf,
+      Runnable progress) {
+
+    /** A number that is not finite fails one trial, but a missing one would fail them all. */
+    Report report(Map<String, Double> numbers) {
+      Scoring scoring = new Scoring(objectives, true, "step", TrialSettings.Score.LAST);
+      Tally tally = new Tally(scoring, "The program's evaluation gave", (step, result) -> {});
+      tally.add(OptionalDouble.empty(), numbers);
+      Report report = tally.result();
+      if (!numbers.keySet().containsAll(scoring.names())) {
+        throw new ExplainedFailureException(
+            report.failure() + ". Return each number that objectives and constraints name");
+      }
+      return report;
+    }
+  }
+
+  private final Resident program;
+  private final ProgramModel model;
+  private final Settings settings;
+
+  /** The shared weights. The arrays are those of the worker's replica, so they cost no memory. */
+  private final Map<BlockName, float[]> shared = new TreeMap<>();
+
+  public SupernetEngine(Resident program, Settings settings) {
+    this.program = program;
+    this.model = new ProgramModel(program, settings.seed());
+    this.settings = settings;
+  }
+
+  @Override
+  public List<BlockValue> initialValues() {
+    model.hold(Map.of());
+    Map<BlockName, float[]> blocks = model.dump();
+    blocks.put(OpenSupernet.DESCRIPTION, model.description().toBlock());
+    return blocks.entrySet().stream()
+        .map(block -> new BlockValue(block.getKey(), 0, block.getValue()))
+        .toList();
+  }
+
+  @Override
+  public void install(List<BlockValue> blocks) {
+    for (BlockValue block : blocks) {
+      if (block.name().equals(OpenSupernet.DESCRIPTION)) {
+        model.expect(ModelDescription.ofBlock(block.values()));
+      } else {
+        shared.put(block.name(), block.values());
+      }
+    }
+  }
+
+  /** Outside a round the result has values, because a sum with a delta would be rounded. */
+  @Override
+  public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
+    shared.clear(); // it may have new state blocks of a push that never arrived
+    install(base);
+    model.hold(shared);
+    Map<BlockName, BlockValue> before =
+        base.stream().collect(Collectors.toMap(BlockValue::name, block -> block));
+    List<BlockDelta> deltas = new ArrayList<>();
+    List<BlockValue> values = new ArrayList<>();
+    ProgramModel.Losses losses =
+        model.train(
+            steps(work),
+            (name, trained) -> {
+              BlockValue old = before.get(name);
+              boolean isWeights = !model.description().isState(name);
+              if (old != null && isWeights && Arrays.equals(old.values(), trained)) {
+                return;
+              }
+              if (old != null && isWeights && work.inRound()) {
+                deltas.add(delta(old, trained));
+              } else {
+                values.add(new BlockValue(name, old == null ? -1 : old.version(), trained));
+              }
+            });
+    deltas.forEach(delta -> shared.remove(delta.name()));
+    install(values);
+    Outcome.Trained outcome =
+        new Outcome.Trained(
+            losses.mean(), work.architectures().size(), losses.dropped(), work.cursor());
+    return new Training(outcome, deltas, values, work.inRound());
+  }
+
+  private List<ProgramModel.Step> steps(Work.TrainShared work) {
+    // the program gets the rate as the user wrote it: 0.1, and not 0.10000000149
+    double rate = Double.parseDouble(Float.toString(work.learningRate()));
+    List<ProgramModel.Step> steps = new ArrayList<>();
+    for (Architecture architecture : work.architectures()) {
+      steps.add(
+          new ProgramModel.Step(
+              work.firstStep() + steps.size(), rate, settings.json().apply(architecture)));
+    }
+    return steps;
+  }
+
+  private BlockDelta delta(BlockValue old, float[] trained) {
+    for (int i = 0; i < trained.length; i++) {
+      trained[i] -= old.values()[i];
+    }
+    return new BlockDelta(
+        old.name(),
+        old.version(),
+        HalfFloats.pack(trained),
+        model.description().columnsOf(old.name()));
+  }
+
+  @Override
+  public Outcome.Evaluated evaluate(Work.Evaluate work, long weightsVersion, Listener listener) {
+    return measure(work, Optional.of(work.minibatch()), weightsVersion);
+  }
+
+  @Override
+  public Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener) {
+    return measure(work, Optional.empty(), weightsVersion);
+  }
+
+  private Outcome.Evaluated measure(Work work, Optional<Long> batch, long weightsVersion) {
+    model.hold(shared);
+    Map<Architecture, Report> known = new HashMap<>();
+    List<Report> reports = new ArrayList<>();
+    for (Architecture architecture : work.architectures()) {
+      reports.add(
+          known.computeIfAbsent(
+              architecture,
+              one -> settings.report(model.evaluate(settings.json().apply(one), batch))));
+    }
+    return new Outcome.Evaluated(reports, 0, weightsVersion);
+  }
+
+  @Override
+  public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
+    return Outcome.Evaluated.of(
+        work.architectures().stream()
+            .map(one -> new SoloTraining(model, settings, one, settings.retrainingSteps()).whole())
+            .toList());
+  }
+
+  @Override
+  public Outcome.Evaluated trainFinalist(Work.TrainFinalist work) {
+    SoloTraining training =
+        new SoloTraining(model, settings, work.architectures().get(0), work.total());
+    return Outcome.Evaluated.of(List.of(training.leg(work, program.folder().resolve("finalist"))));
+  }
+
+  @Override
+  public void close() {
+    program.close();
+  }
+}

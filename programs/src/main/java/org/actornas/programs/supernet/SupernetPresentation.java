@@ -1,0 +1,216 @@
+package org.actornas.programs.supernet;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.search.Metric;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.Note;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.Run;
+import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.RunState;
+import org.actornas.runs.Summary;
+import org.actornas.runs.ValueTable;
+
+/** Shows architectures that share the weights of a user's supernet. */
+public final class SupernetPresentation implements Presentation {
+  private final String command;
+
+  public SupernetPresentation(String command) {
+    this.command = command;
+  }
+
+  @Override
+  public Optional<String> program() {
+    return Optional.of(command);
+  }
+
+  @Override
+  public Optional<Object> trained(Path run) throws IOException {
+    return Files.exists(RunFile.TRAINING_RESULT.in(run))
+        ? FinalsResult.read(run).map(SupernetWinner::of)
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> measuredOn(Trial trial) {
+    return Optional.of(data(trial.stage()));
+  }
+
+  private static String data(Phase stage) {
+    return (stage == Phase.CONTROLLER ? "one validation minibatch, " : "the validation data, ")
+        + weights(stage);
+  }
+
+  private static String weights(Phase stage) {
+    return stage.isFromScratch() ? "trained from scratch" : "with shared weights";
+  }
+
+  @Override
+  public Map<String, String> mainFacts(RunSnapshot run) {
+    return Map.of("supernet", command);
+  }
+
+  @Override
+  public List<Note> notes(RunSnapshot run, List<Note> general) {
+    List<Note> notes = new ArrayList<>();
+    SupernetWinner.in(run).ifPresent(winner -> notes.add(new Note("good", winner.sentence())));
+    Optional<Trial> winner = run.best().filter(run.objectives()::isWinner);
+    if (winner.isEmpty() && run.state() == RunState.FINISHED) {
+      notes.add(missingWinner(run));
+    }
+    for (Constraint one : run.objectives().constraints()) {
+      if (winner.isPresent() && one.violation(one.of(winner.get().result())) > 0) {
+        notes.add(
+            Note.bad(
+                "The winner met %s with shared weights, but misses it after its training from scratch."
+                    .formatted(one.text())));
+      }
+    }
+    long failed = sum(run, Metric.FAILED_EVALUATIONS);
+    if (failed > 0) {
+      notes.add(
+          Note.bad(
+              "%d of the controller's %d evaluations failed. The means leave them out, and nas show --csv says why."
+                  .formatted(failed, sum(run, Metric.EVALUATIONS))));
+    }
+    notes.addAll(general);
+    return notes;
+  }
+
+  private static long sum(RunSnapshot run, Metric count) {
+    return run.epochs().stream().mapToLong(epoch -> (long) epoch.value(count)).sum();
+  }
+
+  private static Note missingWinner(RunSnapshot run) {
+    String missing = "There is no trained model, because ";
+    if (run.problem().finals().isEmpty()) {
+      return new Note("info", missing + "the search has no finals (finals.budget).");
+    }
+    return Note.bad(
+        missing
+            + (run.missesConstraints()
+                ? "no candidate meets the constraints."
+                : run.top().isEmpty()
+                    ? "each candidate has failed."
+                    : "no finalist was trained to the end. The log names any that failed."));
+  }
+
+  @Override
+  public ValueTable table(Summary summary) {
+    RunSnapshot run = summary.result();
+    Objective objective = summary.objective();
+    List<ValueTable.Row> rows = new ArrayList<>();
+    summary
+        .best()
+        .filter(best -> best.stage() != Phase.DERIVATION)
+        .ifPresent(
+            best ->
+                rows.add(
+                    best.stage() == Phase.CONTROLLER
+                        ? new ValueTable.Row(
+                            "best", summary.bestValue(), "with shared weights, on one minibatch")
+                        : new ValueTable.Row(
+                            "winner", summary.bestValue(), weights(best.stage()))));
+    run.compared()
+        .best()
+        .ifPresent(
+            best ->
+                rows.add(
+                    new ValueTable.Row(
+                        run.missesConstraints() ? "closest candidate" : "best candidate",
+                        objective.of(best.report()),
+                        weights(Phase.DERIVATION))));
+    for (ValueTable.Row row : ValueTable.averages(summary, "distinct")) {
+      rows.add(
+          new ValueTable.Row(
+              row.name(),
+              row.value(),
+              weights(Phase.DERIVATION) + (row.remark().isEmpty() ? "" : ", " + row.remark())));
+    }
+    return new ValueTable("Validation " + objective.name(), rows, List.of());
+  }
+
+  @Override
+  public Map<String, List<String>> conclusions(Summary summary) {
+    return SupernetWinner.in(summary.result())
+        .map(SupernetWinner::sentence)
+        .or(
+            () ->
+                summary
+                    .best()
+                    .map(
+                        best ->
+                            "On %s, the architecture has %s. There is no trained model%s."
+                                .formatted(
+                                    data(best.stage()),
+                                    SupernetWinner.list(
+                                        SupernetWinner.withObjective(
+                                            summary.result(), best.result().numbers())),
+                                    summary.run().complete() ? "" : " yet")))
+        .map(sentence -> Map.of("Result", List.of(sentence)))
+        .orElse(Map.of());
+  }
+
+  @Override
+  public String sentence(Summary summary, Trial best) {
+    return Presentation.super.sentence(summary, best) + " on " + data(best.stage());
+  }
+
+  @Override
+  public Map<String, List<String>> nextCommands(Path run) {
+    Map<String, List<String>> commands = new LinkedHashMap<>();
+    commands.put("see what it learned", List.of("report", run.toString()));
+    commands.putAll(Presentation.super.nextCommands(run));
+    return commands;
+  }
+
+  @Override
+  public ReportAdditions report(Run run) throws IOException {
+    RunSnapshot finished =
+        RunSnapshot.of(
+                RunState.FINISHED,
+                run.plan(),
+                Optional.empty(),
+                run.epochs(warning -> {}),
+                run.history(warning -> {}),
+                Instant.EPOCH)
+            .with(FinalsResult.read(run.folder()));
+    return new SupernetReport(command, finished.objectives().main(), SupernetWinner.in(finished));
+  }
+
+  @Override
+  public Map<String, String> words() {
+    Map<String, String> words = new HashMap<>();
+    for (Phase stage :
+        List.of(Phase.CONTROLLER, Phase.DERIVATION, Phase.RETRAINING, Phase.FINALS)) {
+      words.put("in_" + stage.label(), " on " + data(stage));
+      words.put("best_in_" + stage.label(), ", " + weights(stage));
+    }
+    words.put("reward_note", ""); // the controller learns from ranks, so the page shows no reward
+    words.put("in_finals", ", " + weights(Phase.FINALS)); // the winner has test numbers too
+    words.put("curves_title", "Samples with shared weights");
+    words.put(
+        "list_note",
+        "mean: of the last epoch's architectures, with shared weights. best: of the winner of the finals, trained from scratch, or else of the best candidate, with shared weights.");
+    words.put(
+        "order_note",
+        "The stages controller (one minibatch) and derivation (all validation data) use the shared weights. The stages retraining and finals train from scratch."
+            + " Values are comparable only within a stage and an epoch, so the finalists and the final candidates rank first, and then each epoch, the latest first.");
+    return words;
+  }
+}

@@ -1,0 +1,66 @@
+package org.actornas.programs.supernet;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.actornas.protocol.trial.NumberText;
+import org.actornas.protocol.work.Report;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.RunSnapshot;
+
+/**
+ * The architecture that has won the finals of a user's supernet, as the page receives it.
+ *
+ * @param minibatches the length of its training from scratch
+ * @param numbers all that the program has measured after that training
+ */
+record SupernetWinner(int finalists, long minibatches, List<Report.NamedNumber> numbers) {
+  static SupernetWinner of(FinalsResult finals) {
+    return new SupernetWinner(
+        finals.finalists(), finals.minibatches(), Report.NamedNumber.all(finals.winner()));
+  }
+
+  /** The winner of a run; empty if it has none. */
+  static Optional<SupernetWinner> in(RunSnapshot run) {
+    return run.finals()
+        .map(SupernetWinner::of)
+        .map(
+            one ->
+                new SupernetWinner(
+                    one.finalists, one.minibatches, withObjective(run, one.numbers)));
+  }
+
+  /** Puts the main objective of a run's best trial first. A reward is not among its numbers. */
+  static List<Report.NamedNumber> withObjective(RunSnapshot run, List<Report.NamedNumber> numbers) {
+    String name = run.objectives().main().name();
+    return Stream.concat(
+            run
+                .best()
+                .map(best -> new Report.NamedNumber(name, run.objectives().of(best)))
+                .stream(),
+            numbers.stream().filter(one -> !one.name().equals(name)))
+        .toList();
+  }
+
+  double number(String name) {
+    return Report.NamedNumber.find(numbers, name);
+  }
+
+  String sentence() {
+    return String.format(
+        Locale.ROOT,
+        "After training from scratch for %,d %s, %s has %s.",
+        minibatches,
+        minibatches == 1 ? "minibatch" : "minibatches",
+        finalists == 1 ? "the only finalist" : "the best of " + finalists + " finalists",
+        list(numbers));
+  }
+
+  static String list(List<Report.NamedNumber> numbers) {
+    return numbers.stream()
+        .map(one -> one.name() + " " + NumberText.fourDigits(one.value()))
+        .collect(Collectors.joining(", "));
+  }
+}

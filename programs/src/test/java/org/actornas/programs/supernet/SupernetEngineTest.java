@@ -1,0 +1,263 @@
+package org.actornas.programs.supernet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.Resident;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.transfer.FolderShelf;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.ExplainedFailureException;
+import org.actornas.worker.engine.UnfitEngineException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The engine with a real process, which needs only Java. */
+class SupernetEngineTest {
+
+  private static final Architecture A = Architecture.of(0);
+  private static final SearchSpace SPACE =
+      new SearchSpace(List.of(new SearchSpace.Decision("use", List.of("a", "b"))));
+
+  @TempDir private Path folder;
+  private Duration timeout = Duration.ofMinutes(1);
+
+  @Test
+  void only_changed_blocks_move_in_either_direction() throws IOException {
+    try (Engine engine = engine("")) {
+      Engine.Training training = train(engine, engine.initialValues(), false);
+      Report trained = evaluate(engine);
+      engine.install(
+          List.of(new BlockValue(new BlockName("a"), 2, new float[] {9, 0, 0, 0, 0, 0})));
+      Report scored = engine.score(new Work.Score(List.of(A, A)), 2, () -> {}).reports().get(1);
+
+      assertThat(training.outcome().loss()).isEqualTo(40);
+      assertThat(training.deltas()).isEmpty();
+      assertThat(training.advanced()).hasToString("[state@-1, a@0]");
+      assertThat(trained.numbersByName())
+          .isEqualTo(Map.of("accuracy", 1.5, "steps", 3.0, "batch", 5.0));
+      assertThat(scored.numbersByName()).isEqualTo(Map.of("accuracy", 9.0, "steps", 3.0));
+    }
+    assertThat(Files.readAllLines(folder.resolve("program-1/stdout.txt")))
+        .containsExactly("reset", "dump", "train", "evaluate", "block a", "evaluate");
+  }
+
+  @Test
+  void a_round_gets_deltas_of_weights_and_a_lost_push_leaves_no_trace() throws IOException {
+    try (Engine engine = engine("")) {
+      List<BlockValue> base = engine.initialValues();
+      Engine.Training lost = train(engine, base, true);
+
+      assertThat(lost.advanced()).hasToString("[state@-1]");
+      assertThat(lost.deltas())
+          .containsExactly(
+              new BlockDelta(
+                  new BlockName("a"), 0, HalfFloats.pack(new float[] {1.5f, 0, 0, 0, 0, 0}), 3));
+      assertThat(train(engine, base, true)).isEqualTo(lost);
+    }
+  }
+
+  @Test
+  void each_fault_is_named_and_the_repeated_lease_gives_the_same_result() throws IOException {
+    Map<String, String> faults =
+        Map.of(
+            "killed", "SIGKILL, perhaps because memory ran out (exit code 137) before it answered",
+            "error", "failed with CUDA out of memory",
+            "text", "not JSON: epoch 1",
+            "twice", "expected each block once",
+            "nan", "the weight NaN in block a",
+            "grown", "28 bytes for block a, whose shape [2, 3] has 24");
+    try (Engine engine = engine("")) {
+      List<BlockValue> base = engine.initialValues();
+      Engine.Training right = train(engine, base, false);
+      for (Map.Entry<String, String> fault : faults.entrySet()) {
+        set(fault.getKey());
+        assertThatThrownBy(() -> train(engine, base, false))
+            .isInstanceOf(ExplainedFailureException.class)
+            .hasMessageContaining(fault.getValue())
+            .hasMessageEndingWith(folder.resolve("program-1").toString());
+        set("");
+        assertThat(train(engine, base, false)).isEqualTo(right);
+      }
+    }
+  }
+
+  @Test
+  void a_silent_program_is_ended() throws IOException {
+    timeout = Duration.ofSeconds(2);
+    try (Engine engine = engine("silent")) {
+      assertThatThrownBy(() -> train(engine, engine.initialValues(), false))
+          .hasMessageContaining("no message for 2 s, the evaluation.timeout");
+      assertThat(ProcessHandle.current().children())
+          .noneMatch(child -> child.info().toString().contains(folder.toString()));
+    }
+  }
+
+  @Test
+  void after_an_interruption_a_new_process_gets_the_weights() throws IOException {
+    try (Engine engine = engine("")) {
+      train(engine, engine.initialValues(), false);
+      Thread.currentThread().interrupt();
+
+      assertThatThrownBy(() -> evaluate(engine)).isInstanceOf(CancellationException.class);
+      assertThat(Thread.interrupted()).isTrue();
+      assertThat(evaluate(engine).reward()).isEqualTo(1.5);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "early|exit code 1 before it connected to NAS_CHANNEL. Its stderr ends with: No module named torch",
+        "version|but this search needs version 1 of the protocol",
+        "negative|block a has the shape [-1]"
+      })
+  void a_program_that_cannot_begin_says_why(String fault, String message) throws IOException {
+    try (Engine engine = engine(fault)) {
+      assertThatThrownBy(engine::initialValues).hasMessageContaining(message);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "transposed|block 'a' is [3, 2] here, but [2, 3]",
+        "data|: 'data' is new here, but old"
+      })
+  void a_program_that_differs_from_the_first_is_unfit(String fault, String message)
+      throws IOException {
+    try (Engine first = engine("");
+        Engine second = engine("")) {
+      second.install(first.initialValues());
+      set(fault);
+
+      assertThatThrownBy(() -> evaluate(second))
+          .isInstanceOf(UnfitEngineException.class)
+          .hasMessageContaining(message);
+    }
+  }
+
+  @Test
+  void a_missing_objective_fails_the_task_but_one_that_is_not_finite_only_the_trial()
+      throws IOException {
+    try (Engine engine = engine("null")) {
+      assertThat(evaluate(engine).failure()).contains("accuracy NaN");
+      set("name");
+      assertThatThrownBy(() -> evaluate(engine))
+          .hasMessageContaining("no number \"accuracy\", but \"acc\"");
+    }
+  }
+
+  @Test
+  void a_finalist_ends_alike_from_its_saved_state_and_without_it() throws IOException {
+    try (Engine engine = engine("")) {
+      train(engine, engine.initialValues(), false);
+      Report recomputed = leg(engine, 0, 2, 4);
+      Report half = leg(engine, 0, 0, 2);
+      Report whole =
+          engine.trainFromScratch(new Work.TrainFromScratch(List.of(A)), () -> {}).reports().get(0);
+      FolderShelf.in(folder).load("finals-0-4", folder.resolve("winner"), () -> {});
+
+      assertThat(half.reward()).isEqualTo(1.75);
+      assertThat(whole.reward()).isEqualTo(2.5);
+      assertThat(leg(engine, 0, 2, 4)).isEqualTo(recomputed);
+      assertThat(recomputed.numbersByName())
+          .isEqualTo(Map.of("accuracy", 2.5, "steps", 4.0, "test_accuracy", 7.0));
+      assertThat(folder.resolve("winner/best/weights.safetensors")).hasContent("model");
+      assertThat(folder.resolve("winner/best/result.json")).content().contains("test_accuracy");
+      assertThat(evaluate(engine).reward()).as("with the shared weights again").isEqualTo(1.5);
+    }
+    assertThat(folder.resolve("program-1/stdout.txt"))
+        .content()
+        .contains("evaluate\nblock a\nblock state\ntrain");
+  }
+
+  @Test
+  void a_finalist_that_diverges_fails_and_restarts_at_half_the_rate() throws IOException {
+    try (Engine engine = engine("nan")) {
+      assertThat(leg(engine, 0, 0, 4).failure()).contains("NaN in block a");
+      set("skips");
+      assertThat(leg(engine, 0, 0, 4).failure()).endsWith("skipped 1 of 4 steps");
+      set("");
+      assertThat(leg(engine, 1, 0, 4).reward()).isEqualTo(1.25);
+    }
+  }
+
+  private static Report leg(Engine engine, int restarts, long from, long until) {
+    return engine
+        .trainFinalist(
+            new Work.TrainFinalist(
+                List.of(A), "finals-" + restarts, false, restarts, from, until, 4))
+        .reports()
+        .get(0);
+  }
+
+  private static Engine.Training train(Engine engine, List<BlockValue> base, boolean inRound) {
+    return engine.train(
+        new Work.TrainShared(List.of(A, A, A), new OpenSupernet().start(0), 0.5f, 40, inRound),
+        base,
+        () -> {});
+  }
+
+  private static Report evaluate(Engine engine) {
+    return engine.evaluate(new Work.Evaluate(List.of(A), 5), 1, () -> {}).reports().get(0);
+  }
+
+  private void set(String fault) throws IOException {
+    Files.writeString(folder.resolve("fault"), fault);
+  }
+
+  private Engine engine(String fault) throws IOException {
+    set(fault);
+    List<String> command =
+        List.of(
+            System.getProperty("java.home") + "/bin/java",
+            "-XX:TieredStopAtLevel=1",
+            CountingProgram.class.getName(),
+            folder.toString());
+    ProgramSettings program =
+        new ProgramSettings(
+            command,
+            timeout,
+            1,
+            1 << 20,
+            new ProgramSettings.Folders(folder, ProgramSettings.WorkingDirectory.START, false));
+    return new SupernetEngine(
+        new Resident(
+            program,
+            SupernetEngine.ROLE,
+            folder,
+            Map.of("CLASSPATH", System.getProperty("java.class.path")),
+            () -> {}),
+        new SupernetEngine.Settings(
+            1,
+            new Objectives(
+                new Objective("accuracy", Objective.Goal.MAX, -1), Objectives.Span.STAGE),
+            SPACE::json,
+            4,
+            FolderShelf.in(folder),
+            () -> {}));
+  }
+}
