@@ -27,6 +27,7 @@ import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.FoundDevices;
 import org.actornas.search.OutOfMemoryEnd;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.SearchCore;
@@ -320,6 +321,9 @@ final class SubmittedRuns {
       throws SearchFailedException {
     SearchParts own = parts(search.run(), withProgram(search.run(), search.config()));
     SettingNotes.onNode(own.config()).forEach(SettingNote::log);
+    if (node.cluster().access().allowPrograms() && own.config().text().isPresent()) {
+      FoundDevices.open(own.config());
+    }
     own.workload().log();
     TransferSettings transfer = transfer(own);
     boolean isShared = Files.exists(RunFile.CLUSTER_SEARCH.in(directory(search.run())));

@@ -45,9 +45,9 @@ import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
 import org.actornas.runs.TrialsCsv;
 import org.actornas.search.config.Runs;
+import org.actornas.tensorflow.Gpus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tensorflow.TensorFlow;
 
 /** Writes a search's final output: the best/ folder, pareto.csv and run.json. */
 public final class FinishedRun {
@@ -343,7 +343,7 @@ public final class FinishedRun {
                 System.getProperty("os.name") + " " + System.getProperty("os.arch"),
                 Runtime.getRuntime().availableProcessors(),
                 Runtime.version().toString(),
-                TensorFlow.version(),
+                Gpus.TENSORFLOW_VERSION,
                 workers,
                 String.join(", ", devices)),
             started.truncatedTo(ChronoUnit.SECONDS).toString(),

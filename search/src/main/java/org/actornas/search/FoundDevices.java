@@ -30,20 +30,45 @@ public final class FoundDevices {
    */
   public static void require(SearchConfig config) throws SearchFailedException {
     requireAllotted(config);
-    String version = Gpus.loadTensorFlow();
+    if (config.needsTensorFlow()) {
+      open(config);
+    }
+    log(config);
+  }
+
+  /**
+   * Checks the devices of a worker node. One that allows programs may never need TensorFlow, so
+   * {@link #open} waits for its first search of cells.
+   */
+  public static void requireOnNode(SearchConfig node) throws SearchFailedException {
+    requireAllotted(node);
+    if (!node.cluster().access().allowPrograms()) {
+      open(node);
+    } else if (Gpus.isCudaBuild()) {
+      Gpus.choose(node.gpuMath());
+    }
+    log(node);
+  }
+
+  /** Loads TensorFlow, and checks that it has the devices. */
+  public static void open(SearchConfig config) throws SearchFailedException {
+    var unused = Gpus.loadTensorFlow();
     for (Device device : new LinkedHashSet<>(config.tensorFlowDevices())) {
       if (device.isGpu()) {
         requireGpu(config, device);
       }
     }
     Devices.firstRun(config.session(Device.CPU));
+  }
+
+  private static void log(SearchConfig config) {
     LogEvent.DEVICES_FOUND.log(
         LOG,
         Gpus.andCpu(),
         config.workers().devices(),
         config.threads().intraOp(),
         config.threads().interOp(),
-        version);
+        Gpus.TENSORFLOW_VERSION);
   }
 
   private static void requireGpu(SearchConfig config, Device gpu) throws SearchFailedException {
@@ -51,7 +76,6 @@ public final class FoundDevices {
       // a program opens its GPU itself, and may need it exclusively
       var unused =
           SearchProgram.settings(config, gpu).command().isEmpty()
-                  && !config.cluster().access().allowPrograms()
               ? Gpus.open(config.session(gpu), config.gpuMath())
               : Gpus.prepare(gpu, config.gpuMath());
     } catch (GpuException e) {

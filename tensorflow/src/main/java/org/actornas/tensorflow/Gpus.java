@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tensorflow.Graph;
 import org.tensorflow.TensorFlow;
 
 /** Prepares this process for TensorFlow's CUDA build, and checks its GPUs. */
 public final class Gpus {
-  static final String IGNORED = "TensorFlow ignores it. TF_CPP_MIN_LOG_LEVEL=0 shows why";
+  /** The version of the native library, which is known without unpacking it. */
+  public static final String TENSORFLOW_VERSION = "2.18.0";
+
+  private static final String IGNORED = "TensorFlow ignores it. TF_CPP_MIN_LOG_LEVEL=0 shows why";
 
   private static final String CUDA_BUILD =
       "/org/tensorflow/internal/c_api/linux-x86_64-gpu/libjnitensorflow.so";
@@ -35,6 +39,18 @@ public final class Gpus {
       var unused = toolkit();
     }
     return TensorFlow.version();
+  }
+
+  /** Creates a graph, in a process that may not have needed TensorFlow so far. */
+  public static Graph newGraph() {
+    var unused = loadTensorFlow();
+    return new Graph();
+  }
+
+  /** Sets the precision of all GPUs. TensorFlow reads it only once. */
+  public static void choose(GpuMath math) {
+    var unused = NativeCache.require(); // JNA unpacks a library
+    math.variables().forEach(CLibrary::setVariable);
   }
 
   private static synchronized CudaToolkit toolkit() {
@@ -84,7 +100,7 @@ public final class Gpus {
     String noDriver = "this machine lacks NVIDIA's driver, libcuda.so.1; see docs/gpu.md";
     CudaDriver driver = CudaDriver.find().orElseThrow(() -> new GpuException(noDriver, false));
     toolkit().require();
-    math.variables().forEach(CLibrary::setVariable);
+    choose(math);
     applyLogLevel();
     return driver.require(gpu);
   }

@@ -64,10 +64,7 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
    * seconds and does not speed up these graphs.
    */
   public Session open(Graph graph) {
-    // a node that allows programs opens its GPU only now
-    if (device.isGpu() && Gpus.isCudaBuild() && !Devices.finds(this)) {
-      throw new IllegalStateException(device + ": " + Gpus.IGNORED);
-    }
+
     NativeLog.skipFirstLines(this);
     return new Session(graph, config());
   }

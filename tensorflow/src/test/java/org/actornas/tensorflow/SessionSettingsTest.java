@@ -45,4 +45,9 @@ class SessionSettingsTest {
       }
     }
   }
+
+  @Test
+  void the_stated_version_is_that_of_the_native_library() {
+    assertThat(Gpus.loadTensorFlow()).isEqualTo(Gpus.TENSORFLOW_VERSION);
+  }
 }

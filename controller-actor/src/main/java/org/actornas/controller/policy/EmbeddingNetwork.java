@@ -10,6 +10,7 @@ import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
@@ -150,7 +151,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
    */
   public static EmbeddingNetwork open(
       SearchSpace space, CounterRandom random, SessionSettings settings) {
-    Graph graph = new Graph();
+    Graph graph = Gpus.newGraph();
     try {
       return new EmbeddingNetwork(graph, space, random, settings);
     } catch (RuntimeException e) {

@@ -9,6 +9,7 @@ import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
@@ -87,7 +88,7 @@ public final class PolicyNetwork implements AutoCloseable {
       CounterRandom random,
       SessionSettings sessionSettings,
       AuxiliaryTask auxiliary) {
-    Graph graph = new Graph();
+    Graph graph = Gpus.newGraph();
     try {
       return new PolicyNetwork(graph, settings, space, random, sessionSettings, auxiliary);
     } catch (RuntimeException e) {

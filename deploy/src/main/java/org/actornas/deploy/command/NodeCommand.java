@@ -80,7 +80,8 @@ final class NodeCommand implements Callable<Integer> {
       ClusterNode.requireProtection(settings);
       var unusedFolder = NativeCache.require(); // a core node loads TensorFlow only for a search
       if (cluster.isWorker()) {
-        FoundDevices.require(resolved.on(Runtime.getRuntime().availableProcessors()).settings());
+        FoundDevices.requireOnNode(
+            resolved.on(Runtime.getRuntime().availableProcessors()).settings());
       }
       NodeMetrics metrics = new NodeMetrics();
       if (cluster.isWorker() && settings.workers().devices().stream().anyMatch(Device::isGpu)) {

@@ -22,7 +22,6 @@ import org.actornas.runs.Summary;
 import org.actornas.runs.Workload;
 import org.actornas.search.FolderLock;
 import org.actornas.search.FoundDevices;
-import org.actornas.search.Preloading;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.RunningSearch;
 import org.actornas.search.SearchCore;
@@ -101,17 +100,15 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (Preloading libraries = new Preloading()) {
-      return resumed == null ? begin(libraries) : resume(resumed.folder(), libraries);
-    }
+    return resumed == null ? begin() : resume(resumed.folder());
   }
 
-  private int begin(Preloading libraries) throws Exception {
+  private int begin() throws Exception {
     ResolvedConfig written = StartFolder.record(config.sources()).resolve();
     written.notes().forEach(err::println);
     ResolvedConfig resolved = CorpusChecks.here(written);
     long started = System.nanoTime();
-    Workload workload = SearchChecks.ofNew(resolved.settings(), devices(libraries));
+    Workload workload = SearchChecks.ofNew(resolved.settings(), FoundDevices::require);
     List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
     Prepared prepared = new Prepared(resolved, false, workload, started, notes);
     RunDirectory run = RunDirectory.create(resolved, resolved.settings().run().strategy().label());
@@ -126,7 +123,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   /** Continues a run with the configuration that it was started with. */
-  private int resume(Path directory, Preloading libraries) throws Exception {
+  private int resume(Path directory) throws Exception {
     RunDirectory run = RunDirectory.existing(directory);
     if (Files.notExists(RunFile.HISTORY.in(directory)) && GivenRun.hasSearches(directory)) {
       throw new CommandException(
@@ -144,7 +141,7 @@ final class RunCommand implements Callable<Integer> {
       stored.notes().forEach(err::println);
       run.requireResumable(resolved.settings());
       long started = System.nanoTime();
-      Workload workload = SearchChecks.ofResumed(resolved.settings(), devices(libraries));
+      Workload workload = SearchChecks.ofResumed(resolved.settings(), FoundDevices::require);
       List<SettingNote> notes = inStudy ? List.of() : SettingNotes.ofDevices(resolved);
       Widening.apply(run, resolved);
       return run(run, new Prepared(resolved, stored.isChanged(), workload, started, notes));
@@ -164,13 +161,6 @@ final class RunCommand implements Callable<Integer> {
       Workload workload,
       long started,
       List<SettingNote> notes) {}
-
-  private static SearchChecks.DeviceCheck devices(Preloading libraries) {
-    return settings -> {
-      libraries.await();
-      FoundDevices.require(settings);
-    };
-  }
 
   private int run(RunDirectory run, Prepared prepared)
       throws SearchFailedException, InterruptedException, CommandException {

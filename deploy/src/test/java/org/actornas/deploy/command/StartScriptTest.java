@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,14 +26,34 @@ class StartScriptTest {
         .contains("nas: TensorFlow cannot be unpacked: /dev/null/cache is not", "Set NAS_CACHE");
   }
 
+  @Test
+  void tuning_a_script_unpacks_nothing() throws Exception {
+    Path cache = folder.resolve("cache");
+    Path config =
+        Files.writeString(
+            folder.resolve("tune.conf"),
+            """
+            nas.search-space.decisions = [{ name = x, choices = [1, 2] }]
+            nas.evaluation { kind = command, command = "echo loss={x}" }
+            """);
+
+    run(
+        "-Dorg.bytedeco.javacpp.cachedir=" + cache,
+        0,
+        List.of("run", "--config=" + config, "--out=" + folder));
+
+    assertThat(cache).doesNotExist();
+  }
+
   private String run(String options, int code) throws Exception {
+    return run(
+        options, code, SmallSearch.arguments(folder, "run", "--set", "model.hidden-size=2000"));
+  }
+
+  private String run(String options, int code, List<String> arguments) throws Exception {
     Path output = folder.resolve("output.txt");
     Process process =
-        StartScript.in(folder.resolve("distribution"))
-            .start(
-                options,
-                output,
-                SmallSearch.arguments(folder, "run", "--set", "model.hidden-size=2000"));
+        StartScript.in(folder.resolve("distribution")).start(options, output, arguments);
     try {
       assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
       assertThat(process.exitValue()).as("%s", Files.readString(output)).isEqualTo(code);

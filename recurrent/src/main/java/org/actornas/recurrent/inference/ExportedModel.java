@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.recurrent.corpus.Lexicon;
-import org.actornas.tensorflow.NativeCache;
+import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
@@ -66,8 +66,7 @@ public final class ExportedModel implements AutoCloseable {
     this.lexicon = lexicon;
     this.signature = signature;
     this.stateSize = (int) signature.getInputsOrThrow(STATE).getTensorShape().getDim(1).getSize();
-    var unused = NativeCache.require(); // or TensorFlow would unpack elsewhere
-    this.graph = new Graph();
+    this.graph = Gpus.newGraph();
     this.session = SessionSettings.singleThreaded().open(graph);
   }
 

@@ -137,6 +137,11 @@ public record SearchConfig(
     return text().isPresent() ? workers.devices() : List.of();
   }
 
+  /** Whether the problem or the strategy builds a graph. */
+  public boolean needsTensorFlow() {
+    return text().isPresent() || run.strategy().hasPolicy() || run.strategy() == StrategyName.NAO;
+  }
+
   /** Whether the user's own program evaluates the architectures. */
   public boolean hasCommand() {
     return !evaluation.program().command().isEmpty();
