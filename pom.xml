@@ -20,13 +20,13 @@
   <modules>
     <module>checkpoint</module>
     <module>protocol</module>
+    <module>analysis</module>
+    <module>run-folder</module>
     <module>tensorflow</module>
     <module>buffer-actor</module>
     <module>weights-actor</module>
     <module>worker-actor</module>
     <module>controller-actor</module>
-    <module>analysis</module>
-    <module>run-folder</module>
     <module>recurrent</module>
     <module>programs</module>
     <module>search</module>

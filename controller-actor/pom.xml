@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
+      <artifactId>run-folder</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
       <artifactId>tensorflow</artifactId>
     </dependency>
     <dependency>

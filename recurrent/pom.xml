@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
+      <artifactId>controller-actor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
       <artifactId>run-folder</artifactId>
     </dependency>
     <dependency>

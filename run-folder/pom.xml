@@ -10,7 +10,7 @@
   </parent>
 
   <artifactId>run-folder</artifactId>
-  <description>The problem of a search, and the reader of its run</description>
+  <description>The formats of a run's results, and the reader of its folder</description>
 
   <properties>
     <!-- most tests of this module run the nas command, so deploy checks the coverage -->
@@ -20,15 +20,11 @@
   <dependencies>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>worker-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
-      <artifactId>controller-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
       <artifactId>analysis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.actornas.controller.strategy.StrategyName;
+import org.actornas.runs.plan.StrategyName;
 import org.hipparchus.stat.StatUtils;
 
 /**

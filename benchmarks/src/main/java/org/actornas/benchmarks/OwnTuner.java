@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
@@ -16,6 +14,8 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.PolicySettings;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.tensorflow.SessionSettings;
 
 /** Asks one of our strategies as the controller does, but without actors and their timing. */

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.strategy.StrategyName;
+import org.actornas.runs.plan.StrategyName;
 import org.hipparchus.stat.StatUtils;
 
 /** The time that tuning itself takes, beside Optuna's. */

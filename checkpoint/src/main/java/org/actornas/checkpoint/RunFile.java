@@ -1,5 +1,7 @@
 package org.actornas.checkpoint;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The files and folders of a run. docs/files.md describes their content. */
@@ -44,6 +46,37 @@ public enum RunFile {
   /** The path in the folder of a run. */
   public Path in(Path run) {
     return run.resolve(path);
+  }
+
+  /**
+   * Checks that the folder of a run has no links or special files. The folder {@link #EVALUATIONS}
+   * is exempt, because the user's programs write to it.
+   */
+  public static void requireOnlyFiles(Path run) throws IOException {
+    Path folder = run.toRealPath();
+    Disk.requireOnlyFiles(folder, EVALUATIONS.in(folder));
+  }
+
+  /**
+   * The folder in which a program evaluated the architecture of a controller step. If the step has
+   * several architectures, each of them has its own folder inside this one.
+   */
+  public static Path evaluation(Path run, long step) {
+    return EVALUATIONS.in(run).resolve(Long.toString(step));
+  }
+
+  /**
+   * The folder that holds copies of remote workers' {@linkplain #evaluation evaluation folders}.
+   * The name of a copy begins with the number of the controller step. The saved states of finalists
+   * are there too.
+   */
+  public static Path copies(Path run) {
+    return EVALUATIONS.in(run).resolve("copies");
+  }
+
+  /** Returns whether a run has a checkpoint folder. Without one, the search cannot be resumed. */
+  public static boolean hasCheckpoints(Path run) {
+    return Files.isDirectory(CHECKPOINTS.in(run));
   }
 
   /** The last part of the path. */

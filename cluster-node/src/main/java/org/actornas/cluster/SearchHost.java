@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.actornas.checkpoint.FencedOffException;
-import org.actornas.controller.recorder.RunStorage;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
@@ -204,7 +204,8 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     CommandEffect effect =
         core.reopens(command)
             ? partners.searches().reopening(command.run())
-            : core.effectOf(command, run -> RunStorage.exists(partners.searches().directory(run)));
+            : core.effectOf(
+                command, run -> RunFile.hasCheckpoints(partners.searches().directory(run)));
     if (effect.search().isEmpty()) {
       command.replyTo().tell(effect.answer());
     } else if (saved(effect.search().get(), command.replyTo())) {

@@ -15,7 +15,6 @@ import java.util.function.DoubleSupplier;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.cluster.security.NodeCertificates;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.transfer.FolderCopier;
@@ -300,7 +299,7 @@ final class SubmittedRuns {
             store,
             new WeightsAddress(cluster.address().host(), port, HexFormat.of().formatHex(key)),
             transfer(parts),
-            RunStorage.copies(directory(parts.config().run().id())));
+            RunFile.copies(directory(parts.config().run().id())));
       } catch (IOException e) {
         port++;
         if (port > cluster.address().weightsPort() + cluster.searchesAtOnce()) {

@@ -12,13 +12,13 @@ import org.actornas.cluster.SearchLeaderCore.ReportFailure;
 import org.actornas.cluster.SearchLeaderCore.TellController;
 import org.actornas.cluster.SearchLeaderCore.WriteFiles;
 import org.actornas.controller.Controller.Ended;
-import org.actornas.controller.search.Effort;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.protocol.ControllerProtocol.ContinueSearch;
 import org.actornas.protocol.ControllerProtocol.PauseSearch;
 import org.actornas.protocol.ControllerProtocol.StopSearch;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
+import org.actornas.runs.results.Effort;
 import org.junit.jupiter.api.Test;
 
 class SearchLeaderCoreTest {

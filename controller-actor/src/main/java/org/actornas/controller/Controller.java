@@ -19,7 +19,6 @@ import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.ControllerAction;
 import org.actornas.controller.search.ControllerCore;
 import org.actornas.controller.search.ControllerSettings;
-import org.actornas.controller.search.Effort;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.search.SearchLog;
 import org.actornas.controller.search.SearchSnapshot;
@@ -42,6 +41,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.Effort;
 import org.actornas.tensorflow.NativeCalls;
 
 /**

@@ -18,12 +18,12 @@ import java.util.function.LongSupplier;
 import org.actornas.checkpoint.FencedOffException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.EpochSummary;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.runs.results.EpochSummary;
 
 /**
  * Writes the files of a run: its record (history, epochs and TensorBoard's files) and its

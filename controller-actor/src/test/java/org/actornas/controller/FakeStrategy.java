@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.strategy.Learned;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.runs.results.PolicyUpdate;
 
 /**
  * A strategy that proposes the numbered {@link Cells} in order and records its updates. A test can

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.actornas.controller.search.Metric;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.Metric;
 import org.actornas.search.Progress;
 import org.actornas.search.ProgressListener;
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.cluster.metrics.NodeMetrics;
-import org.actornas.controller.search.Metric;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
@@ -26,6 +25,7 @@ import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.Metric;
 
 /**
  * Serves the real {@link HttpApi} for an example cluster in which every optional value is known.

@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.controller.recorder.EpochsFile;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.EpochsFile;
 import org.actornas.search.config.ConfigSources;
 
 /** Makes runs without files. */

@@ -25,7 +25,6 @@ import org.actornas.cluster.ClusterNode;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.Token;
 import org.actornas.cluster.metrics.NodeMetrics;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.cluster.SearchStage;
@@ -289,7 +288,7 @@ class StoredRunsTest {
       return;
     }
     for (int step = 0; step < search.lines(); step++) {
-      Path evaluation = Files.createDirectories(RunStorage.evaluation(run, step));
+      Path evaluation = Files.createDirectories(RunFile.evaluation(run, step));
       Files.deleteIfExists(evaluation.resolve("architecture.json")); // or the folder may be emptied
       Files.writeString(evaluation.resolve("score.sh"), PROGRAM);
     }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.runs.CorpusFacts;
-import org.actornas.runs.Workload;
+import org.actornas.worker.engine.Workload;
 
 /** The work of a search whose cells learn from a corpus. */
 public abstract class CorpusWorkload implements Workload {

@@ -14,8 +14,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.search.Effort;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
@@ -31,6 +29,8 @@ import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
+import org.actornas.runs.plan.StrategyName;
+import org.actornas.runs.results.Effort;
 import org.slf4j.Logger;
 
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */

@@ -2,8 +2,6 @@ package org.actornas.recurrent;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.actornas.controller.search.FinalsPlan;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -26,11 +24,13 @@ import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.FinalistTraining;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.Problem;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.runs.Workload;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 
 /**
  * Finds the cell with the lowest perplexity in a language model whose weights all cells share.

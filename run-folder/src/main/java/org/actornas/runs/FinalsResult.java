@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.search.Finals;
 import org.actornas.runs.json.JsonText;
 
 /**
@@ -27,14 +26,6 @@ public record FinalsResult(
   public FinalsResult {
     Objects.requireNonNull(winner, "it has no winner");
     Objects.requireNonNull(yardstick, "it has no yardstick");
-  }
-
-  public static FinalsResult of(Finals.Result result) {
-    return new FinalsResult(
-        result.plan().finalists(),
-        result.winner().done(),
-        result.winner().trial().result().numbersByName(),
-        result.yardstick().map(one -> one.trial().result().numbersByName()).orElse(Map.of()));
   }
 
   /** Reads the file of a run; empty if it has none. */

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.analysis.measure.Doubts;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.SearchHealth;
-import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.ShownObjectives;
 
 /**
  * A sentence about the results of a run so far.
@@ -50,7 +50,7 @@ public record Note(String kind, String text) {
         .ifPresent(text -> notes.add(new Note(record.missesConstraints() ? "bad" : "info", text)));
     if (record.plan().strategy().hasPolicy()
         && measured(record).size() > 1
-        && SearchHealth.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
+        && EpochStatistics.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
       notes.add(bad("The policy has collapsed: it samples almost only one architecture."));
     } else {
       trend.ifPresent(notes::add);

@@ -2,12 +2,13 @@ package org.actornas.runs;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.actornas.controller.policy.PolicySettings;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.plan.PolicySettings;
+import org.actornas.runs.plan.StrategyName;
 
 /** What a run was asked to do, as far as its readers need to know. */
-public record Plan(Problem problem, StrategyName strategy, long seed, PolicySettings policy) {
+public record Plan(
+    ProblemDefinition problem, StrategyName strategy, long seed, PolicySettings policy) {
   /** Reads the plan in a run's config.conf. */
   @FunctionalInterface
   public interface Reader {

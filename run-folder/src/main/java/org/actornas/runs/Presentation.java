@@ -8,13 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.analysis.evidence.ReportAdditions;
-import org.actornas.controller.search.Effort;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.Effort;
 import org.slf4j.Logger;
 
-/** What a {@link Problem} adds to the summary, the page and the report. Each part is optional. */
+/**
+ * What a {@link ProblemDefinition} adds to the summary, the page and the report. Each part is
+ * optional.
+ */
 public interface Presentation {
   /** The word for an architecture. */
   default String noun() {

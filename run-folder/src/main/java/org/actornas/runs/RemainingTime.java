@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.BudgetUse;
-import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
+import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.Metric;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +80,7 @@ public final class RemainingTime {
   }
 
   /** Creates the estimate for a search that has all its candidates before it. */
-  public static RemainingTime of(Problem problem, Optional<CorpusFacts> corpus) {
+  public static RemainingTime of(ProblemDefinition problem, Optional<CorpusFacts> corpus) {
     Sizes sizes = corpus.map(problem::sizes).orElseGet(problem::sizes);
     SearchSettings schedule = problem.schedule();
     SearchSettings.ControllerPhase steps = schedule.controller();

@@ -13,16 +13,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.recorder.GrowingLines;
-import org.actornas.controller.recorder.HistoryFile;
-import org.actornas.controller.recorder.PolicyFile;
-import org.actornas.controller.recorder.RecordedLines;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.GrowingLines;
+import org.actornas.runs.results.HistoryFile;
+import org.actornas.runs.results.RecordedLines;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,7 +191,7 @@ public final class Run {
 
   /** Whether a file is missing only because the cluster has not started the search. */
   private boolean isUnwritten(Path file) {
-    return Files.notExists(file) && isSubmitted(folder) && !RunStorage.exists(folder);
+    return Files.notExists(file) && isSubmitted(folder) && !RunFile.hasCheckpoints(folder);
   }
 
   private RunSnapshot snapshot(RunState state, List<EpochsFile.Epoch> epochs, List<Trial> trials)
@@ -223,7 +220,7 @@ public final class Run {
 
   private <T> T reading(Reading<T> reading) throws UnreadableRunException {
     try {
-      RunStorage.requireOnlyFiles(folder); // an untrusted folder may contain links
+      RunFile.requireOnlyFiles(folder); // an untrusted folder may contain links
       return reading.read();
     } catch (NoSuchFileException e) {
       throw new UnreadableRunException(folder, e.getMessage() + " is missing", e);
@@ -277,10 +274,5 @@ public final class Run {
       warnings.accept(file + ": the last line is incomplete and was left out");
     }
     return evaluated;
-  }
-
-  /** The policy network at the end of the search. */
-  public PolicySnapshot policy() throws IOException {
-    return new PolicyFile(folder).read();
   }
 }

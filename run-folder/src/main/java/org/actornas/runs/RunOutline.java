@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.ShownObjectives;
 
 /**
  * The facts about a run that a list of runs shows.

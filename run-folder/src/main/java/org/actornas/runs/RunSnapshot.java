@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.TradeOffs;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.SearchSettings;
-import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.ShownObjectives;
 
 /**
  * What {@link Run} has read at one moment.
@@ -85,7 +85,7 @@ public record RunSnapshot(
                     1, (double) lastTrials(Phase.FINALS) / all.among(usableCandidates()).trials()));
   }
 
-  public Problem problem() {
+  public ProblemDefinition problem() {
     return plan.problem();
   }
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.Labelled;
 
@@ -40,7 +39,7 @@ public enum RunState implements Labelled {
       return switch (stage.get()) {
         case QUEUED -> QUEUED;
         // earlier releases saved every waiting search as running
-        case STARTING, RUNNING, BROKEN -> RunStorage.exists(run) ? RUNNING : QUEUED;
+        case STARTING, RUNNING, BROKEN -> RunFile.hasCheckpoints(run) ? RUNNING : QUEUED;
         case PAUSED -> PAUSED;
         case FINISHED -> FINISHED;
         case STOPPED -> STOPPED;

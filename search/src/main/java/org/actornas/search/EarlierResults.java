@@ -10,9 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.controller.recorder.HistoryFile;
-import org.actornas.controller.recorder.NamedChoices;
-import org.actornas.controller.recorder.NamedResult;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -22,6 +19,9 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.HistoryFile;
+import org.actornas.runs.results.NamedChoices;
+import org.actornas.runs.results.NamedResult;
 
 /**
  * The results of an earlier search that fit a search space. A result fits if the program would get

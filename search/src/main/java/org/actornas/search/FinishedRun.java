@@ -18,12 +18,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.recorder.HistoryFile;
-import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.Budget;
 import org.actornas.controller.search.Finals;
-import org.actornas.controller.search.FinalsPlan;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
@@ -35,7 +30,6 @@ import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.Problem;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
@@ -44,8 +38,13 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
 import org.actornas.runs.TrialsCsv;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.Runs;
 import org.actornas.tensorflow.Gpus;
+import org.actornas.worker.engine.Problem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -173,10 +172,10 @@ public final class FinishedRun {
         doubts.add(
             "The winner's weights in %s are lost.%s"
                 .formatted(
-                    RunStorage.copies(fence.run()),
+                    RunFile.copies(fence.run()),
                     presentation.program().isEmpty() ? " nas train trains it again." : ""));
       }
-      return completed.finals().map(FinalsResult::of);
+      return completed.finals().map(Finals.Result::numbers);
     } catch (IOException e) {
       throw new SearchFailedException(
           Reason.SEARCH,
@@ -249,7 +248,7 @@ public final class FinishedRun {
     files.put("TensorBoard", RunFile.CURVES.in(run));
     if (problem.objectives().span() == Objectives.Span.SEARCH) {
       best.ifPresent(
-          trial -> files.put("output of the best", RunStorage.evaluation(run, trial.step())));
+          trial -> files.put("output of the best", RunFile.evaluation(run, trial.step())));
     } else if (presentation.program().isPresent()) {
       files.put("program output", RunFile.EVALUATIONS.in(run));
     }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.text.FailureText;
@@ -34,7 +33,7 @@ public final class FolderLock implements AutoCloseable {
    */
   public static FolderLock take(Path folder) throws SearchFailedException {
     try {
-      RunStorage.requireOnlyFiles(folder);
+      RunFile.requireOnlyFiles(folder);
       FileChannel channel =
           FileChannel.open(
               RunFile.LOCK.in(folder), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

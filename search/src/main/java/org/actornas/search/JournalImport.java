@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.JournalRun;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.FinishedEpochs;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.Supernet;
@@ -44,7 +44,7 @@ final class JournalImport {
     if (supernet.isEmpty() || !files.awaitsImport()) {
       return;
     }
-    RunStorage.requireOnlyFiles(run);
+    RunFile.requireOnlyFiles(run);
     SearchConfig config = parts.config();
     Optional<RunFacts> facts =
         RunFacts.exist(run) ? Optional.of(RunFacts.read(run)) : Optional.empty();

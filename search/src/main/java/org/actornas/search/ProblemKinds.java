@@ -10,14 +10,14 @@ import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.training.FinalistTraining;
-import org.actornas.runs.Problem;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
-import org.actornas.runs.Workload;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 
 /** The values of {@code evaluation.kind} that every installation has. */
 public final class ProblemKinds {

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.recurrent.CellPresentation;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.Problem;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.runs.Workload;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 
 /** Finds the architecture with the highest reward from a program. */
 class ProgramProblem implements Problem {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.programs.CheckedProgram;
 import org.actornas.programs.EvaluationMethod;
 import org.actornas.programs.PortableProgram;
@@ -18,13 +17,14 @@ import org.actornas.programs.Scoring;
 import org.actornas.programs.StepWatch;
 import org.actornas.programs.TrialSettings;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.runs.Problem;
 import org.actornas.runs.Run;
-import org.actornas.runs.Workload;
+import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 
 /** Lets a program or a Java method evaluate each architecture. */
 public final class ProgramWorkload implements Workload {

@@ -1,10 +1,10 @@
 package org.actornas.search;
 
 import java.time.Duration;
-import org.actornas.controller.search.BudgetUse;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.ShownPhase;
+import org.actornas.runs.plan.BudgetUse;
 import org.jspecify.annotations.Nullable;
 
 /**

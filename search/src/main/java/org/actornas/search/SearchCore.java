@@ -19,7 +19,6 @@ import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.controller.RunRecorder;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.recorder.HistoryFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.recorder.SavedSearch;
 import org.actornas.protocol.ControllerProtocol;
@@ -29,6 +28,7 @@ import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.RunFacts;
+import org.actornas.runs.results.HistoryFile;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;
 import org.actornas.weights.WeightsStore;
@@ -78,7 +78,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
      */
     public static Resources open(SearchParts parts, Path run, String host) throws IOException {
       JournalImport.ifNeeded(parts, run, Disk.local());
-      boolean hasBegun = RunStorage.exists(run);
+      boolean hasBegun = RunFile.hasCheckpoints(run);
       Optional<WiderSpace> wider = Widening.sinceCheckpoint(run, parts);
       RunStorage storage =
           RunStorage.open(

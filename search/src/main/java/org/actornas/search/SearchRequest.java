@@ -2,8 +2,8 @@ package org.actornas.search;
 
 import com.typesafe.config.Config;
 import java.util.Optional;
-import org.actornas.runs.Workload;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.worker.engine.Workload;
 
 /**
  * A request to start a search.

@@ -3,17 +3,17 @@ package org.actornas.search;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.controller.search.FinalsPlan;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.programs.supernet.SupernetPresentation;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.Problem;
 import org.actornas.runs.RemainingTime;
-import org.actornas.runs.Workload;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 
 /** Finds the best architecture in a user's model whose weights all architectures share. */
 record SupernetProblem(SearchConfig config) implements Problem {

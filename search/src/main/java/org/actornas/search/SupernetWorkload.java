@@ -6,11 +6,11 @@ import org.actornas.programs.Resident;
 import org.actornas.programs.supernet.SupernetEngine;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
-import org.actornas.runs.Problem;
-import org.actornas.runs.Workload;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 
 /**
  * Lets each worker keep a process of the user's program, which has the supernet.

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
@@ -24,9 +24,9 @@ import org.actornas.protocol.trial.Ranking;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
-import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.SessionSettings;
 import org.slf4j.LoggerFactory;
@@ -199,7 +199,7 @@ public final class WarmStart {
 
   private static PolicySnapshot policyOf(Path run) throws IOException {
     try {
-      return Runs.at(run).policy().restarted();
+      return new PolicyFile(run).read().restarted();
     } catch (NoSuchFileException e) {
       throw new IOException("expected a finished search", e);
     }

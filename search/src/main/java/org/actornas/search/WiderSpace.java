@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.controller.recorder.NamedChoices;
-import org.actornas.controller.recorder.NamedResult;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.runs.results.NamedChoices;
+import org.actornas.runs.results.NamedResult;
 
 /** Compares two search spaces, and moves architectures from the earlier one to the wider one. */
 final class WiderSpace {

@@ -14,11 +14,9 @@ import java.util.zip.ZipException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.search.Finals;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
-import org.actornas.runs.FinalsResult;
 import org.actornas.runs.json.JsonText;
 
 /** The files that the finals leave in the folder of a run. */
@@ -42,11 +40,11 @@ final class WinnerFiles {
     Files.createDirectories(RunFile.BEST.in(run));
     fence.write(
         RunFile.FINALS_RESULT.in(run),
-        (JsonText.write(FinalsResult.of(result)) + "\n").getBytes(StandardCharsets.UTF_8));
+        (JsonText.write(result.numbers()) + "\n").getBytes(StandardCharsets.UTF_8));
     if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       return true;
     }
-    Path copies = Files.createDirectories(RunStorage.copies(run));
+    Path copies = Files.createDirectories(RunFile.copies(run));
     Path unpacked = Files.createTempDirectory(copies, Work.TrainFinalist.PREFIX);
     try {
       FolderShelf.in(copies).load(result.winner().state(), unpacked, () -> {});
@@ -97,12 +95,12 @@ final class WinnerFiles {
   /** Deletes the saved states of all finalists. */
   void deleteStates() {
     try {
-      for (Path state : Disk.list(RunStorage.copies(run))) {
+      for (Path state : Disk.list(RunFile.copies(run))) {
         if (state.getFileName().toString().startsWith(Work.TrainFinalist.PREFIX)) {
           Disk.deleteAll(state);
         }
       }
-      Files.delete(RunStorage.copies(run));
+      Files.delete(RunFile.copies(run));
       Files.delete(RunFile.EVALUATIONS.in(run));
     } catch (IOException e) {
       // The folders are missing or have other files. What remains costs only space.

@@ -6,7 +6,7 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.UnreadableRunException;
-import org.actornas.runs.evidence.EvidenceReader;
+import org.actornas.search.evidence.EvidenceReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Run;
 
@@ -40,7 +39,7 @@ record OutputView(List<Printed> files, String message) {
   static OutputView of(Path folder, List<Trial> history, int line) throws IOException {
     Trial trial = history.get(line - 1);
     Path run = folder.toRealPath();
-    Path step = RunStorage.evaluation(run, trial.step());
+    Path step = RunFile.evaluation(run, trial.step());
     List<Printed> files = files(run, step);
     if (files.isEmpty()) { // a step with several evaluations has a folder for each
       long earlier =

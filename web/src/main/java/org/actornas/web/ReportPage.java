@@ -7,9 +7,9 @@ import java.util.List;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.checkpoint.Disk;
 import org.actornas.runs.UnreadableRunException;
-import org.actornas.runs.evidence.IncomparableRunsException;
-import org.actornas.runs.evidence.RunReport;
 import org.actornas.search.config.Runs;
+import org.actornas.search.evidence.IncomparableRunsException;
+import org.actornas.search.evidence.RunReport;
 
 /** Renders a report on the given runs as an HTML page, without leaving files behind. */
 final class ReportPage {

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 import org.actornas.runs.UnreadableRunException;
-import org.actornas.runs.evidence.IncomparableRunsException;
 import org.actornas.runs.json.JsonText;
+import org.actornas.search.evidence.IncomparableRunsException;
 
 /** Runs request handlers that may block, and reports failures as JSON with a message. */
 final class Requests extends AllDirectives {

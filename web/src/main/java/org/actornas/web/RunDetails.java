@@ -9,11 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.search.Budget;
-import org.actornas.controller.search.BudgetUse;
-import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Constraint;
@@ -32,6 +27,11 @@ import org.actornas.runs.RunState;
 import org.actornas.runs.TrialState;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.json.ObjectiveRow;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.Metric;
 import org.jspecify.annotations.Nullable;
 
 /**

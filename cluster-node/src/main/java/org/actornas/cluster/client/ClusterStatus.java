@@ -14,9 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.controller.search.BudgetUse;
-import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -29,6 +26,9 @@ import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.json.ObjectiveRow;
+import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.ShownObjectives;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.actornas.controller.search.Metric;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -22,6 +21,7 @@ import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.runs.results.Metric;
 
 /**
  * Converts the state of the cluster and its open searches to metrics. If no search is open, reports

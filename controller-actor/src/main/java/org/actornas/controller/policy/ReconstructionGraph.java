@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.runs.plan.PolicySettings;
 import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;

@@ -1,5 +1,6 @@
 package org.actornas.controller.policy;
 
+import org.actornas.runs.plan.ReconstructionForm;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.ReduceSum;

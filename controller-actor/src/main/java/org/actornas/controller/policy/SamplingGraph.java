@@ -7,6 +7,7 @@ import java.util.random.RandomGenerator;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.runs.plan.PolicySettings;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.Result;

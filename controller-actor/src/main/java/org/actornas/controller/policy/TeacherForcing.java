@@ -3,6 +3,7 @@ package org.actornas.controller.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.actornas.runs.plan.PolicySettings;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.Metric;
 import org.actornas.controller.search.SampledDecisions;
-import org.actornas.controller.search.ShownObjectives;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.ShownObjectives;
 
 /** Writes the curves and the distributions that TensorBoard shows for a run. */
 final class Curves {

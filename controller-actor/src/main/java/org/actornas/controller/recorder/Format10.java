@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.actornas.controller.search.EpochStatistics;
-import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.EpochStatistics.Sum;
 
 /**
  * Reads checkpoints of format 10. There, the result of a cell is a perplexity, and only a program

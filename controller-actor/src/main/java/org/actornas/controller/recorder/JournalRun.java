@@ -18,12 +18,14 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.search.FinishedEpochs;
-import org.actornas.controller.search.Metric;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.HistoryFile;
+import org.actornas.runs.results.Metric;
 
 /**
  * The folder of a search that saved its state in a journal instead of checkpoints. This class never

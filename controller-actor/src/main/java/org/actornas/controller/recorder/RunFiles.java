@@ -20,12 +20,14 @@ import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.GrowingFile;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.search.EpochSummary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.HistoryFile;
 
 /**
  * The record of a run: {@code history.jsonl}, {@code epochs.csv} and TensorBoard's files, which

@@ -79,7 +79,7 @@ public final class RunStorage implements AutoCloseable {
       Disk disk,
       Function<Architecture, Optional<BufferedImage>> drawing)
       throws IOException {
-    requireOnlyFiles(run);
+    RunFile.requireOnlyFiles(run);
     requireFormat(run, disk);
     CheckpointFolder checkpoints = SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run));
     Optional<Restored<SavedSearch>> restored = restore(run, identity, checkpoints);
@@ -104,37 +104,6 @@ public final class RunStorage implements AutoCloseable {
     return new RunStorage(identity, fence, checkpoints, files, restored);
   }
 
-  /**
-   * Checks that the folder of a run has no links or special files. The folder {@link
-   * RunFile#EVALUATIONS} is exempt, because the user's programs write to it.
-   */
-  public static void requireOnlyFiles(Path run) throws IOException {
-    Path folder = run.toRealPath();
-    Disk.requireOnlyFiles(folder, RunFile.EVALUATIONS.in(folder));
-  }
-
-  /**
-   * The folder in which a program evaluated the architecture of a controller step. If the step has
-   * several architectures, each of them has its own folder inside this one.
-   */
-  public static Path evaluation(Path run, long step) {
-    return RunFile.EVALUATIONS.in(run).resolve(Long.toString(step));
-  }
-
-  /**
-   * The folder that holds copies of remote workers' {@linkplain #evaluation evaluation folders}.
-   * The name of a copy begins with the number of the controller step. The saved states of finalists
-   * are there too.
-   */
-  public static Path copies(Path run) {
-    return RunFile.EVALUATIONS.in(run).resolve("copies");
-  }
-
-  /** Returns whether a run has a checkpoint folder. Without one, the search cannot be resumed. */
-  public static boolean exists(Path run) {
-    return Files.isDirectory(RunFile.CHECKPOINTS.in(run));
-  }
-
   /** Reads the memory buffer from a run's last checkpoint, so that another search can reuse it. */
   public static BufferSnapshot buffer(Path run) throws IOException {
     return SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run))
@@ -150,7 +119,7 @@ public final class RunStorage implements AutoCloseable {
    * @throws UnfitFilesException if the run cannot be resumed with this identity
    */
   public static Map<String, String> savedSettings(Path run, Identity identity) throws IOException {
-    requireOnlyFiles(run);
+    RunFile.requireOnlyFiles(run);
     requireFormat(run, Disk.local());
     return SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run))
         .restore(
@@ -235,7 +204,7 @@ public final class RunStorage implements AutoCloseable {
   /** Deletes the copies of evaluation folders that are no longer needed. */
   private void deleteCopies(SearchSnapshot search) {
     try {
-      for (Path copy : Disk.list(copies(fence.run()))) {
+      for (Path copy : Disk.list(RunFile.copies(fence.run()))) {
         String file = copy.getFileName().toString();
         Matcher name = COPY.matcher(file);
         if (name.matches()

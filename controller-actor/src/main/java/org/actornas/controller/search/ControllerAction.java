@@ -13,6 +13,8 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochSummary;
 
 /**
  * An instruction from {@link ControllerCore} to the actor that owns it.

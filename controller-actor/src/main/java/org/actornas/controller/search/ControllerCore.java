@@ -16,6 +16,9 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochSummary;
 
 /**
  * The decision logic of the controller. The caller reports each event, and then carries out the

@@ -11,6 +11,8 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * The settings of a controller.

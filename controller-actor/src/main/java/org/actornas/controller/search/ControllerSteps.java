@@ -21,6 +21,7 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.Asynchrony;
 
 /**
  * The controller steps that have been sampled and still await their policy update. Rewards arrive

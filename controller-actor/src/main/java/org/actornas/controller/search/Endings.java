@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.Optional;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.SearchSettings;
 
 /** Decides with which result a search ends. */
 final class Endings {

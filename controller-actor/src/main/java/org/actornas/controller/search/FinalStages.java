@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * What follows the last epoch: the {@link Derivation} of a result from the final candidates, the

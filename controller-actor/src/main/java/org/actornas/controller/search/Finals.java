@@ -18,6 +18,8 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.FinalsPlan;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says. A
@@ -52,7 +54,15 @@ public final class Finals {
    * @param yardstick empty if there is none, or if it diverged each time
    * @param plan the rounds as they took place
    */
-  public record Result(Finalist winner, Optional<Finalist> yardstick, FinalsPlan plan) {}
+  public record Result(Finalist winner, Optional<Finalist> yardstick, FinalsPlan plan) {
+    public FinalsResult numbers() {
+      return new FinalsResult(
+          plan.finalists(),
+          winner.done(),
+          winner.trial().result().numbersByName(),
+          yardstick.map(one -> one.trial().result().numbersByName()).orElse(Map.of()));
+    }
+  }
 
   /**
    * The round that is under way.

@@ -2,6 +2,9 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.Effort;
 
 /**
  * Fits the finals into what is left of a budget of time. Each round is planned when it begins, at

@@ -10,6 +10,10 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.TrainingTally;
 
 /**
  * Rebuilds the state of a search with shared weights from the record of its finished epochs.

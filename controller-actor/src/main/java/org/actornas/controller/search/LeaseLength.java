@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * Chooses the number of minibatches in a lease, so that moving the weights is a small part of the

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import org.actornas.controller.strategy.Results;
+import org.actornas.runs.results.EpochSummary;
 
 /** An action that the controller takes next. */
 public sealed interface Next {

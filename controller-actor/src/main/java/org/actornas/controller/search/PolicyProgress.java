@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * The progress of the policy: its version, the baseline, the updates so far and the steps that wait

@@ -2,10 +2,10 @@ package org.actornas.controller.search;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.PolicyUpdate;
 
 /** An event of a search. Events change the {@link SearchState}. */
 public sealed interface SearchEvent {

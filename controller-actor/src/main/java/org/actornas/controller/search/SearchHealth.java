@@ -1,21 +1,18 @@
 package org.actornas.controller.search;
 
 import java.util.OptionalDouble;
-import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.EpochStatistics.Sum;
+import org.actornas.runs.results.EpochSummary;
 
 /**
  * Warns when cells of a search diverge, and when its policy collapses. The warning is not repeated
  * while the policy stays collapsed or all cells keep diverging.
  */
 public final class SearchHealth {
-  /**
-   * The policy has collapsed if its entropy for a cell is below this number of nats. The most
-   * likely cell then has a probability of at least exp(-0.1), which is 90 %.
-   */
-  private static final double COLLAPSED = 0.1;
 
   /** The share by which a value must beat guessing, because rounding can improve it a little. */
   private static final double ROUNDING = 1e-3;
@@ -31,11 +28,6 @@ public final class SearchHealth {
   SearchHealth(SearchLog log, OptionalDouble guessing) {
     this.log = log;
     this.guessing = guessing;
-  }
-
-  /** Whether a policy with this entropy samples the same cell at least 90 % of the time. */
-  public static boolean hasCollapsed(double entropy) {
-    return entropy < COLLAPSED;
   }
 
   /** The advice for a search that diverges. Only the cell has the keys of {@code nas.model}. */
@@ -73,7 +65,7 @@ public final class SearchHealth {
    * @param entropy the mean entropy of the cells, in nats
    */
   void sampled(int epoch, double entropy) {
-    boolean collapses = hasCollapsed(entropy);
+    boolean collapses = EpochStatistics.hasCollapsed(entropy);
     if (collapses && !isCollapsed) {
       log.policyCollapsed(epoch, entropy);
     }

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
-import org.actornas.controller.policy.PolicyUpdate;
-import org.actornas.controller.search.EpochStatistics.Sum;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Limit;
@@ -21,6 +19,14 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.EpochStatistics.Sum;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.PolicyUpdate;
+import org.actornas.runs.results.ShownObjectives;
+import org.actornas.runs.results.TrainingTally;
 import org.slf4j.Logger;
 
 /** Logs the events of a search. */

@@ -9,6 +9,10 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochStatistics;
 
 /**
  * A copy of a {@link SearchState}, for a checkpoint. Leased tasks count as open tasks, so a resumed

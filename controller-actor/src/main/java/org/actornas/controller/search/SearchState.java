@@ -13,6 +13,15 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.Metric;
 
 /**
  * The state of a search: its phase, its open tasks and what comes next. Each event changes the

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.TrainingTally;
 
 /**
  * The tasks, cursors and loss of the current epoch's shared training. If the tasks of the next

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.SearchSettings;
 
 /** Counts what a search has spent of its epochs and its {@link Budget}. */
 final class Spending {

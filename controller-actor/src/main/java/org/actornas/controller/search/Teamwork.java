@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * Lets several workers share a search. It forms the rounds of shared training, puts results into an

@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.runs.results.PolicyUpdate;
 
 /**
  * Learns a weight for each choice of each decision by gradient descent on the validation loss (Liu

@@ -3,15 +3,15 @@ package org.actornas.controller.strategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.actornas.controller.policy.AuxiliaryTask;
 import org.actornas.controller.policy.PolicyNetwork;
-import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.runs.plan.AuxiliaryTask;
+import org.actornas.runs.plan.PolicySettings;
+import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.tensorflow.SessionSettings;
 
 /**

@@ -1,6 +1,6 @@
 package org.actornas.controller.strategy;
 
-import org.actornas.controller.policy.PolicyUpdate;
+import org.actornas.runs.results.PolicyUpdate;
 
 /**
  * The result of {@link SearchStrategy#learn}.

@@ -7,13 +7,13 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.results.PolicyUpdate;
 
 /** Keeps some results as its population, from which an {@link Explorer} proposes architectures. */
 final class PopulationStrategy implements SearchStrategy {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.StrategyName;
 
 /**
  * The evaluated architectures that a strategy learns from in one update.

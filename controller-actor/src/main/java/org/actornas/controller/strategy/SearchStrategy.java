@@ -3,13 +3,14 @@ package org.actornas.controller.strategy;
 import java.util.List;
 import java.util.function.Function;
 import org.actornas.controller.policy.EmbeddingNetwork;
-import org.actornas.controller.policy.PolicySettings;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.plan.PolicySettings;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.tensorflow.SessionSettings;
 
 /**

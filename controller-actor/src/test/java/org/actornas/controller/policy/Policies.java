@@ -6,6 +6,10 @@ import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.runs.plan.AuxiliaryTask;
+import org.actornas.runs.plan.EntropyUse;
+import org.actornas.runs.plan.PolicySettings;
+import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.tensorflow.SessionSettings;
 
 /** Small, single-threaded policies for tests. */

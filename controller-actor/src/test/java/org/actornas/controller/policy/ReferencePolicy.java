@@ -9,6 +9,8 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.runs.plan.EntropyUse;
+import org.actornas.runs.plan.PolicySettings;
 
 /**
  * The policy and its losses in plain Java and double precision, as a reference for the graph. It

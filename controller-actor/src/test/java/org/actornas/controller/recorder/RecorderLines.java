@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.search.Cells;
-import org.actornas.controller.search.EpochStatistics;
-import org.actornas.controller.search.EpochStatistics.Sum;
-import org.actornas.controller.search.EpochSummary;
-import org.actornas.controller.search.TrainingTally;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.EpochStatistics.Sum;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.TrainingTally;
 
 /** Architectures and epochs that the tests record. */
 final class RecorderLines {

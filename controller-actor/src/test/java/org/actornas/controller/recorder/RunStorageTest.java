@@ -17,6 +17,7 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FencedOffException;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.search.CellSpace;
@@ -112,7 +113,7 @@ class RunStorageTest {
     search.playTo(Phase.CONTROLLER);
     SearchSnapshot none = search.snapshot();
     SearchSnapshot all = search.playTo(Phase.DONE).snapshot();
-    Path copies = Files.createDirectories(RunStorage.copies(run));
+    Path copies = Files.createDirectories(RunFile.copies(run));
     Path copy = Files.createFile(copies.resolve("0.zip"));
     Path later = Files.createFile(copies.resolve("999-1.zip"));
     Path foreign = Files.createFile(copies.resolve(".nfs0001"));

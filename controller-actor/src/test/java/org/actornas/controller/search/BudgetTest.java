@@ -14,6 +14,8 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.BudgetUse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

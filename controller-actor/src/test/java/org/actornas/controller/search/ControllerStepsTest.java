@@ -16,6 +16,8 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Schedule;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 

@@ -7,12 +7,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
-import org.actornas.controller.policy.EntropyUse;
-import org.actornas.controller.policy.PolicySettings;
-import org.actornas.controller.policy.ReconstructionForm;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -22,6 +18,11 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.plan.EntropyUse;
+import org.actornas.runs.plan.PolicySettings;
+import org.actornas.runs.plan.ReconstructionForm;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.tensorflow.SessionSettings;
 
 /** A search with a real strategy under shared weights, whose results a formula gives. */

@@ -21,6 +21,8 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -11,10 +11,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 
 /** Events that {@link SearchState} rejects. */

@@ -10,6 +10,9 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
 import org.junit.jupiter.api.Test;
 
 class RetrainingTest {

@@ -8,7 +8,6 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.trial.Objective;
@@ -19,6 +18,12 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.PolicyUpdate;
 
 /**
  * Runs a {@link SearchState} with a simulated policy, workers and memory buffer. The policy

@@ -15,6 +15,9 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.EpochStatistics;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.TrainingTally;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -10,6 +10,8 @@ import java.util.stream.DoubleStream;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.Schedule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -5,6 +5,9 @@ import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
 
 /** Schedules of searches with a few tasks, and the outcomes of these tasks. */
 public final class SmallSchedule {

@@ -23,6 +23,9 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.EpochSummary;
 import org.slf4j.helpers.NOPLogger;
 
 /**

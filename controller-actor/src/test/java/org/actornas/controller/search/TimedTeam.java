@@ -13,7 +13,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import org.actornas.controller.policy.PolicyUpdate;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.Learned;
 import org.actornas.controller.strategy.Results;
@@ -26,6 +25,13 @@ import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.PolicyUpdate;
 import org.slf4j.helpers.NOPLogger;
 
 /** Runs a {@link ControllerCore} with workers of given speeds, in virtual time. */

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.policy.PolicyUpdate.Outcome;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.runs.results.PolicyUpdate.Outcome;
 import org.junit.jupiter.api.Test;
 
 class UniformSamplingTest {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.terminal.FinalsLines;
 import org.actornas.deploy.terminal.LineScreen;
 import org.actornas.deploy.terminal.LiveScreen;
@@ -19,7 +18,6 @@ import org.actornas.deploy.terminal.Terminal;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
-import org.actornas.runs.Workload;
 import org.actornas.search.FolderLock;
 import org.actornas.search.FoundDevices;
 import org.actornas.search.RunDirectory;
@@ -36,6 +34,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.text.Style;
+import org.actornas.worker.engine.Workload;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,7 +213,7 @@ final class RunCommand implements Callable<Integer> {
     prepared.notes().forEach(SettingNote::log);
     if (resumed != null
         && Files.notExists(RunFile.HISTORY.in(run.path()))
-        && !RunStorage.exists(run.path())) {
+        && !RunFile.hasCheckpoints(run.path())) {
       SearchCore.logRestart(); // it had written no file of the search yet
     }
     try {

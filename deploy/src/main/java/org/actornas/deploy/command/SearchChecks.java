@@ -1,11 +1,11 @@
 package org.actornas.deploy.command;
 
 import org.actornas.runs.SearchFailedException;
-import org.actornas.runs.Workload;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.SearchProgram;
 import org.actornas.search.WarmStart;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.worker.engine.Workload;
 
 /**
  * Checks everything that could prevent a search from starting, and writes nothing. {@code nas run}

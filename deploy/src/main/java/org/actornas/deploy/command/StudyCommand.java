@@ -16,8 +16,6 @@ import java.util.concurrent.Callable;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.Countdown;
 import org.actornas.recurrent.ConfiguredCorpus;
@@ -25,8 +23,7 @@ import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnreadableRunException;
-import org.actornas.runs.Workload;
-import org.actornas.runs.evidence.EvidenceReader;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.FolderLock;
 import org.actornas.search.FoundDevices;
 import org.actornas.search.RunDirectory;
@@ -39,6 +36,8 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.evidence.EvidenceReader;
+import org.actornas.worker.engine.Workload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -245,7 +244,7 @@ final class StudyCommand implements Callable<Integer> {
     }
     List<String> arguments = new ArrayList<>(List.of("run", RunCommand.IN_STUDY));
     arguments.addAll(conditions);
-    if (RunStorage.exists(directory)) {
+    if (RunFile.hasCheckpoints(directory)) {
       arguments.addAll(List.of("--resume", directory.toString()));
       return nas(arguments.toArray(String[]::new));
     }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.deploy.study.StudyRun;
+import org.actornas.runs.plan.StrategyName;
 import picocli.CommandLine.Option;
 
 /** The options that select the strategies and seeds to compare. */

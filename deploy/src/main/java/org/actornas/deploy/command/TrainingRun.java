@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.recorder.RunStorage;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
@@ -30,7 +29,7 @@ final class TrainingRun {
   static Optional<TrainingSummary> summary(Path run) throws CommandException {
     Optional<TrainingResult> result;
     try {
-      RunStorage.requireOnlyFiles(run);
+      RunFile.requireOnlyFiles(run);
       result = TrainedResult.whole(run);
     } catch (IOException e) {
       throw new CommandException(ExitCode.UNREADABLE_RUN, String.valueOf(e.getMessage()), e);

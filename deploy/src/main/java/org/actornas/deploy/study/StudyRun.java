@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.actornas.controller.strategy.StrategyName;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
 
 /**

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.controller.search.Metric;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -19,6 +18,7 @@ import org.actornas.runs.Plan;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.json.JsonText;
+import org.actornas.runs.results.Metric;
 import org.actornas.search.Progress;
 
 /** Shows progress and summary as single-line JSON objects. */

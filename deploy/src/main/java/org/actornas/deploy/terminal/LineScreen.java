@@ -2,8 +2,8 @@ package org.actornas.deploy.terminal;
 
 import java.io.PrintStream;
 import java.util.List;
-import org.actornas.controller.search.Metric;
 import org.actornas.runs.Summary;
+import org.actornas.runs.results.Metric;
 import org.actornas.search.Progress;
 import org.actornas.search.text.Style;
 

@@ -1,6 +1,6 @@
 package org.actornas.deploy.terminal;
 
-import org.actornas.controller.search.ShownObjectives;
+import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.Progress;
 
 /** Gives progress the {@linkplain ShownObjectives objectives for people}. */

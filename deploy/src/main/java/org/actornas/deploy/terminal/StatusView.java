@@ -9,7 +9,7 @@ import org.actornas.cluster.client.ClusterStatus.Details;
 import org.actornas.cluster.client.ClusterStatus.Leased;
 import org.actornas.cluster.client.ClusterStatus.NodeRow;
 import org.actornas.cluster.client.ClusterStatus.WorkerRow;
-import org.actornas.controller.search.ShownObjectives;
+import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.Progress;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Style;

@@ -3,7 +3,7 @@ package org.actornas.deploy.terminal;
 import java.io.PrintStream;
 import java.util.List;
 import org.actornas.cluster.client.ClusterStatus;
-import org.actornas.controller.search.BudgetUse;
+import org.actornas.runs.plan.BudgetUse;
 import org.actornas.search.Progress;
 import org.actornas.search.text.Style;
 

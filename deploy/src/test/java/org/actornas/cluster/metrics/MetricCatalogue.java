@@ -22,7 +22,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.actornas.controller.search.Metric;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -32,6 +31,7 @@ import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.Metric;
 
 /**
  * Lists the product's metrics. Only a metric's values show its labels, so this class first gives

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.actornas.controller.recorder.HistoryFile;
-import org.actornas.controller.recorder.RunStorage;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.HistoryFile;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,14 +87,14 @@ class ClusterProgramTest {
     NodeProcess killed = workerApart(1);
     cluster.awaitWorkerNodes(1);
     TestCluster.client(core).submit(TestCluster.RUN, config, 0, 1);
-    Path copy = RunStorage.copies(cluster.run()).resolve("0.zip");
+    Path copy = RunFile.copies(cluster.run()).resolve("0.zip");
     Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(copy));
     killed.kill();
     NodeProcess next = workerApart(2);
     cluster.awaitFinished();
 
     assertThat(next.events("evaluation-continued")).hasSize(1);
-    Path output = RunStorage.evaluation(runs(2).resolve(TestCluster.RUN), 0).resolve("stdout.txt");
+    Path output = RunFile.evaluation(runs(2).resolve(TestCluster.RUN), 0).resolve("stdout.txt");
     assertThat(Files.readAllLines(output))
         .filteredOn(line -> line.startsWith("{\"step\":1,"))
         .hasSize(1);

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.actornas.controller.recorder.EpochsFile;
-import org.actornas.controller.recorder.HistoryFile;
-import org.actornas.controller.recorder.RecordedLines;
-import org.actornas.controller.search.Metric;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.runs.results.EpochsFile;
+import org.actornas.runs.results.HistoryFile;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.RecordedLines;
 
 /**
  * A small search that is long enough for a test to disturb it, with checks of its files.

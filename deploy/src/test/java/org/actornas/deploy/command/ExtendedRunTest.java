@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunSnapshot;
@@ -125,7 +126,7 @@ class ExtendedRunTest {
         new ConfigSources().run(run().resolve("config.conf")).resolve().settings();
     try (SearchStrategy strategy =
         new SearchParts(config, run(), config.problem().load())
-            .strategy(Optional.of(Runs.at(run()).policy()))) {
+            .strategy(Optional.of(new PolicyFile(run()).read()))) {
       assertThat(strategy.best(0, 4))
           .map(one -> one.architecture().decision(0) + 1)
           .isEqualTo(first.stream().sorted().toList());

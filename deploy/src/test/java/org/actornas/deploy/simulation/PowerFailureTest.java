@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.actornas.controller.recorder.SavedSearch;
-import org.actornas.controller.search.Effort;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.deploy.simulation.FailingDisk.PowerFailure;
+import org.actornas.runs.results.Effort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,11 +7,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.actornas.controller.policy.SampledArchitecture;
-import org.actornas.controller.search.Asynchrony;
 import org.actornas.controller.search.ControllerSettings;
 import org.actornas.controller.search.LeaseDesk;
-import org.actornas.controller.search.Schedule;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.controller.search.SearchState;
 import org.actornas.controller.search.Team;
@@ -26,6 +23,9 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * Defines a small simulated search: its settings, the cells that it samples and their perplexities.

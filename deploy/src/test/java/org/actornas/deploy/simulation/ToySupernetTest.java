@@ -22,12 +22,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.Asynchrony;
 import org.actornas.controller.search.ControllerSettings;
-import org.actornas.controller.search.Schedule;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.controller.search.SearchState;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
@@ -54,6 +52,9 @@ import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.weights.WeightsStore;
 import org.actornas.weights.block.SharedWeights;
 import org.actornas.weights.block.StalenessScaling;
@@ -189,7 +190,7 @@ class ToySupernetTest {
               store,
               new WeightsAddress("127.0.0.1", 0, "0f1e"),
               transfer,
-              RunStorage.copies(run));
+              RunFile.copies(run));
       remote = KIT.spawn(RemoteStore.create(server.address(), transfer, System::nanoTime));
     }
 

@@ -3,7 +3,7 @@ package org.actornas.deploy.study;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.actornas.controller.strategy.StrategyName;
+import org.actornas.runs.plan.StrategyName;
 import org.junit.jupiter.api.Test;
 
 class StudyRunTest {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
@@ -19,14 +18,15 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.Note;
 import org.actornas.runs.Plan;
-import org.actornas.runs.Problem;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.Summary;
-import org.actornas.runs.Workload;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.text.Style;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 import org.junit.jupiter.api.Test;
 
 /** The summary of a problem with shared weights, its own objective and no presentation. */

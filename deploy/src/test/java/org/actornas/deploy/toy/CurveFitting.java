@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.SearchSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
@@ -21,11 +20,12 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
-import org.actornas.runs.Problem;
-import org.actornas.runs.Workload;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
 
 /**
  * A problem with shared weights that no module knows: which terms does a formula need to fit the

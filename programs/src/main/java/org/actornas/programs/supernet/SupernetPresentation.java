@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.search.Metric;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
@@ -25,6 +24,7 @@ import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
+import org.actornas.runs.results.Metric;
 
 /** Shows architectures that share the weights of a user's supernet. */
 public final class SupernetPresentation implements Presentation {

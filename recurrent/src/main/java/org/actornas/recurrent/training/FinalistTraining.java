@@ -17,8 +17,6 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
-import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.FinalsPlan;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objective;
@@ -40,7 +38,8 @@ import org.actornas.recurrent.scratch.export.BestCellFolder;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.LstmSize;
-import org.actornas.runs.Workload;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.worker.engine.Workload;
 import org.slf4j.LoggerFactory;
 
 /** Does the leases of the finals: loads a finalist, trains it further, and saves it. */
@@ -95,7 +94,7 @@ public final class FinalistTraining {
           seat.copier().isPresent()
               ? Files.createTempDirectory(work.name() + ".")
               : Files.createTempDirectory(
-                  Files.createDirectories(RunStorage.copies(seat.run())), work.name() + ".");
+                  Files.createDirectories(RunFile.copies(seat.run())), work.name() + ".");
       try {
         return run(work, folder.resolve("before"), folder.resolve("after"));
       } finally {

@@ -13,8 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.checkpoint.Identity;
-import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.FinalsPlan;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -23,8 +22,9 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.training.FinalistTraining;
-import org.actornas.runs.Workload;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.worker.engine.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,7 +71,7 @@ class FinalistTrainingTest {
     assertThat(tokens.get() / 24).isBetween(30L, 32L);
     assertThat(whole.number(FinalistTraining.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
 
-    Path state = RunStorage.copies(run).resolve("finals-2-120.zip");
+    Path state = RunFile.copies(run).resolve("finals-2-120.zip");
     Files.write(state, Arrays.copyOf(Files.readAllBytes(state), 900));
     assertThat(train("finals-2", lstm, 0, 120, 150)).isEqualTo(whole);
   }
@@ -81,7 +81,7 @@ class FinalistTrainingTest {
     rate = 64;
 
     assertThat(train("finals-1", false, 0, 0, 60).number("perplexity")).isInfinite();
-    assertThat(RunStorage.copies(run)).isEmptyDirectory();
+    assertThat(RunFile.copies(run)).isEmptyDirectory();
     assertThat(train("finals-1", false, 3, 0, 150).number(FinalistTraining.LEARNING_RATE))
         .isEqualTo(1);
   }

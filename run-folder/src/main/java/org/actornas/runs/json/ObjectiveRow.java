@@ -1,11 +1,11 @@
 package org.actornas.runs.json;
 
 import java.util.List;
-import org.actornas.controller.search.Metric;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objective.Goal;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Objectives.Span;
+import org.actornas.runs.results.Metric;
 
 /**
  * An objective in HTTP answers, and which of its values can be compared.

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import org.actornas.controller.search.Budget;
-import org.actornas.controller.search.FinalsPlan;
-import org.actornas.controller.search.FinalsPlan.Stretch;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.FinalsPlan.Stretch;
 
 /** The keys that say when a search ends, and the rules between them. */
 final class BudgetKeys {

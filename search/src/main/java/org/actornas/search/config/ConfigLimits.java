@@ -4,8 +4,8 @@ import com.typesafe.config.ConfigUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.runs.plan.StrategyName;
 
 /** The largest configurations and search spaces that a new search accepts. */
 final class ConfigLimits {

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import org.actornas.programs.ProgramSettings;
-import org.actornas.runs.Problem;
 import org.actornas.tensorflow.Device;
+import org.actornas.worker.engine.Problem;
 
 /**
  * A value of {@code evaluation.kind}. {@link ServiceLoader} finds the kinds on the class path, so a

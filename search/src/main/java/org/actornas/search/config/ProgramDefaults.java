@@ -7,8 +7,8 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.Optional;
-import org.actornas.controller.search.Budget;
-import org.actornas.controller.strategy.StrategyName;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 
 /**

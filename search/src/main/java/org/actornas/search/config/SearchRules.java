@@ -5,8 +5,6 @@ import static org.actornas.search.config.Key.decisions;
 
 import java.time.Duration;
 import java.util.List;
-import org.actornas.controller.search.Schedule;
-import org.actornas.controller.strategy.StrategyName;
 import org.actornas.programs.CommandTemplate;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.trial.Constraint;
@@ -16,6 +14,8 @@ import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.speed.TimeGoal;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.text.Printable;
 

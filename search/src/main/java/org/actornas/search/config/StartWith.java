@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.actornas.controller.recorder.NamedChoices;
-import org.actornas.controller.recorder.NamedResult;
 import org.actornas.controller.search.StartingPoint;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.Requirements;
@@ -20,6 +18,8 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.runs.results.NamedChoices;
+import org.actornas.runs.results.NamedResult;
 import org.actornas.search.text.Printable;
 
 /** The key {@code start-with}. An object of this class completes one entry to an architecture. */

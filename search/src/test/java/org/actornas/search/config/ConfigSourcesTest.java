@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.actornas.controller.search.SearchSettings;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.tensorflow.Device;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

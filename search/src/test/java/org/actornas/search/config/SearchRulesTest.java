@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import java.util.ArrayList;
 import java.util.List;
-import org.actornas.controller.strategy.StrategyName;
-import org.actornas.runs.Problem;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
+import org.actornas.worker.engine.Problem;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules for kinds that no installation has. */

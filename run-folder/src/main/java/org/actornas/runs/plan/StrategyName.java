@@ -1,0 +1,55 @@
+package org.actornas.runs.plan;
+
+import org.actornas.protocol.log.Labelled;
+
+/** The search strategies that a run may choose. */
+public enum StrategyName implements Labelled {
+  /** A policy network that learns by REINFORCE. */
+  ENAS(AuxiliaryTask.NONE),
+  /** {@link #ENAS} with a reconstruction loss on a memory buffer (Adam &amp; Lorraine, 2019). */
+  ENAS_MEMORY(AuxiliaryTask.RECONSTRUCTION),
+  /** {@link #ENAS} with a network that also predicts the reward, as Adam &amp; Lorraine suggest. */
+  ENAS_MULTITASK(AuxiliaryTask.REWARD),
+  /** Uniform sampling, as a baseline. */
+  RANDOM(AuxiliaryTask.NONE),
+  /** See {@code Evolution}. */
+  EVOLUTION(AuxiliaryTask.NONE),
+  /** See {@code DifferentialEvolution}. */
+  DIFFERENTIAL_EVOLUTION(AuxiliaryTask.NONE),
+  /** See {@code PredictorSearch}. */
+  PREDICTOR(AuxiliaryTask.NONE),
+  /** See {@code PredictorSearch}. */
+  PROGRESSIVE(AuxiliaryTask.NONE),
+  /** See {@code Nao}. */
+  NAO(AuxiliaryTask.NONE),
+  /** See {@code Darts}. */
+  DARTS(AuxiliaryTask.NONE),
+  /** A custom strategy supplied by the Java program that runs the search. */
+  JAVA(AuxiliaryTask.NONE);
+
+  private final AuxiliaryTask auxiliaryTask;
+
+  StrategyName(AuxiliaryTask auxiliaryTask) {
+    this.auxiliaryTask = auxiliaryTask;
+  }
+
+  /** The task that the policy network learns in addition to REINFORCE. */
+  public AuxiliaryTask auxiliaryTask() {
+    return auxiliaryTask;
+  }
+
+  /** Whether the strategy uses the memory buffer. */
+  public boolean usesMemory() {
+    return auxiliaryTask == AuxiliaryTask.RECONSTRUCTION;
+  }
+
+  /** Whether the strategy needs the gradients of {@code Results}. */
+  public boolean learnsFromGradients() {
+    return this == DARTS;
+  }
+
+  /** Whether the strategy has a policy network. */
+  public boolean hasPolicy() {
+    return this == ENAS || this == ENAS_MEMORY || this == ENAS_MULTITASK;
+  }
+}

@@ -1,0 +1,60 @@
+package org.actornas.search.evidence;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.measure.MeasureSettings;
+import org.actornas.analysis.measure.StudyFindings;
+import org.actornas.analysis.report.ReportFiles;
+import org.actornas.runs.Plan;
+import org.actornas.runs.UnreadableRunException;
+
+/**
+ * The report on finished runs.
+ *
+ * @param page the path of the HTML page
+ * @param summary the result in one sentence
+ * @param verdict further sentences about the result, the most important first
+ */
+public record RunReport(Path page, String summary, List<String> verdict) {
+
+  /**
+   * Writes the report into a folder.
+   *
+   * @param given folders of runs or studies
+   * @param settings the permutation test settings
+   * @param warnings a function that receives a sentence about each non-fatal problem
+   * @throws IOException if a file of the report can't be written
+   */
+  public static RunReport write(
+      Path directory,
+      List<Path> given,
+      Plan.Reader plans,
+      MeasureSettings settings,
+      Consumer<String> warnings)
+      throws IOException, UnreadableRunException, IncomparableRunsException {
+    List<Path> runs = ComparedRuns.folders(given);
+    StudyFindings findings =
+        StudyFindings.of(ComparedRuns.read(runs, plans, new EvidenceReader(warnings)), settings);
+    List<String> sentences = new ArrayList<>();
+    if (runs.size() == 1) {
+      findings
+          .runs()
+          .values()
+          .forEach(run -> sentences.add(run.evidence().text(ReportAdditions.Passage.RESULT, "")));
+      sentences.removeIf(String::isEmpty);
+    }
+    sentences.add(findings.summary());
+    sentences.addAll(findings.verdict());
+    if (runs.size() == 1) {
+      findings.runs().values().forEach(run -> run.rankingSentence().ifPresent(sentences::add));
+    }
+    return new RunReport(
+        ReportFiles.write(directory, findings),
+        sentences.get(0),
+        sentences.stream().skip(1).toList());
+  }
+}

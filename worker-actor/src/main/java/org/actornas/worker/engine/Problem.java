@@ -1,0 +1,14 @@
+package org.actornas.worker.engine;
+
+import org.actornas.runs.ProblemDefinition;
+import org.actornas.runs.SearchFailedException;
+
+/** A problem that a search can run: its definition, and the work behind it. */
+public interface Problem extends ProblemDefinition {
+  /**
+   * Loads the data and checks that it fits the settings.
+   *
+   * @throws SearchFailedException if no search can run; the message says why
+   */
+  Workload load() throws SearchFailedException;
+}
