@@ -89,6 +89,8 @@
       --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm-arguments>
     <!-- the smallest share of lines that the tests of a module must cover -->
     <coverage.floor>0.88</coverage.floor>
+    <!-- package, in a module whose fixtures the tests of later modules use -->
+    <fixtures.phase>none</fixtures.phase>
     <maven.test.skip>false</maven.test.skip>
     <!-- JaCoCo sets this to the option that loads its agent -->
     <argLine/>
@@ -704,6 +706,26 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>fixtures</id>
+                <phase>${fixtures.phase}</phase>
+                <goals>
+                  <goal>test-jar</goal>
+                </goals>
+                <configuration>
+                  <!-- with -Dmaven.test.skip, later modules still ask for the jar, which is then empty -->
+                  <skip>false</skip>
+                  <excludes>
+                    <exclude>**/*Test.class</exclude>
+                    <exclude>**/*Test$*.class</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

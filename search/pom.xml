@@ -17,6 +17,7 @@
     <git.commit.id.describe/>
     <!-- most tests of this module run the nas command, so deploy checks the coverage -->
     <coverage.floor>0</coverage.floor>
+    <fixtures.phase>package</fixtures.phase>
   </properties>
 
   <dependencies>

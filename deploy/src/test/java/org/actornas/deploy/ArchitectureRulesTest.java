@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -32,8 +33,21 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The allowed dependencies between modules, and what the pure core must not use. */
-@AnalyzeClasses(packages = "org.actornas", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+    packages = "org.actornas",
+    importOptions = {
+      ImportOption.DoNotIncludeTests.class,
+      ArchitectureRulesTest.WithoutFixtures.class
+    })
 class ArchitectureRulesTest {
+  /** Leaves out the jars in which other modules share their fixtures. */
+  static final class WithoutFixtures implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("-tests.jar");
+    }
+  }
+
   private static final String AKKA = "akka..";
   private static final String API = "org.actornas.api";
   private static final DescribedPredicate<JavaClass> PUBLISHED =

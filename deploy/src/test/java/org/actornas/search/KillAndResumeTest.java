@@ -176,19 +176,19 @@ class KillAndResumeTest {
 
   @Test
   void a_run_with_files_of_another_search_is_not_resumed() throws Exception {
-    Path withoutParts = SmallSearch.copy(killed, folder.resolve("without-parts"));
+    Path withoutParts = SmallRuns.copy(killed, folder.resolve("without-parts"));
     for (Path part : files(withoutParts, ".bin")) {
       Files.delete(part);
     }
     assertThatItIsRejected(withoutParts, ".bin");
 
-    Path edited = SmallSearch.copy(killed, folder.resolve("edited"));
+    Path edited = SmallRuns.copy(killed, folder.resolve("edited"));
     Path config = edited.resolve("config.conf");
     Files.writeString(
         config, Files.readString(config).replace("final-samples = ", "final-samples = 1"));
     assertThatItIsRejected(edited, "nas.search.final-samples has changed from ");
 
-    Path foreign = SmallSearch.copy(killed, folder.resolve("foreign"));
+    Path foreign = SmallRuns.copy(killed, folder.resolve("foreign"));
     Path history = foreign.resolve("history.jsonl");
     Files.writeString(
         history, Files.readString(history).replaceFirst("\"epoch\":1", "\"epoch\":2"));
@@ -197,7 +197,7 @@ class KillAndResumeTest {
 
   @Test
   void a_renamed_run_with_a_damaged_checkpoint_resumes_from_the_one_before() throws Exception {
-    Path damaged = SmallSearch.copy(killed, folder.resolve("damaged"));
+    Path damaged = SmallRuns.copy(killed, folder.resolve("damaged"));
     List<Path> manifests = files(damaged, ".json");
     assertThat(manifests).hasSizeGreaterThan(1);
     Files.writeString(manifests.get(manifests.size() - 1), "{}");

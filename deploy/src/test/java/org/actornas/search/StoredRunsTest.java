@@ -25,7 +25,6 @@ import org.actornas.cluster.ClusterNode;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.Token;
 import org.actornas.cluster.metrics.NodeMetrics;
-import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.RunFacts;

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.actornas.cluster.client.ClusterClient;
-import org.actornas.deploy.TestMachine;
-import org.actornas.deploy.command.SmallSearch;
+import org.actornas.search.SmallRuns;
+import org.actornas.search.TestMachine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,7 +80,7 @@ class ClusterLogTest {
     assertThat(workers)
         .allSatisfy(row -> assertThat(Double.parseDouble(row.get(3))).isGreaterThan(10))
         .allSatisfy(row -> assertThat(Double.parseDouble(row.get(4))).isBetween(0.0, 1.0));
-    assertThat(answer(queries.get(3))).hasSize(2 * SmallSearch.CANDIDATES);
+    assertThat(answer(queries.get(3))).hasSize(2 * SmallRuns.CANDIDATES);
     assertThat(answer(queries.get(4))).isEmpty();
   }
 

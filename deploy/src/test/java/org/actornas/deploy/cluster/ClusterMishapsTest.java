@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.actornas.checkpoint.Disk;
-import org.actornas.deploy.command.SmallSearch;
+import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,7 @@ class ClusterMishapsTest {
     JsonNode status =
         cluster.awaitStatus("it is broken", now -> TestCluster.stage(now).equals("broken"));
     assertThat(status.path("message").asText()).contains("corpus.path", "goes on by itself");
-    SmallSearch.corpus(cluster.folder());
+    SmallRuns.corpus(cluster.folder());
 
     cluster.awaitFinished();
     SEARCH.requireWhole(cluster.run());

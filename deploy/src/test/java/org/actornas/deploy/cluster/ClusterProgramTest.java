@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.HistoryFile;
+import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +82,7 @@ class ClusterProgramTest {
           workers.lease-timeout = 5 s
         }
         """
-            .formatted(SmallSearch.corpus(cluster.folder()));
+            .formatted(SmallRuns.corpus(cluster.folder()));
     NodeProcess core = cluster.cores(1).core(1).start().awaitStarted();
     NodeProcess killed = workerApart(1);
     cluster.awaitWorkerNodes(1);

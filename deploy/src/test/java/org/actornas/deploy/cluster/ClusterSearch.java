@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -15,6 +14,7 @@ import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.RecordedLines;
+import org.actornas.search.SmallRuns;
 
 /**
  * A small search that is long enough for a test to disturb it, with checks of its files.
@@ -61,8 +61,8 @@ public record ClusterSearch(int epochs, List<String> settings) {
         }
         """
         .formatted(
-            SmallSearch.corpus(folder),
-            String.join("\n  ", SmallSearch.settings()),
+            SmallRuns.corpus(folder),
+            String.join("\n  ", SmallRuns.settings()),
             epochs,
             LEASES * MINIBATCHES_PER_LEASE,
             MINIBATCHES_PER_LEASE,
@@ -98,8 +98,8 @@ public record ClusterSearch(int epochs, List<String> settings) {
     assertThat(of(history, Phase.DERIVATION))
         .extracting(Trial::step)
         .containsExactlyInAnyOrderElementsOf(
-            LongStream.range(0, SmallSearch.CANDIDATES).boxed().toList());
-    assertThat(history.lines()).hasSize(epochs * STEPS + SmallSearch.CANDIDATES);
+            LongStream.range(0, SmallRuns.CANDIDATES).boxed().toList());
+    assertThat(history.lines()).hasSize(epochs * STEPS + SmallRuns.CANDIDATES);
   }
 
   private static List<Trial> of(RecordedLines<Trial> history, Phase stage) {

@@ -23,7 +23,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.cluster.client.Token;
-import org.actornas.deploy.TestMachine;
+import org.actornas.search.TestMachine;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;

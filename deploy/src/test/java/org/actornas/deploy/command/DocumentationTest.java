@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.deploy.Manual;
-import org.actornas.deploy.TestMachine;
+import org.actornas.search.SmallRuns;
+import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,10 +76,10 @@ class DocumentationTest {
     }
     String small =
         "nas {\n%s\ncorpus.path = FOLDER\nfinals.budget = 3\n}\n"
-            .formatted(String.join("\n", SmallSearch.settings()));
+            .formatted(String.join("\n", SmallRuns.settings()));
     Files.writeString(presets.resolve("demo.conf"), small);
     Files.writeString(presets.resolve("ptb-small.conf"), small);
-    Files.move(SmallSearch.corpus(folder), folder.resolve("FOLDER"));
+    Files.move(SmallRuns.corpus(folder), folder.resolve("FOLDER"));
     Files.writeString(
         folder.resolve("book.txt"), Files.readString(folder.resolve("FOLDER/train.txt")).repeat(2));
   }

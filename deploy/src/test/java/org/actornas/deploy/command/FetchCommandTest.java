@@ -19,6 +19,7 @@ import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
+import org.actornas.search.SmallRuns;
 import org.actornas.web.WebServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +43,7 @@ class FetchCommandTest {
     Files.write(best.resolve("model/weights"), weights);
     Files.writeString(best.resolve("architecture.json"), "{}");
     Files.writeString(best.resolve("result.json"), "");
-    SmallSearch.copy(best, best("resumed", SearchStage.RUNNING));
+    SmallRuns.copy(best, best("resumed", SearchStage.RUNNING));
     Files.createSymbolicLink(best.resolve("file-link"), runs.resolve("done/search.json"));
     Files.createSymbolicLink(best.resolve("folder-link"), runs);
     Files.createSymbolicLink(best("linked", SearchStage.STOPPED), best);

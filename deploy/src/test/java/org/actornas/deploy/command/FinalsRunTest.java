@@ -17,6 +17,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
+import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ class FinalsRunTest {
   }
 
   private Path copy() throws IOException {
-    return SmallSearch.copy(shared.resolve("run"), folder.resolve("run"));
+    return SmallRuns.copy(shared.resolve("run"), folder.resolve("run"));
   }
 
   private static TrainingResult result(Path run) throws IOException {
@@ -166,7 +167,7 @@ class FinalsRunTest {
     Path run = folder.resolve("run");
     // A stop waits for its checkpoint, so the saved search is in its finals even on a slow disk.
     endAfterAFinalist(search(folder), Process::destroy);
-    Path without = SmallSearch.copy(run, folder.resolve("without"));
+    Path without = SmallRuns.copy(run, folder.resolve("without"));
 
     for (String budget : List.of("--set=finals.budget=75", "--set=finals.budget=0")) {
       assertThat(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.cluster.ExampleNode;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,7 @@ class GivenRunTest {
 
   @Test
   void a_local_search_is_resumed_by_its_name() throws Exception {
-    Path copy = SmallSearch.copy(run, run.resolveSibling("longer"));
+    Path copy = SmallRuns.copy(run, run.resolveSibling("longer"));
 
     nas(0, "resume longer --epochs=3");
 
@@ -75,10 +76,10 @@ class GivenRunTest {
   @Tag("slow")
   @Test
   void a_run_hides_neither_a_folder_nor_a_cell_of_the_same_name() throws Exception {
-    Path named = SmallSearch.copy(run, run.resolveSibling("1"));
+    Path named = SmallRuns.copy(run, run.resolveSibling("1"));
     assertThat(nas(0, "export 1 --format=ints").lines()).contains("1");
 
-    Path here = SmallSearch.copy(run, folder.resolve("1"));
+    Path here = SmallRuns.copy(run, folder.resolve("1"));
     nas(0, "rm --yes 1");
     assertThat(here).doesNotExist();
     assertThat(named).exists();
@@ -98,7 +99,7 @@ class GivenRunTest {
   @Tag("slow")
   @Test
   void a_submitted_run_shows_its_own_log_if_the_core_node_refuses() throws Exception {
-    Path copy = SmallSearch.copy(run, folder.resolve("fetched"));
+    Path copy = SmallRuns.copy(run, folder.resolve("fetched"));
     Files.createFile(copy.resolve("search.json"));
 
     assertThat(nas(0, "logs ./fetched", Map.of("NAS_CORE", core + "/none", "NAS_TOKEN", "wrong")))

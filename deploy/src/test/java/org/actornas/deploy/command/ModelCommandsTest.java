@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.search.SmallRuns;
 import org.actornas.search.StoredRuns;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,7 @@ class ModelCommandsTest {
   }
 
   private Path copyOfBest(Path run) throws IOException {
-    return SmallSearch.copy(run.resolve("best"), folder.resolve("copy of " + run.getFileName()));
+    return SmallRuns.copy(run.resolve("best"), folder.resolve("copy of " + run.getFileName()));
   }
 
   private Path text(String content) throws IOException {
@@ -109,7 +110,7 @@ class ModelCommandsTest {
 
   @Test
   void a_model_without_rules_for_reading_takes_those_of_its_run() throws IOException {
-    Path run = SmallSearch.copy(characters, folder.resolve("run"));
+    Path run = SmallRuns.copy(characters, folder.resolve("run"));
     Files.delete(run.resolve("best/reading.json"));
 
     assertReproducesResult(run.resolve("best"), testSplit);
@@ -230,7 +231,7 @@ class ModelCommandsTest {
   void a_folder_without_a_model_is_rejected_with_the_next_step() throws IOException {
     assertFails(nas("generate", folder), ExitCode.UNREADABLE_RUN, "is not a run");
 
-    Path run = SmallSearch.copy(words, folder.resolve("run"));
+    Path run = SmallRuns.copy(words, folder.resolve("run"));
     Files.delete(run.resolve("best/result.json"));
     assertFails(nas("generate", run), ExitCode.UNREADABLE_RUN, "nas train " + run);
     assertFails(

@@ -23,6 +23,7 @@ import org.actornas.search.Progress;
 import org.actornas.search.RunningSearch;
 import org.actornas.search.SearchRequest;
 import org.actornas.search.SearchRunner;
+import org.actornas.search.SmallRuns;
 import org.actornas.search.config.ConfigSources;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,7 +113,7 @@ class NasTest {
 
   @Test
   void a_run_starts_a_search_with_its_options_and_shows_its_end() throws Exception {
-    Path data = SmallSearch.corpus(runs);
+    Path data = SmallRuns.corpus(runs);
 
     int code =
         nas(

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ class RejectionTest {
     List<String> options = new ArrayList<>(List.of(command.split(" ")));
     String name = options.remove(0);
     options.addAll(List.of("--run-id", "new", "--set", "study.retrained-cells=1"));
-    SmallSearch.corpus(folder);
+    SmallRuns.corpus(folder);
     Path text = folder.resolve("text").resolve(split + ".txt");
 
     Ended ended = nas(name, options, text);
@@ -204,7 +205,7 @@ class RejectionTest {
   @Test
   void the_text_of_a_search_can_be_written_and_used() throws IOException {
     Path text = folder.resolve("copy");
-    String data = "--data=" + SmallSearch.corpus(folder);
+    String data = "--data=" + SmallRuns.corpus(folder);
 
     Ended written = SmallSearch.plain("corpus", data, "--out", text.toString());
     Ended again = SmallSearch.plain("corpus", data, "--out", text.toString());

@@ -13,6 +13,7 @@ import org.actornas.runs.HostedSearch;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchBook;
 import org.actornas.search.FolderLock;
+import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,7 +100,7 @@ class RunFoldersTest {
 
   @Test
   void a_preempted_search_is_queued(@TempDir Path runs) throws IOException {
-    Files.delete(SmallSearch.copy(run, runs.resolve("low")).resolve("run.json"));
+    Files.delete(SmallRuns.copy(run, runs.resolve("low")).resolve("run.json"));
     HostedSearch search = HostedSearch.accepted("low", 0, "2026-01-02T03:04:05Z", "");
     SearchBook book = SearchBook.open(runs);
 

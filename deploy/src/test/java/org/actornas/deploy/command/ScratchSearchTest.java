@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.actornas.search.SmallRuns;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +53,7 @@ class ScratchSearchTest {
 
   /** Copies the run and replaces a string in the copy's configuration. Returns the copy's path. */
   private static String changed(Path parent, String before, String after) throws IOException {
-    Path copy = SmallSearch.copy(run, parent.resolve("copy"));
+    Path copy = SmallRuns.copy(run, parent.resolve("copy"));
     Path config = copy.resolve("config.conf");
     Files.writeString(config, Files.readString(config).replace(before, after));
     return copy.toString();
@@ -88,7 +89,7 @@ class ScratchSearchTest {
 
   @Test
   void it_cannot_continue_with_another_text(@TempDir Path other) throws Exception {
-    Path text = SmallSearch.corpus(other);
+    Path text = SmallRuns.corpus(other);
     Files.writeString(text.resolve("train.txt"), "a b\n", StandardOpenOption.APPEND);
     String copy = changed(other, folder.resolve("text").toString(), text.toString());
 

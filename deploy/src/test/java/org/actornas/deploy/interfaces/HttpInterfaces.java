@@ -34,9 +34,9 @@ import org.actornas.cluster.ClusterNode;
 import org.actornas.cluster.ExampleNode;
 import org.actornas.cluster.client.CommandBody;
 import org.actornas.cluster.metrics.NodeMetrics;
-import org.actornas.deploy.TestMachine;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.runs.json.JsonText;
+import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.web.RunPages;
 

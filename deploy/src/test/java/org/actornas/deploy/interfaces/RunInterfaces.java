@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch;
+import org.actornas.search.SmallRuns;
 
 /**
  * Runs two small searches and a training, and finds what they print, write and pass to programs.
@@ -52,7 +53,7 @@ final class RunInterfaces {
             CELLS));
     addLines(inventory, "json nas train", SmallSearch.plain("train", "--json", "--run", cells));
     addLines(inventory, "json nas generate", SmallSearch.plain("generate", "--json", cells));
-    String text = SmallSearch.corpus(folder).resolve("test.txt").toString();
+    String text = SmallRuns.corpus(folder).resolve("test.txt").toString();
     addLines(
         inventory,
         "json nas score",

@@ -19,6 +19,7 @@ import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.UnreadableRunException;
+import org.actornas.search.SmallRuns;
 import org.actornas.search.config.Runs;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,12 +39,12 @@ class EvidenceReaderTest {
   @BeforeAll
   static void search() throws IOException {
     whole = SmallSearch.run(shared, "enas-memory");
-    byProgram = SmallSearch.runByProgram(shared);
+    byProgram = SmallRuns.runByProgram(shared);
   }
 
   @BeforeEach
   void copy() throws IOException {
-    run = SmallSearch.copy(whole, folder.resolve("run"));
+    run = SmallRuns.copy(whole, folder.resolve("run"));
   }
 
   @Test
@@ -53,11 +54,11 @@ class EvidenceReaderTest {
     assertThat(evidence.strategy()).isEqualTo("enas-memory");
     assertThat(evidence.seed()).isEqualTo(1);
     assertThat(evidence.epochs()).hasSize(2);
-    assertThat(evidence.candidates()).hasSize(SmallSearch.CANDIDATES);
+    assertThat(evidence.candidates()).hasSize(SmallRuns.CANDIDATES);
     assertThat(evidence.traces().trained().architectures())
         .isEqualTo(evidence.candidates().stream().map(Trial::architecture).toList());
-    assertThat(evidence.traces().untrained().size()).isEqualTo(SmallSearch.CANDIDATES);
-    assertThat(evidence.traces().trained().finalHidden()[0]).hasSize(SmallSearch.HIDDEN);
+    assertThat(evidence.traces().untrained().size()).isEqualTo(SmallRuns.CANDIDATES);
+    assertThat(evidence.traces().trained().finalHidden()[0]).hasSize(SmallRuns.HIDDEN);
     assertThat(evidence.traces().trained().argmaxProbabilities()[0]).hasSize(5);
     assertThat(evidence.traces().trained().finalHidden())
         .isNotEqualTo(evidence.traces().untrained().finalHidden());
@@ -85,7 +86,7 @@ class EvidenceReaderTest {
     RunEvidence evidence = read();
 
     assertThat(evidence.candidates()).hasSize(1);
-    assertThat(evidence.trials(Phase.DERIVATION)).hasSize(SmallSearch.CANDIDATES);
+    assertThat(evidence.trials(Phase.DERIVATION)).hasSize(SmallRuns.CANDIDATES);
     assertThat(evidence.traces().trained().size()).isEqualTo(1);
     assertThat(StudyFindings.of(List.of(evidence), new MeasureSettings(9, 1)).verdict())
         .anyMatch(sentence -> sentence.contains("candidates are the same cell"));
@@ -130,7 +131,7 @@ class EvidenceReaderTest {
     String text = Files.readString(history);
     Files.writeString(history, text.substring(0, text.length() - 7));
 
-    assertThat(read().candidates()).hasSize(SmallSearch.CANDIDATES - 1);
+    assertThat(read().candidates()).hasSize(SmallRuns.CANDIDATES - 1);
     assertThat(warnings)
         .anySatisfy(warning -> assertThat(warning).contains("the last line is incomplete"));
   }
@@ -169,7 +170,7 @@ class EvidenceReaderTest {
 
   @Test
   void a_programs_run_without_its_policy_is_read_with_a_warning() throws Exception {
-    run = SmallSearch.copy(byProgram, folder.resolve("program"));
+    run = SmallRuns.copy(byProgram, folder.resolve("program"));
     Files.delete(run.resolve("checkpoints").resolve("policy.json"));
 
     assertThat(read().traces()).isEqualTo(RunEvidence.Traces.NONE);

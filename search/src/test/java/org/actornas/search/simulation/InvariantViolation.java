@@ -1,0 +1,19 @@
+package org.actornas.search.simulation;
+
+import java.util.Locale;
+
+/** Thrown when a simulation violates an invariant. */
+final class InvariantViolation extends AssertionError {
+  private static final long serialVersionUID = 1;
+
+  InvariantViolation(String what) {
+    super(what);
+  }
+
+  /** Throws the error unless a condition holds. */
+  static void unless(boolean holds, String format, Object... values) {
+    if (!holds) {
+      throw new InvariantViolation(String.format(Locale.ROOT, format, values));
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package org.actornas.search.simulation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.LeaseDesk;
+import org.actornas.controller.search.SearchSnapshot;
+import org.actornas.controller.search.SearchState;
+import org.actornas.controller.search.Team;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.Supernet;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.model.InitialWeights;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
+
+/**
+ * Defines a small simulated search: its settings, the cells that it samples and their perplexities.
+ */
+record SearchPlan(ControllerSettings settings) {
+  static final String CORPUS = "corpus";
+  static final int STEPS_OF_A_MINIBATCH = 10;
+  private static final int STREAM = 100_000;
+
+  /** Makes the stall timeout long enough to outlast all simulated failures. */
+  private static final int STALL_TIMEOUTS = 60;
+
+  /** Draws a search of random size. */
+  static SearchPlan drawn(World world) {
+    return new SearchPlan(
+        new ControllerSettings(
+            new SearchSettings(
+                1 + (int) world.below(4),
+                new SearchSettings.SharedPhase(
+                    1 + (int) world.below(9),
+                    1 + (int) world.below(3),
+                    new SearchSettings.LearningRate(1, 1, 1)),
+                new SearchSettings.ControllerPhase(
+                    1 + (int) world.below(4),
+                    1 + (int) world.below(2),
+                    80,
+                    0.95f,
+                    OptionalInt.of(1 + (int) world.below(3))),
+                asynchrony(world),
+                new MemorySchedule(1, 3, 5, 2, 2, 2),
+                new SearchSettings.Candidates(
+                    1 + (int) world.below(5), 1 + (int) world.below(3), (int) world.below(3))),
+            true,
+            0,
+            new ControllerSettings.Subject(
+                Objectives.PERPLEXITY, supernet(2)::start, OptionalDouble.of(2000)),
+            new LeaseDesk.Rules(
+                CORPUS,
+                Duration.ofNanos(World.TIMEOUT),
+                team(world),
+                2 + (int) world.below(4),
+                STALL_TIMEOUTS),
+            new ControllerSettings.Checkpoints(
+                Duration.ofNanos(1 + world.below(2 * World.TIMEOUT)),
+                Duration.ofNanos(World.TIMEOUT * (1 + world.below(5)))),
+            Optional.empty()));
+  }
+
+  private static Team team(World world) {
+    int limit = (int) world.below(4);
+    return new Team(world.coin() ? 0 : limit, limit, world.coin(), 1000);
+  }
+
+  private static Asynchrony asynchrony(World world) {
+    int lag = (int) world.below(3);
+    return new Asynchrony(
+        world.coin() ? Schedule.ALTERNATING : Schedule.OVERLAPPED,
+        lag,
+        lag + (int) world.below(3),
+        2);
+  }
+
+  SearchSettings search() {
+    return settings.search();
+  }
+
+  /** Restores the search from a checkpoint. */
+  SearchState restored(SearchSnapshot saved) {
+    SearchState state = settings.newSearch();
+    state.restore(saved, List.of());
+    return state;
+  }
+
+  boolean isOverlapped() {
+    return search().asynchrony().schedule() == Schedule.OVERLAPPED;
+  }
+
+  /** The number of minibatches in the whole search. */
+  int minibatches() {
+    return search().epochs() * search().shared().minibatches();
+  }
+
+  /** The number of training tasks per epoch. */
+  int trainingTasks() {
+    int perLease = search().shared().minibatchesPerLease();
+    return (search().shared().minibatches() + perLease - 1) / perLease;
+  }
+
+  /** Returns a supernet whose softmax bias has one element per minibatch. */
+  Supernet weights() {
+    return supernet(Math.max(2, minibatches()));
+  }
+
+  /** Returns a supernet for cells of three nodes with one hidden unit. */
+  static Supernet supernet(int vocabulary) {
+    WeightsShape shape = new WeightsShape(vocabulary, 1, 1, 3, NodeForm.PLAIN);
+    return new RecurrentSupernet(
+        new ModelSettings(shape, 1, STEPS_OF_A_MINIBATCH, Regularization.none(1, 1)),
+        new InitialWeights(new CounterRandom(1), 1),
+        STREAM);
+  }
+
+  /** The cells that a version of the policy samples. */
+  static List<SampledArchitecture> drawn(long first, int count, long policyVersion) {
+    float[] one = {1};
+    List<SampledArchitecture> cells = new ArrayList<>();
+    for (long counter = first; counter < first + count; counter++) {
+      int rest = (int) ((31 * policyVersion + counter) % 128);
+      Architecture cell = Architecture.of(rest % 4, 0, rest / 4 % 4, rest / 16 % 2, rest / 32);
+      cells.add(new SampledArchitecture(cell, one, one, one, one));
+    }
+    return cells;
+  }
+
+  /** Returns a cell's perplexity with the given version of the weights. */
+  static double perplexity(Architecture cell, long weightsVersion) {
+    return 100.0 + Math.floorMod(cell.hashCode(), 97) + 1.0 / (1 + weightsVersion);
+  }
+}

@@ -1,0 +1,125 @@
+package org.actornas.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import org.actornas.search.TestMachine;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.logging.LoggingPreferences;
+
+/** A headless Chromium. Elements are identified by CSS selectors. */
+public final class Browser implements AutoCloseable {
+  public static final String MISSING = "chromium or chromedriver is not on the PATH";
+  static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final ChromeDriver driver;
+
+  private Browser(ChromeDriver driver) {
+    this.driver = driver;
+  }
+
+  public static boolean isInstalled() {
+    return TestMachine.program("chromium").isPresent()
+        && TestMachine.program("chromedriver").isPresent();
+  }
+
+  public static Browser open() {
+    LoggingPreferences logs = new LoggingPreferences();
+    logs.enable(LogType.BROWSER, Level.ALL);
+    ChromeOptions options = new ChromeOptions();
+    options.setBinary(TestMachine.program("chromium").orElseThrow().toFile());
+    options.addArguments(
+        "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run");
+    options.setCapability("goog:loggingPrefs", logs);
+    return new Browser(
+        new ChromeDriver(
+            new ChromeDriverService.Builder()
+                .usingDriverExecutable(TestMachine.program("chromedriver").orElseThrow().toFile())
+                .build(),
+            options));
+  }
+
+  public void show(String address) {
+    driver.get("about:blank"); // forces a full page load
+    driver.get(address);
+  }
+
+  public WebElement find(String selector) {
+    return driver.findElement(By.cssSelector(selector));
+  }
+
+  List<WebElement> findAll(String selector) {
+    return driver.findElements(By.cssSelector(selector));
+  }
+
+  WebElement link(String text) {
+    return driver.findElement(By.linkText(text));
+  }
+
+  /** Clicks a button as soon as it is enabled. */
+  public void press(String label) {
+    await(label + " is enabled")
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              WebElement button = driver.findElement(By.xpath("//button[.='%s']".formatted(label)));
+              button.click();
+              return true;
+            });
+  }
+
+  /** Accepts the page's confirmation dialog. */
+  public void confirm() {
+    driver.switchTo().alert().accept();
+  }
+
+  public void awaitRows(String selector, int count) {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions() // the page may replace elements during the wait
+        .untilAsserted(() -> assertThat(texts(selector)).hasSize(count));
+  }
+
+  public void awaitTexts(String selector, String... expected) {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(texts(selector)).containsExactly(expected));
+  }
+
+  List<String> texts(String selector) {
+    return findAll(selector).stream().map(WebElement::getText).toList();
+  }
+
+  /** Runs the body of a function in the page, and returns its result as text. */
+  String evaluate(String script) {
+    return String.valueOf(driver.executeScript(script));
+  }
+
+  void setWidth(int pixels) {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", pixels, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /** The new messages in the console of the browser. */
+  List<LogEntry> console() {
+    return driver.manage().logs().get(LogType.BROWSER).getAll();
+  }
+
+  @Override
+  public void close() {
+    driver.quit();
+  }
+}
