@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
+      <artifactId>checkpoint</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
       <artifactId>run-folder</artifactId>
     </dependency>
     <dependency>

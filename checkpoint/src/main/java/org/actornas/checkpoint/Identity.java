@@ -81,9 +81,7 @@ public record Identity(
     completed.keySet().removeAll(now.ignored);
     String changes = changes(completed, now.ignoring(now.ignored).settings);
     if (!changes.isEmpty()) {
-      throw new UnfitFilesException(
-          "since it was started, %s. These settings determine the result, so they must not change"
-              .formatted(changes));
+      throw new ChangedException("since it was started, " + changes);
     }
     if (!corpus.equals(now.corpus)) {
       throw new UnfitFilesException(
@@ -107,5 +105,21 @@ public record Identity(
                     .formatted(
                         key, before.getOrDefault(key, "nothing"), now.getOrDefault(key, "nothing")))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Thrown if settings differ from the saved ones. */
+  public static final class ChangedException extends UnfitFilesException {
+    private static final long serialVersionUID = 1;
+    private final String changes;
+
+    private ChangedException(String changes) {
+      super(changes + ". These settings determine the result, so they must not change");
+      this.changes = changes;
+    }
+
+    /** Names the keys and both values, for a caller that allows the change. */
+    public String changes() {
+      return changes;
+    }
   }
 }

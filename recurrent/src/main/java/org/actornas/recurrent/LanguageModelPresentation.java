@@ -19,7 +19,7 @@ import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.report.TrainedBest;
-import org.actornas.recurrent.training.FinalistTraining;
+import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */
 final class LanguageModelPresentation extends CellPresentation {
   private final LanguageModelSettings model;
-  private final FinalistTraining.Recipe recipe;
+  private final CellTrainee.Recipe recipe;
 
-  LanguageModelPresentation(LanguageModelSettings model, FinalistTraining.Recipe recipe) {
+  LanguageModelPresentation(LanguageModelSettings model, CellTrainee.Recipe recipe) {
     super(model.cells(), Optional.empty());
     this.model = model;
     this.recipe = recipe;

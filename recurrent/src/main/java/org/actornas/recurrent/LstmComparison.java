@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.speed.TimeGoal;
-import org.actornas.recurrent.training.FinalistTraining;
+import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
 
@@ -19,12 +19,12 @@ record LstmComparison(FinalsResult finals) {
 
   /** The share by which the cell's test perplexity is below the LSTM's; NaN without an LSTM. */
   private double gain() {
-    return 1 - cell(FinalistTraining.TEST) / lstm(FinalistTraining.TEST);
+    return 1 - cell(CellTrainee.TEST) / lstm(CellTrainee.TEST);
   }
 
   /** The share by which the LSTM has fewer parameters than the cell. */
   private double handicap() {
-    return 1 - lstm(FinalistTraining.PARAMETERS) / cell(FinalistTraining.PARAMETERS);
+    return 1 - lstm(CellTrainee.PARAMETERS) / cell(CellTrainee.PARAMETERS);
   }
 
   /** A win is good only if the LSTM is no smaller, and the cell also beats word frequencies. */
@@ -39,7 +39,7 @@ record LstmComparison(FinalsResult finals) {
   }
 
   String sentence() {
-    String test = Objective.PERPLEXITY.text(cell(FinalistTraining.TEST));
+    String test = Objective.PERPLEXITY.text(cell(CellTrainee.TEST));
     if (finals.yardstick().isEmpty()) {
       return "In the finals, the found cell has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison."
           .formatted(test);
@@ -54,13 +54,13 @@ record LstmComparison(FinalsResult finals) {
         finals.minibatches(),
         slowed(),
         test,
-        Objective.PERPLEXITY.text(lstm(FinalistTraining.TEST)),
+        Objective.PERPLEXITY.text(lstm(CellTrainee.TEST)),
         Math.abs(100 * gain()),
         gain() > 0 ? "lower" : "higher",
-        cell(FinalistTraining.PARAMETERS),
-        lstm(FinalistTraining.PARAMETERS),
-        1e6 * cell(FinalistTraining.SECONDS_PER_TOKEN),
-        1e6 * cell(FinalistTraining.LSTM_SECONDS_PER_TOKEN),
+        cell(CellTrainee.PARAMETERS),
+        lstm(CellTrainee.PARAMETERS),
+        1e6 * cell(CellTrainee.SECONDS_PER_TOKEN),
+        1e6 * cell(CellTrainee.LSTM_SECONDS_PER_TOKEN),
         estimate());
   }
 
@@ -86,8 +86,7 @@ record LstmComparison(FinalsResult finals) {
   }
 
   private String slowed() {
-    int order =
-        Double.compare(cell(FinalistTraining.LEARNING_RATE), lstm(FinalistTraining.LEARNING_RATE));
+    int order = Double.compare(cell(CellTrainee.LEARNING_RATE), lstm(CellTrainee.LEARNING_RATE));
     return order == 0
         ? ""
         : " (the %s needed a lower learning rate)".formatted(order < 0 ? "cell" : "LSTM");

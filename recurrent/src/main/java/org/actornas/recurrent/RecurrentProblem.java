@@ -11,6 +11,7 @@ import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.engine.EngineSettings;
 import org.actornas.recurrent.engine.WorkerEngine;
 import org.actornas.recurrent.model.InitialWeights;
@@ -21,7 +22,7 @@ import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.speed.TokenTimesFile;
-import org.actornas.recurrent.training.FinalistTraining;
+import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.RemainingTime;
@@ -35,8 +36,7 @@ import org.actornas.worker.engine.Workload;
 /**
  * Finds the cell with the lowest perplexity in a language model whose weights all cells share.
  *
- * @param retraining the settings for the candidates that are trained from scratch
- * @param recipe the settings for the finals
+ * @param recipe the settings for all training from scratch
  */
 public record RecurrentProblem(
     ConfiguredCorpus corpus,
@@ -44,8 +44,7 @@ public record RecurrentProblem(
     Regularization regularization,
     SearchSettings schedule,
     Validation validation,
-    ScratchSettings retraining,
-    FinalistTraining.Recipe recipe)
+    CellTrainee.Recipe recipe)
     implements Problem {
   /**
    * How cells are evaluated.
@@ -96,7 +95,7 @@ public record RecurrentProblem(
       throw ConfiguredCorpus.unusable(e.with(text.doubt()));
     }
     if (schedule.candidates().retrained() > 0) {
-      ConfiguredCorpus.requireForTraining(retraining, model.cells(), text);
+      ConfiguredCorpus.requireForTraining(recipe.settings(), model.cells(), text);
     } else if (recipe.limits().budget() > 0) {
       ScratchSettings.Sizes sizes = recipe.settings().sizes();
       ConfiguredCorpus.requireSizes(
@@ -112,7 +111,7 @@ public record RecurrentProblem(
 
   /** Returns the work on a corpus that fits. */
   public CorpusWorkload on(Corpus text) {
-    CounterRandom random = new CounterRandom(retraining.seed());
+    CounterRandom random = new CounterRandom(recipe.settings().seed());
     EngineSettings settings =
         new EngineSettings(
             sharedModel(text),
@@ -120,7 +119,6 @@ public record RecurrentProblem(
             validation.batch(),
             validation.splitStreams(),
             validation.gradients(),
-            retraining,
             schedule.controller().rewardScale());
     Supernet supernet =
         new RecurrentSupernet(
@@ -130,15 +128,13 @@ public record RecurrentProblem(
     return new CorpusWorkload(text) {
       @Override
       public Engine engine(Seat seat) {
-        FinalistTraining finals =
-            new FinalistTraining(recipe, model.cells(), text, seat, System::nanoTime);
         return new WorkerEngine(
             settings,
             text,
             seat.session(),
             random,
             seat.progress(),
-            finals::run,
+            new CellTrainee.Bench(recipe, model.cells(), text, seat, System::nanoTime)::run,
             timeCost(text, seat));
       }
 
@@ -176,7 +172,7 @@ public record RecurrentProblem(
         (double) model.bpttSteps() * model.batch(),
         (double) model.bpttSteps() * validation.batch(),
         text.validTokens(),
-        (double) retraining.limits().maxEpochs() * text.trainTokens(),
+        (double) recipe.retrainingEpochs() * text.trainTokens(),
         (double) finals(text).map(FinalsPlan::minibatches).orElse(0L)
             * recipe.settings().sizes().tokens());
   }
@@ -186,9 +182,9 @@ public record RecurrentProblem(
   public Optional<FinalsPlan> finals(CorpusFacts text) {
     ScratchSettings settings = recipe.settings();
     ScratchSettings.Sizes sizes = settings.sizes();
-    long positions = text.trainTokens() / sizes.batch() - 1L;
-    if (positions < 1
-        || Math.min(text.validTokens(), text.testTokens()) / settings.testStreams() < 2) {
+    long epoch = Streams.minibatchCount(text.trainTokens(), sizes.batch(), sizes.steps());
+    int scored = Math.min(text.validTokens(), text.testTokens());
+    if (epoch == 0 || Streams.minibatchCount(scored, settings.testStreams(), 1) == 0) {
       return Optional.empty();
     }
     double searched =
@@ -196,7 +192,6 @@ public record RecurrentProblem(
             * schedule.shared().minibatches()
             * model.batch()
             * model.bpttSteps();
-    long epoch = (positions + sizes.steps() - 1) / sizes.steps();
     return FinalsPlan.of(
         recipe.limits(), searched / sizes.tokens(), settings.limits().maxEpochs() * epoch);
   }

@@ -1,9 +1,6 @@
 package org.actornas.recurrent;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
@@ -20,21 +17,14 @@ public final class TrainedResult {
   /** Reads a run's result file. Empty if the best cell was not trained from scratch. */
   public static Optional<TrainingResult> whole(Path directory) throws IOException {
     Path file = RunFile.TRAINING_RESULT.in(directory);
-    if (!Files.exists(file)) {
-      return Optional.empty();
+    Optional<TrainingResult> result = JsonText.readFile(file, TrainingResult.class);
+    if (result.stream()
+        .anyMatch(
+            one -> Double.isNaN(one.validPerplexity()) || Double.isNaN(one.testPerplexity()))) {
+      throw new DamagedFileException(
+          file, "it should have the numbers 'valid_perplexity' and 'test_perplexity'");
     }
-    try {
-      TrainingResult result =
-          JsonText.read(
-              new String(Files.readAllBytes(file), StandardCharsets.UTF_8), TrainingResult.class);
-      if (Double.isNaN(result.validPerplexity()) || Double.isNaN(result.testPerplexity())) {
-        throw new DamagedFileException(
-            file, "it should have the numbers 'valid_perplexity' and 'test_perplexity'");
-      }
-      return Optional.of(result);
-    } catch (JsonProcessingException e) {
-      throw new DamagedFileException(file, e.getOriginalMessage(), e);
-    }
+    return result;
   }
 
   /** Reads the part of the result that the report and the page show. */

@@ -1,14 +1,10 @@
 package org.actornas.runs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.json.JsonText;
 
@@ -30,16 +26,6 @@ public record FinalsResult(
 
   /** Reads the file of a run; empty if it has none. */
   public static Optional<FinalsResult> read(Path run) throws IOException {
-    Path file = RunFile.FINALS_RESULT.in(run);
-    if (Files.notExists(file)) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          JsonText.read(
-              new String(Files.readAllBytes(file), StandardCharsets.UTF_8), FinalsResult.class));
-    } catch (JsonProcessingException e) {
-      throw new DamagedFileException(file, e.getOriginalMessage(), e);
-    }
+    return JsonText.readFile(RunFile.FINALS_RESULT.in(run), FinalsResult.class);
   }
 }

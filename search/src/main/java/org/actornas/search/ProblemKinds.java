@@ -9,7 +9,7 @@ import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.speed.TimeGoal;
-import org.actornas.recurrent.training.FinalistTraining;
+import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ProblemKind;
@@ -48,9 +48,12 @@ public final class ProblemKinds {
               config.evaluation().splitStreams(),
               config.run().strategy().learnsFromGradients(),
               timeGoal(config)),
-          config.retraining(),
-          new FinalistTraining.Recipe(
-              config.finals(), config.yardstick(), config.scratch(), config::trainingOf));
+          new CellTrainee.Recipe(
+              config.finals(),
+              config.yardstick(),
+              config.scratch(),
+              config.study().retrainEpochs(),
+              config::trainingOf));
     }
   }
 

@@ -145,7 +145,7 @@ public final class SearchParts {
 
   /** Returns the blocks of the shared weights that a worker needs for a piece of work. */
   public List<BlockName> blocksOf(Work work) {
-    if (work instanceof Work.TrainFromScratch || work instanceof Work.TrainFinalist) {
+    if (work instanceof Work.TrainFromScratch) {
       return hasOpenSupernet() ? List.of(OpenSupernet.DESCRIPTION) : List.of();
     }
     return work instanceof Work.Evaluate && config.run().strategy().learnsFromGradients()

@@ -1,6 +1,5 @@
 package org.actornas.search;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,10 +44,10 @@ final class WinnerFiles {
       return true;
     }
     Path copies = Files.createDirectories(RunFile.copies(run));
-    Path unpacked = Files.createTempDirectory(copies, Work.TrainFinalist.PREFIX);
+    Path unpacked = Files.createTempDirectory(copies, Work.TrainFromScratch.PREFIX);
     try {
       FolderShelf.in(copies).load(result.winner().state(), unpacked, () -> {});
-    } catch (ZipException | EOFException e) {
+    } catch (ZipException e) {
       return false;
     }
     if (Files.notExists(RunFile.TRAINING_RESULT.in(unpacked))) {
@@ -96,7 +95,7 @@ final class WinnerFiles {
   void deleteStates() {
     try {
       for (Path state : Disk.list(RunFile.copies(run))) {
-        if (state.getFileName().toString().startsWith(Work.TrainFinalist.PREFIX)) {
+        if (state.getFileName().toString().startsWith(Work.TrainFromScratch.PREFIX)) {
           Disk.deleteAll(state);
         }
       }

@@ -376,8 +376,6 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       Engine engine, Work work, long weightsVersion, Engine.Listener listener) {
     if (work instanceof Work.Evaluate evaluate) {
       return engine.evaluate(evaluate, weightsVersion, listener);
-    } else if (work instanceof Work.TrainFinalist finalist) {
-      return engine.trainFinalist(finalist);
     }
     return work instanceof Work.Score score
         ? engine.score(score, weightsVersion, listener)

@@ -10,6 +10,7 @@ import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
@@ -140,13 +141,15 @@ public final class ControllerCore<W> {
     public void exhausted(Leases.Lost lost, String reason) {
       if (hasCommand && !samplesOnDemand) {
         fail(reason + ". Correct the program, and resume the search");
-      } else if (lost.task() instanceof Task.ScratchTraining) {
+      } else if (lost.task() instanceof Task.ScratchTraining task
+          && task.stage() == Phase.RETRAINING) {
         // Fail only this task, because failing the search would discard its result.
         Objective objective = state.objectives().main();
         Report diverged = objective.report(objective.worst(), 0);
         onDone(
             lost.id(), lost.worker(), Outcome.Evaluated.of(List.of(diverged)), Duration.ZERO, now);
-      } else if (lost.task() instanceof Task.FinalsLeg leg && leg.finalist().isDispensable()) {
+      } else if (lost.task() instanceof Task.ScratchTraining leg
+          && leg.finalist().isDispensable()) {
         onDone(
             lost.id(),
             lost.worker(),
@@ -473,12 +476,13 @@ public final class ControllerCore<W> {
           .ifPresent(best -> log.bestImproved(best, state.objectives()));
     } else if (event instanceof SearchEvent.CandidatesScored scored) {
       effects.history().forEach(line -> log.candidate(scored.taskId(), line, objective));
-    } else if (event instanceof SearchEvent.CandidateRetrained retrained) {
-      effects.history().forEach(line -> log.candidate(retrained.taskId(), line, objective));
+    } else if (event instanceof SearchEvent.TrainedFromScratch trained) {
       checkpoints.request(); // save now, because training from scratch is expensive to repeat
-    } else if (event instanceof SearchEvent.FinalistTrained trained) {
-      log.finalist(trained, round.orElseThrow(), objective, hasCommand);
-      checkpoints.request();
+      if (trained.task().stage() == Phase.RETRAINING) {
+        log.candidate(trained.task().id(), trained.trial(), objective);
+      } else {
+        log.finalist(trained, round.orElseThrow(), objective, hasCommand);
+      }
     }
     effects.stale().forEach(log::rewardStale);
   }

@@ -73,10 +73,10 @@ final class FinalStages {
         finals.ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
       }
       return Optional.of(new Effects(tasks, lines, List.of()));
-    } else if (event instanceof SearchEvent.CandidateRetrained trained
-        && retraining.isOpen(trained.taskId())) {
-      return Optional.of(Effects.ofHistory(List.of(retraining.finish(trained)), List.of()));
-    } else if (event instanceof SearchEvent.FinalistTrained trained) {
+    } else if (event instanceof SearchEvent.TrainedFromScratch trained) {
+      if (retraining.finish(trained.task())) {
+        return Optional.of(Effects.ofHistory(List.of(trained.trial()), List.of()));
+      }
       return finals
           .filter(begun -> begun.isOpen(trained.task().id()))
           .map(begun -> begun.finish(trained, nextTask, subject.hasCommand()));

@@ -5,7 +5,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 
 /**
- * A model in the finals.
+ * A model in the finals, or a candidate before its retraining.
  *
  * @param trial its latest result; at first, that of the candidate under the shared weights
  * @param yardstick whether this is the problem's standard model. Then only the trial's epoch and
@@ -15,8 +15,6 @@ import org.actornas.protocol.work.Work;
  */
 public record Finalist(Trial trial, boolean yardstick, int restarts, long done) {
 
-  private static final int MAX_RESTARTS = 3;
-
   /** The number of the candidate; -1 for the yardstick. */
   long number() {
     return yardstick ? -1 : trial.step();
@@ -24,12 +22,12 @@ public record Finalist(Trial trial, boolean yardstick, int restarts, long done) 
 
   /** The beginning of the names of all its trainings. */
   String prefix() {
-    return Work.TrainFinalist.PREFIX + trial.epoch() + "-" + (number() + 1) + "-";
+    return Work.TrainFromScratch.PREFIX + trial.epoch() + "-" + (number() + 1) + "-";
   }
 
   /** The name of its latest saved state. */
   public String state() {
-    return Work.TrainFinalist.state(prefix() + restarts, done);
+    return Work.TrainFromScratch.state(prefix() + restarts, done);
   }
 
   /**
@@ -41,11 +39,11 @@ public record Finalist(Trial trial, boolean yardstick, int restarts, long done) 
   }
 
   boolean hasGivenUp() {
-    return restarts > MAX_RESTARTS || trial.result().hasFailed();
+    return restarts > Work.TrainFromScratch.MAX_RESTARTS || trial.result().hasFailed();
   }
 
-  Work.TrainFinalist work(long until, long total) {
-    return new Work.TrainFinalist(
+  Work.TrainFromScratch work(long until, long total) {
+    return new Work.TrainFromScratch(
         List.of(trial.architecture()),
         prefix() + restarts,
         yardstick,

@@ -14,7 +14,6 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
@@ -45,7 +44,7 @@ public final class Finals {
   /** The candidates, best first as of the last round, and then the yardstick. */
   private final List<Finalist> all;
 
-  private final Map<Long, Task.FinalsLeg> open = new LinkedHashMap<>();
+  private final Map<Long, Task.ScratchTraining> open = new LinkedHashMap<>();
   private int round;
 
   /**
@@ -73,7 +72,7 @@ public final class Finals {
   record Position(int round, int rounds, long goal) {}
 
   /** The state for a checkpoint. */
-  record Snapshot(FinalsPlan plan, List<Finalist> all, List<Task.FinalsLeg> open, int round) {
+  record Snapshot(FinalsPlan plan, List<Finalist> all, List<Task.ScratchTraining> open, int round) {
     Snapshot {
       plan = plan.withYardstick(all.stream().anyMatch(Finalist::yardstick));
     }
@@ -174,8 +173,8 @@ public final class Finals {
     for (Finalist one : behind()) {
       if (open.values().stream().noneMatch(task -> task.finalist().number() == one.number())) {
         FinalsPlan.Stretch lease = plan.next(one.done(), one.yardstick());
-        Task.FinalsLeg task =
-            new Task.FinalsLeg(first + tasks.size(), one, lease.goal(), lease.total());
+        Task.ScratchTraining task =
+            new Task.ScratchTraining(first + tasks.size(), one, lease.goal(), lease.total());
         open.put(task.id(), task);
         tasks.add(task);
       }
@@ -213,7 +212,7 @@ public final class Finals {
    *
    * @param nextTask the number of the first task that follows
    */
-  Effects finish(SearchEvent.FinalistTrained event, long nextTask) {
+  Effects finish(SearchEvent.TrainedFromScratch event, long nextTask) {
     return finish(event, nextTask, false);
   }
 
@@ -222,17 +221,14 @@ public final class Finals {
    *
    * @param failsIfDiverged whether a failed report means divergence, as that of a program does
    */
-  Effects finish(SearchEvent.FinalistTrained event, long nextTask, boolean failsIfDiverged) {
-    Task.FinalsLeg task = Objects.requireNonNull(open.remove(event.task().id()));
+  Effects finish(SearchEvent.TrainedFromScratch event, long nextTask, boolean failsIfDiverged) {
+    Task.ScratchTraining task = Objects.requireNonNull(open.remove(event.task().id()));
     Finalist before = task.finalist();
     Trial earlier = before.trial();
     Trial trial =
-        new Trial(
-            new Trial.Position(Phase.FINALS, earlier.epoch(), earlier.step()),
-            earlier.architecture(),
-            before.yardstick() ? event.report() : completed(event.report(), earlier.result()),
-            new Trial.Origin(
-                earlier.origin().entropy(), event.worker(), earlier.origin().policyVersion(), 0));
+        before.yardstick()
+            ? event.trial()
+            : event.trial().with(completed(event.report(), earlier.result()));
     Finalist after =
         objectives.succeeded(trial)
             ? new Finalist(trial, before.yardstick(), before.restarts(), task.until())
@@ -302,7 +298,7 @@ public final class Finals {
         .map(winner -> new Result(winner, yardstick(), plan));
   }
 
-  List<Task.FinalsLeg> openTasks() {
+  List<Task.ScratchTraining> openTasks() {
     return List.copyOf(open.values());
   }
 

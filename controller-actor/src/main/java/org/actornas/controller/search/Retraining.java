@@ -1,12 +1,8 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 
@@ -18,8 +14,15 @@ import org.actornas.protocol.trial.Trial;
 final class Retraining {
   private final Objectives objectives;
   private final int count;
-  private final Map<Long, Task.ScratchTraining> open = new LinkedHashMap<>();
+  private final List<Chosen> open = new ArrayList<>();
   private int planned;
+
+  /** A candidate and the number of its task. */
+  record Chosen(long id, Trial candidate) {
+    Task.ScratchTraining task() {
+      return new Task.ScratchTraining(id, new Finalist(candidate, false, 0, 0), 0, 0);
+    }
+  }
 
   Retraining(Objectives objectives, int count) {
     this.objectives = objectives;
@@ -34,8 +37,7 @@ final class Retraining {
    */
   List<Task.ScratchTraining> plan(List<Trial> scored, long first) {
     for (Trial candidate : choose(objectives.rank(scored), count)) {
-      long id = first + open.size();
-      open.put(id, new Task.ScratchTraining(id, candidate));
+      open.add(new Chosen(first + open.size(), candidate));
     }
     planned = open.size();
     return openTasks();
@@ -58,24 +60,14 @@ final class Retraining {
     return chosen;
   }
 
-  boolean isOpen(long taskId) {
-    return open.containsKey(taskId);
-  }
-
-  /** Ends a task. Returns the line to append to the history. */
-  Trial finish(SearchEvent.CandidateRetrained event) {
-    Trial candidate = Objects.requireNonNull(open.remove(event.taskId())).candidate();
-    return new Trial(
-        new Trial.Position(Phase.RETRAINING, candidate.epoch(), candidate.step()),
-        candidate.architecture(),
-        event.outcome().reports().get(0),
-        new Trial.Origin(
-            candidate.origin().entropy(), event.worker(), candidate.origin().policyVersion(), 0));
+  /** Ends a task. Returns false if it is not an open one of the retraining. */
+  boolean finish(Task task) {
+    return open.removeIf(one -> one.id() == task.id());
   }
 
   /** The tasks that are not done, in the order of planning. */
   List<Task.ScratchTraining> openTasks() {
-    return List.copyOf(open.values());
+    return open.stream().map(Chosen::task).toList();
   }
 
   int planned() {
@@ -88,14 +80,14 @@ final class Retraining {
    * @param open the tasks that are not done
    * @param planned the total number of tasks
    */
-  record Snapshot(List<Task.ScratchTraining> open, int planned) {}
+  record Snapshot(List<Chosen> open, int planned) {}
 
   Snapshot snapshot() {
-    return new Snapshot(openTasks(), planned);
+    return new Snapshot(List.copyOf(open), planned);
   }
 
   void restore(Snapshot snapshot) {
-    snapshot.open().forEach(task -> open.put(task.id(), task));
+    open.addAll(snapshot.open());
     planned = snapshot.planned();
   }
 }

@@ -3,6 +3,7 @@ package org.actornas.controller.search;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.results.PolicyUpdate;
@@ -95,13 +96,18 @@ public sealed interface SearchEvent {
   record CandidatesScored(long taskId, String worker, Outcome.Evaluated outcome)
       implements SearchEvent {}
 
-  /** A candidate has been trained from scratch. */
-  record CandidateRetrained(long taskId, String worker, Outcome.Evaluated outcome)
-      implements SearchEvent {}
-
-  /** A lease of the finals is done. */
-  record FinalistTrained(Task.FinalsLeg task, String worker, Report report)
-      implements SearchEvent {}
+  /** A lease of the retraining or of the finals is done. */
+  record TrainedFromScratch(Task.ScratchTraining task, String worker, Report report)
+      implements SearchEvent {
+    Trial trial() {
+      Trial earlier = task.finalist().trial();
+      return new Trial(
+          new Trial.Position(task.stage(), earlier.epoch(), earlier.step()),
+          earlier.architecture(),
+          report,
+          new Trial.Origin(earlier.origin().entropy(), worker, task.policyVersion(), 0));
+    }
+  }
 
   /** Returns the event for the accepted result of a task. */
   static SearchEvent ofResult(Task task, String worker, Outcome outcome) {
@@ -109,13 +115,11 @@ public sealed interface SearchEvent {
       return new TrainingDone(task.id(), worker, trained);
     }
     Outcome.Evaluated evaluated = (Outcome.Evaluated) outcome;
-    if (task instanceof Task.FinalsLeg leg) {
-      return new FinalistTrained(leg, worker, evaluated.reports().get(0));
+    if (task instanceof Task.ScratchTraining leg) {
+      return new TrainedFromScratch(leg, worker, evaluated.reports().get(0));
     } else if (task instanceof Task.Scoring) {
       return new CandidatesScored(task.id(), worker, evaluated);
     }
-    return task instanceof Task.ScratchTraining
-        ? new CandidateRetrained(task.id(), worker, evaluated)
-        : new RewardAccepted(task.id(), worker, evaluated);
+    return new RewardAccepted(task.id(), worker, evaluated);
   }
 }

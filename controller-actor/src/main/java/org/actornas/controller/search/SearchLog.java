@@ -174,11 +174,11 @@ public final class SearchLog {
   }
 
   void finalist(
-      SearchEvent.FinalistTrained event,
+      SearchEvent.TrainedFromScratch event,
       Finals.Position position,
       Objective objective,
       boolean failsIfDiverged) {
-    Task.FinalsLeg task = event.task();
+    Task.ScratchTraining task = event.task();
     long number = task.finalist().number();
     double value = objective.of(event.report());
     log(

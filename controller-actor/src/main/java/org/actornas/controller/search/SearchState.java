@@ -417,12 +417,10 @@ public final class SearchState {
           inRound);
     } else if (task instanceof Task.Evaluation evaluation) {
       return new Work.Evaluate(evaluation.architectures(), evaluation.step());
-    } else if (task instanceof Task.FinalsLeg leg) {
-      return leg.finalist().work(leg.until(), leg.total());
+    } else if (task instanceof Task.ScratchTraining leg) {
+      return leg.work();
     }
-    return task instanceof Task.Scoring
-        ? new Work.Score(task.architectures())
-        : new Work.TrainFromScratch(task.architectures());
+    return new Work.Score(task.architectures());
   }
 
   /** The training tasks that are not done, in the order of planning. */

@@ -2,7 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Work;
 
 /** A unit of work that must be completed once. It may be leased several times. */
@@ -75,31 +75,14 @@ public sealed interface Task {
     }
   }
 
-  /** Trains a scored candidate from scratch. */
-  record ScratchTraining(long id, Trial candidate) implements Task {
-    @Override
-    public List<Architecture> architectures() {
-      return List.of(candidate.architecture());
-    }
-
-    @Override
-    public long policyVersion() {
-      return candidate.origin().policyVersion();
-    }
-
-    @Override
-    public String kind() {
-      return Work.TrainFromScratch.KIND;
-    }
-  }
-
   /**
-   * Trains a finalist further.
+   * Trains a model further, with weights of its own.
    *
    * @param until its minibatches after this task
-   * @param total the minibatches of its whole training
+   * @param total the minibatches of its whole training; 0 in the retraining, whose length only the
+   *     problem knows
    */
-  record FinalsLeg(long id, Finalist finalist, long until, long total) implements Task {
+  record ScratchTraining(long id, Finalist finalist, long until, long total) implements Task {
     @Override
     public List<Architecture> architectures() {
       return List.of(finalist.trial().architecture());
@@ -112,7 +95,17 @@ public sealed interface Task {
 
     @Override
     public String kind() {
-      return Work.TrainFinalist.KIND;
+      return work().kind();
+    }
+
+    Phase stage() {
+      return total == 0 ? Phase.RETRAINING : Phase.FINALS;
+    }
+
+    Work.TrainFromScratch work() {
+      return stage() == Phase.RETRAINING
+          ? Work.TrainFromScratch.retraining(architectures())
+          : finalist.work(until, total);
     }
   }
 }

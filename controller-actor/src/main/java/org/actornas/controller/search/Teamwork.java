@@ -97,8 +97,7 @@ final class Teamwork {
     // Training from scratch is too expensive to repeat, so its result never waits.
     if (team.isElastic()
         || settings.asynchrony().isOverlapped()
-        || task instanceof Task.ScratchTraining
-        || task instanceof Task.FinalsLeg) {
+        || task instanceof Task.ScratchTraining) {
       return List.of(result);
     }
     early.put(task.id(), result);

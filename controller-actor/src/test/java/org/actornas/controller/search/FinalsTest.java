@@ -36,7 +36,7 @@ class FinalsTest {
           new FinalsPlan.Limits(1, 0.2f, 5, 300));
 
   private final List<Trial> history = new ArrayList<>();
-  private final List<Task.FinalsLeg> done = new ArrayList<>();
+  private final List<Task.ScratchTraining> done = new ArrayList<>();
 
   private static Trial candidate(int number, int... decisions) {
     return new Trial(
@@ -52,7 +52,7 @@ class FinalsTest {
   }
 
   /** Plays the finals in a random order, and restores them from a snapshot after each task. */
-  private Finals play(long seed, ToDoubleFunction<Task.FinalsLeg> perplexity) {
+  private Finals play(long seed, ToDoubleFunction<Task.ScratchTraining> perplexity) {
     Finals finals =
         among(
                 IntStream.range(0, 9).mapToObj(i -> candidate(i, i)).toList(),
@@ -64,10 +64,10 @@ class FinalsTest {
     while (!finals.openTasks().isEmpty()) {
       assertThat(finals.result()).isEmpty();
       assertThat(history).noneMatch(Objectives.PERPLEXITY::isWinner);
-      Task.FinalsLeg task = finals.openTasks().get(random.nextInt(finals.openTasks().size()));
+      Task.ScratchTraining task = finals.openTasks().get(random.nextInt(finals.openTasks().size()));
       Effects effects =
           finals.finish(
-              new SearchEvent.FinalistTrained(
+              new SearchEvent.TrainedFromScratch(
                   task, "w", Objective.PERPLEXITY.report(perplexity.applyAsDouble(task), 0)),
               next);
       next += effects.tasks().size();
@@ -79,7 +79,7 @@ class FinalsTest {
   }
 
   /** Reverses the order of the shared weights. */
-  private static double reversed(Task.FinalsLeg task) {
+  private static double reversed(Task.ScratchTraining task) {
     return 40.0 - task.finalist().number();
   }
 
@@ -92,7 +92,7 @@ class FinalsTest {
             done.stream()
                 .collect(
                     Collectors.toMap(
-                        task -> task.finalist().number(), Task.FinalsLeg::until, Math::max)))
+                        task -> task.finalist().number(), Task.ScratchTraining::until, Math::max)))
         .isEqualTo(Map.of(0L, 50L, 1L, 50L, 2L, 100L, 3L, 200L, 4L, 1000L, -1L, 1000L));
     assertThat(done).allMatch(task -> task.until() - task.finalist().done() <= 300);
     assertThat(finals.done()).isEqualTo(2400).isEqualTo(finals.total());
@@ -165,7 +165,7 @@ class FinalsTest {
             .orElseThrow();
 
     assertThat(finals.plan(0))
-        .extracting(task -> ((Task.FinalsLeg) task).finalist().number())
+        .extracting(task -> ((Task.ScratchTraining) task).finalist().number())
         .containsExactly(0L, 2L, 1L);
   }
 
@@ -185,10 +185,11 @@ class FinalsTest {
   void a_finalist_at_which_the_workers_fail_is_not_started_again() {
     Finals finals =
         among(List.of(candidate(0, 0), candidate(1, 1)), Objectives.PERPLEXITY, PLAN).orElseThrow();
-    Task.FinalsLeg first = (Task.FinalsLeg) finals.plan(0).get(0);
+    Task.ScratchTraining first = (Task.ScratchTraining) finals.plan(0).get(0);
 
     Effects effects =
-        finals.finish(new SearchEvent.FinalistTrained(first, "w", Report.failed("no memory")), 2);
+        finals.finish(
+            new SearchEvent.TrainedFromScratch(first, "w", Report.failed("no memory")), 2);
 
     assertThat(effects.tasks()).isEmpty();
     assertThat(effects.history())
@@ -213,7 +214,7 @@ class FinalsTest {
     while (!finals.openTasks().isEmpty()) {
       Effects effects =
           finals.finish(
-              new SearchEvent.FinalistTrained(
+              new SearchEvent.TrainedFromScratch(
                   finals.openTasks().get(0), "w", Objective.PERPLEXITY.report(30, 0)),
               next);
       next += effects.tasks().size();
@@ -263,11 +264,11 @@ class FinalsTest {
     JsonMapper json = new JsonMapper();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
-      Task.FinalsLeg task = finals.openTasks().get(0);
+      Task.ScratchTraining task = finals.openTasks().get(0);
       Report report = next == 1 ? Report.failed("not finite") : timed(30, 40);
       history.addAll(
           finals
-              .finish(new SearchEvent.FinalistTrained(task, "w", report), next++, true)
+              .finish(new SearchEvent.TrainedFromScratch(task, "w", report), next++, true)
               .history());
       Finals.Snapshot saved = finals.snapshot();
       FinalsPlan plan = json.readValue(json.writeValueAsString(saved.plan()), FinalsPlan.class);
@@ -302,7 +303,7 @@ class FinalsTest {
             .orElseThrow();
 
     assertThat(finals.plan(0))
-        .extracting(task -> ((Task.FinalsLeg) task).finalist().number())
+        .extracting(task -> ((Task.ScratchTraining) task).finalist().number())
         .containsExactly(2L, 3L, 0L);
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.Asynchrony;
@@ -111,7 +112,9 @@ class ImpossibleEventsTest {
       events.add(new SearchEvent.CandidatesScored(0, "w", evaluated(50)));
     }
     if (phase != Phase.RETRAINING) {
-      events.add(new SearchEvent.CandidateRetrained(0, "w", evaluated(50)));
+      Trial candidate = Trial.of(0, Cells.cells(0, 1).get(0), evaluated(50).reports().get(0));
+      events.add(
+          SearchEvent.ofResult(new Retraining.Chosen(0, candidate).task(), "w", evaluated(50)));
     }
     return events;
   }

@@ -46,7 +46,7 @@ final class TimedTeam {
   final List<Integer> rounds = new ArrayList<>();
 
   final List<Work.TrainShared> training = new ArrayList<>();
-  final List<Work.TrainFinalist> legs = new ArrayList<>();
+  final List<Work.TrainFromScratch> legs = new ArrayList<>();
   final List<Results> updates = new ArrayList<>();
   final List<Trial> history = new ArrayList<>();
   final List<EpochSummary> epochs = new ArrayList<>();
@@ -201,7 +201,7 @@ final class TimedTeam {
     }
     Duration moving = work instanceof Work.TrainShared ? transfer : Duration.ZERO;
     double size = work.architectures().size();
-    if (work instanceof Work.TrainFinalist leg) {
+    if (work instanceof Work.TrainFromScratch leg && !leg.isRetraining()) {
       legs.add(leg);
       size = finalsCost * (leg.until() - leg.from());
     } else if (work instanceof Work.TrainShared train) {

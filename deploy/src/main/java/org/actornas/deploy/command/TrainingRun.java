@@ -55,7 +55,7 @@ final class TrainingRun {
       return Files.exists(own)
           || new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(run), settings)
               .progress()
-              .map(end -> end.reheated().isWithin(limits))
+              .map(end -> end.reheated().reached(limits).isEmpty())
               .orElse(true);
     }
     String stored = RunFile.CONFIG.in(run).toString();
@@ -64,7 +64,8 @@ final class TrainingRun {
             .anyMatch(limit -> !wanted.source("nas.from-scratch." + limit).contains(stored));
     return new TrainingCheckpoints(own, settings)
         .progress()
-        .filter(end -> end.epochsDone() > result.epochs() || (isAsked && end.isWithin(limits)))
+        .filter(
+            end -> end.epochsDone() > result.epochs() || (isAsked && end.reached(limits).isEmpty()))
         .isPresent();
   }
 

@@ -27,6 +27,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
+import org.actornas.worker.engine.ResumableTraining;
 
 /** Does a worker's tasks with the supernet of a user's program. */
 public final class SupernetEngine implements Engine {
@@ -120,7 +121,8 @@ public final class SupernetEngine implements Engine {
               if (old != null && isWeights && work.inRound()) {
                 deltas.add(delta(old, trained));
               } else {
-                values.add(new BlockValue(name, old == null ? -1 : old.version(), trained));
+                values.add(
+                    new BlockValue(name, old == null ? BlockValue.ABSENT : old.version(), trained));
               }
             });
     deltas.forEach(delta -> shared.remove(delta.name()));
@@ -179,17 +181,11 @@ public final class SupernetEngine implements Engine {
 
   @Override
   public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
-    return Outcome.Evaluated.of(
-        work.architectures().stream()
-            .map(one -> new SoloTraining(model, settings, one, settings.retrainingSteps()).whole())
-            .toList());
-  }
-
-  @Override
-  public Outcome.Evaluated trainFinalist(Work.TrainFinalist work) {
-    SoloTraining training =
-        new SoloTraining(model, settings, work.architectures().get(0), work.total());
-    return Outcome.Evaluated.of(List.of(training.leg(work, program.folder().resolve("finalist"))));
+    SupernetTrainee trainee =
+        new SupernetTrainee(model, settings, work.withRetrainingLength(settings.retrainingSteps()));
+    ResumableTraining training =
+        new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
+    return Outcome.Evaluated.of(List.of(training.run(work, trainee)));
   }
 
   @Override

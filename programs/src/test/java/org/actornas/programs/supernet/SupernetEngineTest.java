@@ -177,7 +177,10 @@ class SupernetEngineTest {
       Report recomputed = leg(engine, 0, 2, 4);
       Report half = leg(engine, 0, 0, 2);
       Report whole =
-          engine.trainFromScratch(new Work.TrainFromScratch(List.of(A)), () -> {}).reports().get(0);
+          engine
+              .trainFromScratch(Work.TrainFromScratch.retraining(List.of(A)), () -> {})
+              .reports()
+              .get(0);
       FolderShelf.in(folder).load("finals-0-4", folder.resolve("winner"), () -> {});
 
       assertThat(half.reward()).isEqualTo(1.75);
@@ -207,9 +210,10 @@ class SupernetEngineTest {
 
   private static Report leg(Engine engine, int restarts, long from, long until) {
     return engine
-        .trainFinalist(
-            new Work.TrainFinalist(
-                List.of(A), "finals-" + restarts, false, restarts, from, until, 4))
+        .trainFromScratch(
+            new Work.TrainFromScratch(
+                List.of(A), "finals-" + restarts, false, restarts, from, until, 4),
+            () -> {})
         .reports()
         .get(0);
   }

@@ -37,7 +37,9 @@ public final class WireSerializer extends SerializerWithStringManifest
   /** Identifies this serializer in messages between nodes, so it must never change. */
   public static final int IDENTIFIER = 790_438;
 
-  /** The message types by manifest. Never reuse a manifest, nor the retired C3, C7, H1 and H9. */
+  /**
+   * The message types by manifest. Never reuse a manifest, nor the retired C3, C7, K1, H1 and H9.
+   */
   static final Map<String, Class<? extends WireMessage>> MESSAGES =
       Map.ofEntries(
           entry("C1", ControllerProtocol.RequestWork.class),
@@ -51,7 +53,7 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("C9", ControllerProtocol.ContinueSearch.class),
           entry("C10", ControllerProtocol.WithdrawRequest.class),
           entry("C11", ControllerProtocol.ReachedRung.class),
-          entry("K1", WorkerProtocol.LeaseGranted.class),
+          entry("K7", WorkerProtocol.LeaseGranted.class),
           entry("K2", WorkerProtocol.LeaseRevoked.class),
           entry("K3", WorkerProtocol.WorkerRejected.class),
           entry("K4", WorkerProtocol.SearchEnded.class),

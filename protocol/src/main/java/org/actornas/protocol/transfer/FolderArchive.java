@@ -1,5 +1,6 @@
 package org.actornas.protocol.transfer;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
@@ -47,13 +49,19 @@ final class FolderArchive {
   static void read(InputStream in, Path into) throws IOException {
     Path folder = into.toAbsolutePath();
     try (ZipInputStream zip = new ZipInputStream(in)) {
-      for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
-        Path target = folder.resolve(file.getName());
-        if (!target.normalize().startsWith(folder.normalize())) {
-          throw new ProtocolException("a copied file is outside its folder: " + file.getName());
+      try {
+        for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+          Path target = folder.resolve(file.getName());
+          if (!target.normalize().startsWith(folder.normalize())) {
+            throw new ProtocolException("a copied file is outside its folder: " + file.getName());
+          }
+          Files.createDirectories(target.resolveSibling(""));
+          Files.copy(zip, target);
         }
-        Files.createDirectories(target.resolveSibling(""));
-        Files.copy(zip, target);
+      } catch (EOFException e) {
+        // A broken connection throws again, whereas a copy that is too short has simply ended.
+        var unused = in.read();
+        throw new ZipException("the copy is incomplete");
       }
     }
   }

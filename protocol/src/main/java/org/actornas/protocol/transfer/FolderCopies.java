@@ -39,7 +39,7 @@ final class FolderCopies implements FolderShelf {
    * if the step has several architectures. Also matches the name of a finalist's state.
    */
   private static final Pattern NAME =
-      Pattern.compile("(\\d{1,18})(/\\d{1,9})?|" + Work.TrainFinalist.PREFIX + "[-\\d]{1,80}");
+      Pattern.compile("(\\d{1,18})(/\\d{1,9})?|" + Work.TrainFromScratch.PREFIX + "[-\\d]{1,80}");
 
   private final Path folder;
 

@@ -25,6 +25,7 @@ public interface FolderShelf {
    * Unpacks a copy into a folder that has no files yet. Does nothing if there is no copy.
    *
    * @param received a callback that runs whenever some bytes have arrived over the network
+   * @throws java.util.zip.ZipException if the copy is damaged
    */
   void load(String name, Path folder, Runnable received) throws IOException;
 }

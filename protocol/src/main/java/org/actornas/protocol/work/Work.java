@@ -94,33 +94,21 @@ public sealed interface Work {
     }
   }
 
-  /** Train a cell from scratch, without the shared weights, and score it. */
-  record TrainFromScratch(List<Architecture> architectures) implements Work {
-    public static final String KIND = "train-from-scratch";
-
-    public TrainFromScratch {
-      architectures = List.copyOf(architectures);
-    }
-
-    @Override
-    public String kind() {
-      return KIND;
-    }
-  }
-
   /**
-   * Continue the training from scratch of one finalist. The result depends only on this work: if
-   * the state at {@code from} is lost, the worker computes it again.
+   * Train one architecture from step {@code from} to step {@code until}, with weights of its own.
+   * The result depends only on this work: if the state at {@code from} is lost, the worker computes
+   * it again.
    *
-   * @param name the name of the training, from which the names of its saved states derive
+   * @param name the name of the training, from which the names of its saved states derive; empty
+   *     for a {@link #retraining}
    * @param yardstick whether to train the problem's standard model instead of the architecture
-   * @param restarts how often the finalist has diverged. Each time lowers the learning rate
+   * @param restarts how often the training has diverged. Each time lowers the learning rate
    * @param from the number of minibatches that are done
    * @param until the number of minibatches after this work
    * @param total the number of minibatches of a whole training. The work that reaches it also tests
    *     and exports the model
    */
-  record TrainFinalist(
+  record TrainFromScratch(
       List<Architecture> architectures,
       String name,
       boolean yardstick,
@@ -129,18 +117,43 @@ public sealed interface Work {
       long until,
       long total)
       implements Work {
-    public static final String KIND = "train-finalist";
+    /** A training that diverges more often gives up. */
+    public static final int MAX_RESTARTS = 3;
 
     /** The beginning of each name. */
     public static final String PREFIX = "finals-";
 
-    public TrainFinalist {
+    public TrainFromScratch {
       architectures = List.copyOf(architectures);
+    }
+
+    /**
+     * The short training that compares candidates. It saves nothing, and the problem knows its
+     * length.
+     */
+    public static TrainFromScratch retraining(List<Architecture> architectures) {
+      return new TrainFromScratch(architectures, "", false, 0, 0, 0, 0);
+    }
+
+    public boolean isRetraining() {
+      return name.isEmpty();
+    }
+
+    /** Gives a retraining its minibatches. Any other work stays as it is. */
+    public TrainFromScratch withRetrainingLength(long minibatches) {
+      return isRetraining()
+          ? new TrainFromScratch(architectures, name, false, 0, 0, minibatches, minibatches)
+          : this;
     }
 
     /** The factor by which the restarts have lowered the learning rate. */
     public float rateFactor() {
       return List.of(1f, 1f / 2, 1f / 8, 1f / 64).get(restarts);
+    }
+
+    /** The factor by which the learning rate has fallen at a step, on a straight line to 0. */
+    public double cooling(long step) {
+      return 1 - (double) step / total;
     }
 
     /** The name under which a training's state after some minibatches is saved. */
@@ -150,7 +163,7 @@ public sealed interface Work {
 
     @Override
     public String kind() {
-      return KIND;
+      return isRetraining() ? "train-from-scratch" : "train-finalist";
     }
   }
 }

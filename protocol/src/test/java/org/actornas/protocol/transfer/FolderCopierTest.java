@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipOutputStream;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.weights.WeightsAddress;
@@ -154,5 +155,14 @@ class FolderCopierTest {
 
     assertThatThrownBy(() -> loaded("17")).hasMessageContaining("outside its folder");
     assertThat(dir.resolve("outside")).doesNotExist();
+  }
+
+  @Test
+  void a_copy_that_is_cut_off_is_damaged_and_no_broken_connection() throws IOException {
+    copier.save("17", folder("step".repeat(100)));
+    Path copy = copies().resolve("17.zip");
+    Files.write(copy, Arrays.copyOf(Files.readAllBytes(copy), 200));
+
+    assertThatThrownBy(() -> loaded("17")).isInstanceOf(ZipException.class);
   }
 }

@@ -79,7 +79,13 @@ public final class Streams {
 
   /** The number of minibatches in one pass. */
   public int minibatchCount(int steps) {
-    return (length() + steps - 1) / steps;
+    return minibatchCount(tokens.length, batch, steps);
+  }
+
+  /** The number of minibatches in one pass over some tokens; 0 if they are too few. */
+  public static int minibatchCount(int tokens, int batch, int steps) {
+    int length = Math.max(0, tokens / batch - 1);
+    return (length + steps - 1) / steps;
   }
 
   /**

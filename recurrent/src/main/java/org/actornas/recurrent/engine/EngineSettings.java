@@ -2,7 +2,6 @@ package org.actornas.recurrent.engine;
 
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.model.ModelSettings;
-import org.actornas.recurrent.scratch.ScratchSettings;
 
 /**
  * The settings of a worker's engine.
@@ -13,7 +12,6 @@ import org.actornas.recurrent.scratch.ScratchSettings;
  * @param scoringStreams the number of parallel streams used to score the whole validation split
  * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
  *     Some strategies need these gradients
- * @param scratch the settings for training from scratch. The engine does not support a time budget
  * @param rewardScale the reward of a cell in a controller step is this divided by its perplexity
  */
 public record EngineSettings(
@@ -22,5 +20,4 @@ public record EngineSettings(
     int evaluationStreams,
     int scoringStreams,
     boolean evaluatesChoices,
-    ScratchSettings scratch,
     float rewardScale) {}

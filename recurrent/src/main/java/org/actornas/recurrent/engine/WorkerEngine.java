@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
@@ -26,10 +25,6 @@ import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.DeviceDeltas;
 import org.actornas.recurrent.model.SharedModel;
-import org.actornas.recurrent.scratch.EndReason;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.ScratchTrainer;
-import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
@@ -40,14 +35,9 @@ import org.actornas.worker.engine.Engine;
  * beginning and resets the hidden state to zero. Close the engine to free its native memory.
  */
 public final class WorkerEngine implements Engine {
-  /**
-   * When training from scratch, the worker requests its next task once this fraction of the last
-   * epoch is complete.
-   */
-  private static final double NEARLY_DONE = 0.95;
 
   private final EngineSettings settings;
-  private final Corpus corpus;
+
   private final SessionSettings session;
   private final SharedModel model;
   private final int steps;
@@ -56,7 +46,7 @@ public final class WorkerEngine implements Engine {
   private final Streams validation;
   private final Streams scoring;
   private final AtomicLong progress;
-  private final Function<Work.TrainFinalist, Outcome.Evaluated> finals;
+  private final BiFunction<Work.TrainFromScratch, Listener, Outcome.Evaluated> scratch;
   private final Optional<TimeCost> time;
 
   /**
@@ -65,7 +55,7 @@ public final class WorkerEngine implements Engine {
    * @param corpus the corpus, which must be long enough for a minibatch
    * @param random a generator with the run's seed
    * @param progress a counter of processed tokens, which shows that a long task is advancing
-   * @param finals does the leases of the finals
+   * @param scratch trains from scratch
    * @param time empty if the time per token does not count
    */
   public WorkerEngine(
@@ -74,12 +64,11 @@ public final class WorkerEngine implements Engine {
       SessionSettings session,
       CounterRandom random,
       AtomicLong progress,
-      Function<Work.TrainFinalist, Outcome.Evaluated> finals,
+      BiFunction<Work.TrainFromScratch, Listener, Outcome.Evaluated> scratch,
       Optional<TimeCost> time) {
     this.time = time;
-    this.finals = finals;
+    this.scratch = scratch;
     this.settings = settings;
-    this.corpus = corpus;
     this.session = session;
     this.steps = settings.model().steps();
     this.hidden = settings.model().shape().hidden();
@@ -238,51 +227,12 @@ public final class WorkerEngine implements Engine {
 
   @Override
   public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
-    ScratchSettings scratch = settings.scratch();
-    int minibatch = scratch.sizes().batch() * scratch.sizes().steps();
-    TrainingListener steps =
-        new TrainingListener() {
-          private boolean isNearlyDone;
-
-          @Override
-          public void step(int epoch, double share) {
-            progress.addAndGet(minibatch);
-            if (!isNearlyDone && epoch == scratch.limits().maxEpochs() && share > NEARLY_DONE) {
-              isNearlyDone = true;
-              listener.nearlyDone();
-            }
-          }
-
-          @Override
-          public void validating() {
-            progress.incrementAndGet();
-          }
-        };
-    try (ScratchTrainer trainer =
-        new ScratchTrainer(
-            scratch,
-            new RecurrentCell(work.architectures().get(0), settings.output()),
-            settings.model().shape().nodeForm(),
-            corpus,
-            session,
-            () -> 0)) { // no clock is needed without a time budget
-      if (trainer.train(steps, null, Thread.currentThread()::isInterrupted) == EndReason.STOPPED) {
-        throw new CancellationException("the training was interrupted");
-      }
-      double perplexity = trainer.progress().best().perplexity();
-      return new Outcome.Evaluated(
-          List.of(
-              unrewarded(
-                  trainer.shape().cell(),
-                  perplexity > corpus.vocabulary().size() ? Double.POSITIVE_INFINITY : perplexity)),
-          trainer.progress().steps().taken() * minibatch,
-          0);
+    Outcome.Evaluated done = scratch.apply(work, listener);
+    if (!work.isRetraining()) {
+      return done; // a finalist keeps the time per token that it had as a candidate
     }
-  }
-
-  @Override
-  public Outcome.Evaluated trainFinalist(Work.TrainFinalist work) {
-    return finals.apply(work);
+    RecurrentCell cell = new RecurrentCell(work.architectures().get(0), settings.output());
+    return new Outcome.Evaluated(List.of(charged(cell, done.reports().get(0))), done.tokens(), 0);
   }
 
   private float[] zeroState(Streams streams) {

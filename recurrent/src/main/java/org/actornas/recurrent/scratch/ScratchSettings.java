@@ -77,7 +77,11 @@ public record ScratchSettings(
    * @param timeBudget the maximum time. When time runs out, the trainer cuts the epoch short and
    *     validates the weights
    */
-  public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {}
+  public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {
+    boolean isOutOfTime(double seconds) {
+      return timeBudget.filter(budget -> seconds >= budget.toNanos() / 1e9).isPresent();
+    }
+  }
 
   /**
    * Checks that a corpus is long enough for these settings.

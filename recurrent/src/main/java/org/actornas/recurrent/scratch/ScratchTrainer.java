@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongToDoubleFunction;
 import org.actornas.protocol.random.CounterRandom;
@@ -144,65 +146,41 @@ public final class ScratchTrainer implements AutoCloseable {
       TrainingListener listener,
       @Nullable TrainingCheckpoints checkpoints,
       BooleanSupplier stopRequested) {
-    ended = trainToEnd(listener, checkpoints, stopRequested);
+    double before = progress.secondsSpent();
+    long started = nanoTime.getAsLong();
+    DoubleSupplier spent = () -> before + (nanoTime.getAsLong() - started) / NANOS;
+    Optional<EndReason> end = reachedLimit(spent.getAsDouble());
+    while (end.isEmpty()) {
+      boolean isDone = trainEpoch(listener, stopRequested, spent);
+      save(checkpoints, listener);
+      end = isDone ? reachedLimit(spent.getAsDouble()) : Optional.of(EndReason.STOPPED);
+    }
+    ended = end.get();
     return ended;
   }
 
-  private EndReason trainToEnd(
-      TrainingListener listener,
-      @Nullable TrainingCheckpoints checkpoints,
-      BooleanSupplier stopRequested) {
-    double before = progress.secondsSpent();
-    long started = nanoTime.getAsLong();
-    LongSupplier spentNanos = () -> (long) (before * NANOS) + nanoTime.getAsLong() - started;
-    while (true) {
-      EndReason limit = reachedLimit(spentNanos.getAsLong());
-      if (limit != null) {
-        return limit;
-      }
-      EndReason interrupted = trainEpoch(listener, stopRequested, spentNanos);
-      if (interrupted == EndReason.STOPPED) {
-        progress = progress.spent(spentNanos.getAsLong() / NANOS);
-        save(checkpoints, listener);
-        return interrupted;
-      }
-      save(checkpoints, listener);
-    }
-  }
-
-  private @Nullable EndReason reachedLimit(long spentNanos) {
-    ScratchSettings.Limits limits = settings.limits();
+  private Optional<EndReason> reachedLimit(double seconds) {
     // an epoch that the budget cut short counts as done, so it can also reach the other limits
     long wholeEpochs = progress.steps().taken() / training.minibatchCount(settings.sizes().steps());
-    if (wholeEpochs < progress.epochsDone() && outOfTime(spentNanos)) {
-      return EndReason.TIME_BUDGET;
-    }
-    if (progress.epochsDone() >= limits.maxEpochs()) {
-      return EndReason.MAX_EPOCHS;
-    }
-    if (limits.patience() > 0 && progress.best().withoutGain() >= limits.patience()) {
-      return EndReason.NO_GAIN;
-    }
-    return outOfTime(spentNanos) ? EndReason.TIME_BUDGET : null;
-  }
-
-  private boolean outOfTime(long spentNanos) {
-    return settings.limits().timeBudget().map(b -> spentNanos >= b.toNanos()).orElse(false);
+    return wholeEpochs < progress.epochsDone() && settings.limits().isOutOfTime(seconds)
+        ? Optional.of(EndReason.TIME_BUDGET)
+        : progress.spent(seconds).reached(settings.limits());
   }
 
   /**
    * Trains for the rest of the epoch, and then validates the weights. If a stop is requested,
-   * returns before the validation.
+   * returns false before the validation.
    */
-  private @Nullable EndReason trainEpoch(
-      TrainingListener listener, BooleanSupplier stopRequested, LongSupplier spentNanos) {
+  private boolean trainEpoch(
+      TrainingListener listener, BooleanSupplier stopRequested, DoubleSupplier spent) {
     long started = nanoTime.getAsLong();
     long tokens = 0;
     while (progress.pass().position() < training.length()) {
       if (stopRequested.getAsBoolean()) {
-        return EndReason.STOPPED;
+        progress = progress.spent(spent.getAsDouble());
+        return false;
       }
-      if (progress.pass().tokens() > 0 && outOfTime(spentNanos.getAsLong())) {
+      if (progress.pass().tokens() > 0 && settings.limits().isOutOfTime(spent.getAsDouble())) {
         break;
       }
       tokens += trainStep(listener);
@@ -212,8 +190,8 @@ public final class ScratchTrainer implements AutoCloseable {
       }
     }
     double seconds = (nanoTime.getAsLong() - started) / NANOS;
-    endEpoch(listener, seconds <= 0 ? 0 : tokens / seconds, spentNanos);
-    return null;
+    endEpoch(listener, seconds <= 0 ? 0 : tokens / seconds, spent);
+    return true;
   }
 
   /** Trains on one minibatch and returns the number of its tokens. */
@@ -254,8 +232,7 @@ public final class ScratchTrainer implements AutoCloseable {
     }
   }
 
-  private void endEpoch(
-      TrainingListener listener, double tokensPerSecond, LongSupplier spentNanos) {
+  private void endEpoch(TrainingListener listener, double tokensPerSecond, DoubleSupplier spent) {
     SplitScore score = validate(listener);
     TrainingProgress before = progress;
     progress = before.endEpoch(score.perplexity(), settings.descent());
@@ -264,7 +241,7 @@ public final class ScratchTrainer implements AutoCloseable {
       model.write(CellModel.Weights.AVERAGED, model.read(CellModel.Weights.CURRENT));
     }
     carry = new float[carry.length];
-    progress = progress.spent(spentNanos.getAsLong() / NANOS);
+    progress = progress.spent(spent.getAsDouble());
     listener.epoch(
         new TrainingListener.Epoch(
             before.epoch(),

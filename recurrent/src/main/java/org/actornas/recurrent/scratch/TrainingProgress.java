@@ -1,5 +1,7 @@
 package org.actornas.recurrent.scratch;
 
+import java.util.Optional;
+
 /**
  * An immutable snapshot of a training run's progress. This class also decides how the learning rate
  * changes and when averaging starts.
@@ -144,10 +146,14 @@ public record TrainingProgress(
         epoch, pass, steps, learningRate, new Best(Double.POSITIVE_INFINITY, 0, 0), 0);
   }
 
-  /** Whether no limit is reached. */
-  public boolean isWithin(ScratchSettings.Limits limits) {
-    return epochsDone() < limits.maxEpochs()
-        && (limits.patience() == 0 || best.withoutGain() < limits.patience())
-        && limits.timeBudget().stream().allMatch(budget -> secondsSpent < budget.toMillis() / 1e3);
+  /** The limit that ends the training here; empty if it goes on. */
+  public Optional<EndReason> reached(ScratchSettings.Limits limits) {
+    if (epochsDone() >= limits.maxEpochs()) {
+      return Optional.of(EndReason.MAX_EPOCHS);
+    }
+    if (limits.patience() > 0 && best.withoutGain() >= limits.patience()) {
+      return Optional.of(EndReason.NO_GAIN);
+    }
+    return limits.isOutOfTime(secondsSpent) ? Optional.of(EndReason.TIME_BUDGET) : Optional.empty();
   }
 }

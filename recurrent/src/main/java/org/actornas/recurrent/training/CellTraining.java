@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.RunningClock;
@@ -69,6 +70,7 @@ public final class CellTraining {
    * @throws org.actornas.checkpoint.UnfitFilesException if the folder has checkpoints, but none is
    *     intact, or if they belong to another training run
    * @throws IOException if the folder cannot be written
+   * @throws UncheckedIOException if a checkpoint or a curve cannot be written
    * @throws IllegalStateException if no epoch gave a finite validation perplexity
    */
   public Optional<TrainedCell> run() throws IOException {
@@ -96,7 +98,7 @@ public final class CellTraining {
           settings.limits().maxEpochs(),
           settings.seed());
       resume(trainer, restored);
-      EndReason reason = train(trainer, curves, checkpoints);
+      EndReason reason = trainer.train(new Recorder(curves), checkpoints, stopRequested);
       if (reason == EndReason.STOPPED) {
         LogEvent.TRAINING_STOPPED.log(LOG, trainer.progress().epoch());
         return Optional.empty();
@@ -123,20 +125,10 @@ public final class CellTraining {
               .orElseThrow(() -> new UnfitFilesException("the checkpoint is missing"));
       return Optional.of(new Restored<>(found.value().reheated(), found.newest(), found.damaged()));
     } catch (UnfitFilesException e) {
-      KeptModel.setAside(
-          plan.directory(),
-          "the training begins anew: "
-              + String.valueOf(e.getMessage()).replaceFirst("\\. These settings.*", ""));
+      String reason =
+          e instanceof Identity.ChangedException other ? other.changes() : e.getMessage();
+      KeptModel.setAside(plan.directory(), "the training begins anew: " + reason);
       return Optional.empty();
-    }
-  }
-
-  private EndReason train(ScratchTrainer trainer, EventFile curves, TrainingCheckpoints checkpoints)
-      throws IOException {
-    try {
-      return trainer.train(new Recorder(curves), checkpoints, stopRequested);
-    } catch (UncheckedIOException e) {
-      throw new IOException(e.getMessage(), e);
     }
   }
 

@@ -33,6 +33,10 @@ public record TrainingPlan(
    * matches.
    */
   Identity identity() {
+    return identity(conditions, cell, nodeForm);
+  }
+
+  static Identity identity(Identity conditions, RecurrentCell cell, NodeForm nodeForm) {
     return conditions.with(
         TrainingCheckpoints.CELL,
         "%s (%s, %s)".formatted(cell, nodeForm.label(), cell.output().label()));

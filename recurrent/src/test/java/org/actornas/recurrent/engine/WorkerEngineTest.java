@@ -3,8 +3,8 @@ package org.actornas.recurrent.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assertions.fail;
 
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.actornas.checkpoint.Identity;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
@@ -39,18 +40,23 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
+import org.actornas.recurrent.training.CellTrainee;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,6 +88,7 @@ class WorkerEngineTest {
   private static final Architecture STAR = Architecture.of(3, 0, 0, 0, 1);
 
   private final AtomicLong progress = new AtomicLong();
+  private float scratchRate = 1;
 
   @ParameterizedTest
   @ValueSource(strings = {"cpu", "gpu:0"}) // the graph for a GPU also runs on a CPU
@@ -353,7 +360,7 @@ class WorkerEngineTest {
 
   @Test
   void a_cell_is_trained_from_scratch_without_the_shared_weights() {
-    Work.TrainFromScratch work = new Work.TrainFromScratch(List.of(CHAIN));
+    Work.TrainFromScratch work = Work.TrainFromScratch.retraining(List.of(CHAIN));
     AtomicInteger nearlyDone = new AtomicInteger();
     Part sameWord = new Part("same word", new int[40]);
     Corpus easy = new Corpus("easy", CORPUS.vocabulary(), sameWord, sameWord, sameWord);
@@ -364,7 +371,7 @@ class WorkerEngineTest {
             SessionSettings.singleThreaded(),
             RANDOM,
             progress,
-            any -> fail("no finals"),
+            bench(easy)::run,
             Optional.empty())) {
       Outcome.Evaluated before = engine.trainFromScratch(work, nearlyDone::incrementAndGet);
       engine.install(initial(CHAIN));
@@ -380,9 +387,10 @@ class WorkerEngineTest {
 
   @Test
   void a_training_from_scratch_that_diverges_has_an_infinite_perplexity() {
-    try (WorkerEngine engine = engine(settings(CellOutput.LEAVES, 3, 1e6f))) {
+    scratchRate = 1e6f;
+    try (WorkerEngine engine = engine()) {
       Outcome.Evaluated outcome =
-          engine.trainFromScratch(new Work.TrainFromScratch(List.of(CHAIN)), () -> {});
+          engine.trainFromScratch(Work.TrainFromScratch.retraining(List.of(CHAIN)), () -> {});
 
       assertThat(outcome.numbers("perplexity")).containsExactly(Double.POSITIVE_INFINITY);
     }
@@ -394,7 +402,9 @@ class WorkerEngineTest {
       Thread.currentThread().interrupt();
 
       assertThatThrownBy(
-              () -> engine.trainFromScratch(new Work.TrainFromScratch(List.of(CHAIN)), () -> {}))
+              () ->
+                  engine.trainFromScratch(
+                      Work.TrainFromScratch.retraining(List.of(CHAIN)), () -> {}))
           .isInstanceOf(CancellationException.class);
     } finally {
       Thread.interrupted(); // clears the interrupt flag for later tests
@@ -414,7 +424,7 @@ class WorkerEngineTest {
             SessionSettings.singleThreaded(),
             RANDOM,
             progress,
-            any -> fail("no finals"),
+            bench(CORPUS)::run,
             Optional.of(cost))) {
       engine.install(initial(CHAIN, STAR));
 
@@ -424,32 +434,37 @@ class WorkerEngineTest {
           .containsExactly(20.0, 10.0);
       assertThat(
               engine
-                  .trainFromScratch(new Work.TrainFromScratch(List.of(CHAIN)), () -> {})
+                  .trainFromScratch(Work.TrainFromScratch.retraining(List.of(CHAIN)), () -> {})
                   .numbers(time))
           .containsExactly(20.0);
     }
   }
 
   private static EngineSettings settings(CellOutput output, int scoringStreams) {
-    return settings(output, scoringStreams, 1);
+
+    return new EngineSettings(MODEL, output, 4, scoringStreams, false, 80);
   }
 
-  private static EngineSettings settings(CellOutput output, int scoringStreams, float rate) {
-    return new EngineSettings(
-        MODEL,
-        output,
-        4,
-        scoringStreams,
-        false,
-        new ScratchSettings(
-            new ScratchSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
-            0.1f,
-            new Regularization(new Dropouts(0, 0, 0, 0, 0), Penalties.NONE, 25, 0.25f),
-            new ScratchSettings.Descent(rate, 1, 0, false, 0),
-            new ScratchSettings.Limits(2, 0, Optional.empty()),
+  private CellTrainee.Bench bench(Corpus corpus) {
+    return new CellTrainee.Bench(
+        new CellTrainee.Recipe(
+            new FinalsPlan.Limits(1, 0, 1, 1),
+            LstmSize.SAME_PARAMETERS,
+            new ScratchSettings(
+                new ScratchSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
+                0.1f,
+                new Regularization(new Dropouts(0, 0, 0, 0, 0), Penalties.NONE, 25, 0.25f),
+                new ScratchSettings.Descent(scratchRate, 1, 0, false, 0),
+                new ScratchSettings.Limits(2, 0, Optional.empty()),
+                2,
+                11),
             2,
-            11),
-        80);
+            hash -> new Identity(hash, Map.of())),
+        new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), CellOutput.LEAVES),
+        corpus,
+        new Workload.Seat(
+            SessionSettings.singleThreaded(), progress, Path.of("unused"), Optional.empty()),
+        () -> 0);
   }
 
   private WorkerEngine engine() {
@@ -467,7 +482,7 @@ class WorkerEngineTest {
         new SessionSettings(device, 1, 1),
         RANDOM,
         progress,
-        any -> fail("no finals"),
+        bench(CORPUS)::run,
         Optional.empty());
   }
 

@@ -17,8 +17,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.DamagedFileException;
 
 /**
  * Writes and reads records as JSON. Keys are in snake case. Numbers that are not finite become
@@ -73,6 +78,19 @@ public final class JsonText {
       throw new JsonParseException("expected an object, but found null");
     }
     return value;
+  }
+
+  /** Reads the record in a file; empty if there is no such file. */
+  public static <T extends Record> Optional<T> readFile(Path file, Class<T> type)
+      throws IOException {
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(read(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), type));
+    } catch (JsonProcessingException e) {
+      throw new DamagedFileException(file, e.getOriginalMessage(), e);
+    }
   }
 
   private static final class FiniteNumber extends JsonSerializer<Double> {

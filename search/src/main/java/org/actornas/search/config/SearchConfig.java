@@ -108,11 +108,6 @@ public record SearchConfig(
       List.of(
           "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
 
-  /** The settings for the short training runs that compare a study's candidates. */
-  public ScratchSettings retraining() {
-    return scratch.within(new ScratchSettings.Limits(study.retrainEpochs(), 0, Optional.empty()));
-  }
-
   /** What the search looks for. */
   public Problem problem() {
     return evaluation.kind().problem(this);

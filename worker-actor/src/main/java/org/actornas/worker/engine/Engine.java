@@ -27,8 +27,8 @@ public interface Engine extends AutoCloseable {
    * @param deltas the change that training made to each block of the task. The list is empty if
    *     every minibatch was dropped because of a non-finite loss or gradient
    * @param advanced the blocks with the deltas added. They still have their old version numbers. A
-   *     block without a delta replaces the store's; a new one has the version -1. In a round, the
-   *     list has only such blocks
+   *     block without a delta replaces the store's; a new one has the version {@link
+   *     BlockValue#ABSENT}. In a round, the list has only such blocks
    * @param inRound whether the deltas are {@linkplain HalfFloats packed} for a round
    */
   record Training(
@@ -139,23 +139,13 @@ public interface Engine extends AutoCloseable {
   }
 
   /**
-   * Trains an architecture from scratch, and evaluates it on the whole validation split.
+   * Trains an architecture with weights of its own, usually through a {@link ResumableTraining}.
+   * The objective is not finite if the training has diverged.
    *
    * @throws CancellationException if the thread was interrupted
    */
   default Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
     throw new UnsupportedOperationException("this engine does not train from scratch");
-  }
-
-  /**
-   * Trains a finalist further, and saves its state. The objective is not finite if the training has
-   * diverged. After the last minibatch, the state is a folder with the layout of a run, from which
-   * the leader takes the model.
-   *
-   * @throws CancellationException if the thread was interrupted
-   */
-  default Outcome.Evaluated trainFinalist(Work.TrainFinalist work) {
-    throw new UnsupportedOperationException("this engine has no finals");
   }
 
   /** The mean loss of evaluated architectures, for the log; NaN if it is unknown. */

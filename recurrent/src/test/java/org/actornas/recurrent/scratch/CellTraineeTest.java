@@ -21,7 +21,7 @@ import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.scratch.model.LstmSize;
-import org.actornas.recurrent.training.FinalistTraining;
+import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Workload;
@@ -30,30 +30,32 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FinalistTrainingTest {
+class CellTraineeTest {
 
   @TempDir private Path run;
   private final AtomicLong tokens = new AtomicLong();
   private float rate = 2;
 
   private Report train(String name, boolean lstm, int restarts, long from, long until) {
-    FinalistTraining.Recipe recipe =
-        new FinalistTraining.Recipe(
+    CellTrainee.Recipe recipe =
+        new CellTrainee.Recipe(
             new FinalsPlan.Limits(1, 0, 1, 1),
             LstmSize.SAME_PARAMETERS,
             SmallTraining.settings(8, rate, 0),
+            1,
             hash -> new Identity(hash, Map.of()));
     Workload.Seat seat =
         new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());
-    return new FinalistTraining(
+    return new CellTrainee.Bench(
             recipe,
             new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
             SmallTraining.CORPUS,
             seat,
             () -> 0)
         .run(
-            new Work.TrainFinalist(
-                List.of(Architecture.of(0, 0, 1)), name, lstm, restarts, from, until, 150))
+            new Work.TrainFromScratch(
+                List.of(Architecture.of(0, 0, 1)), name, lstm, restarts, from, until, 150),
+            () -> {})
         .reports()
         .get(0);
   }
@@ -69,7 +71,7 @@ class FinalistTrainingTest {
 
     assertThat(train("finals-2", lstm, 0, 120, 150)).isEqualTo(whole);
     assertThat(tokens.get() / 24).isBetween(30L, 32L);
-    assertThat(whole.number(FinalistTraining.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
+    assertThat(whole.number(CellTrainee.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
 
     Path state = RunFile.copies(run).resolve("finals-2-120.zip");
     Files.write(state, Arrays.copyOf(Files.readAllBytes(state), 900));
@@ -82,8 +84,7 @@ class FinalistTrainingTest {
 
     assertThat(train("finals-1", false, 0, 0, 60).number("perplexity")).isInfinite();
     assertThat(RunFile.copies(run)).isEmptyDirectory();
-    assertThat(train("finals-1", false, 3, 0, 150).number(FinalistTraining.LEARNING_RATE))
-        .isEqualTo(1);
+    assertThat(train("finals-1", false, 3, 0, 150).number(CellTrainee.LEARNING_RATE)).isEqualTo(1);
   }
 
   @Test

@@ -1,9 +1,7 @@
 package org.actornas.recurrent.training;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,12 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.zip.ZipException;
-import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.checkpoint.UnfitFilesException;
-import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Outcome;
@@ -27,7 +21,8 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.scratch.Checkpoint;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainedCell;
@@ -39,11 +34,13 @@ import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.ResumableTraining;
+import org.actornas.worker.engine.Trainee;
 import org.actornas.worker.engine.Workload;
-import org.slf4j.LoggerFactory;
 
-/** Does the leases of the finals: loads a finalist, trains it further, and saves it. */
-public final class FinalistTraining {
+/** A cell or the LSTM, for one lease of the finals or of the retraining. */
+public final class CellTrainee implements Trainee {
 
   /** The numbers that the report on a whole training has besides the validation perplexity. */
   public static final String TEST = "test_perplexity";
@@ -58,8 +55,11 @@ public final class FinalistTraining {
 
   private static final int TIMINGS = 10;
 
+  /** A retraining lets the worker request its next task after this share of its last epoch. */
+  private static final double NEARLY_DONE = 0.95;
+
   /**
-   * How all finalists and the LSTM are trained.
+   * How retrained candidates, finalists and the LSTM are trained.
    *
    * @param identity gives the identity of a {@code nas train} with these settings, for the hash of
    *     a corpus
@@ -68,110 +68,96 @@ public final class FinalistTraining {
       FinalsPlan.Limits limits,
       LstmSize lstm,
       ScratchSettings settings,
+      int retrainingEpochs,
       Function<String, Identity> identity) {}
 
-  private final Recipe recipe;
-  private final Cells cells;
-  private final Corpus corpus;
-  private final Workload.Seat seat;
-  private final LongSupplier nanoTime;
-  private final TrainingListener progress = new Meter();
-
-  public FinalistTraining(
+  /** Does the leases of one worker. */
+  public record Bench(
       Recipe recipe, Cells cells, Corpus corpus, Workload.Seat seat, LongSupplier nanoTime) {
-    this.recipe = recipe;
-    this.cells = cells;
-    this.corpus = corpus;
-    this.seat = seat;
-    this.nanoTime = nanoTime;
-  }
-
-  /** Does the work in a folder of its own, because an expired lease may still be under way. */
-  public Outcome.Evaluated run(Work.TrainFinalist work) {
-    try {
+    public Outcome.Evaluated run(Work.TrainFromScratch leased, Engine.Listener listener) {
+      ScratchSettings.Sizes sizes = recipe.settings().sizes();
+      long epoch = corpus.streams(Split.TRAIN, sizes.batch()).minibatchCount(sizes.steps());
+      Work.TrainFromScratch work = leased.withRetrainingLength(recipe.retrainingEpochs() * epoch);
       // A node without shared storage may have no folder for the run.
-      Path folder =
+      Path workspace =
           seat.copier().isPresent()
-              ? Files.createTempDirectory(work.name() + ".")
-              : Files.createTempDirectory(
-                  Files.createDirectories(RunFile.copies(seat.run())), work.name() + ".");
-      try {
-        return run(work, folder.resolve("before"), folder.resolve("after"));
-      } finally {
-        Disk.deleteAll(folder);
+              ? Path.of(System.getProperty("java.io.tmpdir"))
+              : RunFile.copies(seat.run());
+      CellTrainee model = new CellTrainee(this, work, listener);
+      try (model.trainer) {
+        Report report =
+            new ResumableTraining(seat.shelf(), workspace, model.progress::validating)
+                .run(work, model);
+        return new Outcome.Evaluated(
+            List.of(report), (work.until() - work.from()) * sizes.tokens(), 0);
       }
-    } catch (IOException e) {
-      if (Thread.currentThread().isInterrupted()) {
-        throw interrupted();
-      }
-      throw new UncheckedIOException("the state of a finalist can't be moved: " + e, e);
     }
   }
 
-  private Outcome.Evaluated run(Work.TrainFinalist work, Path before, Path after)
-      throws IOException {
+  private final Bench bench;
+  private final Work.TrainFromScratch work;
+  private final ScratchSettings settings;
+  private final Identity identity;
+  private final TrainingListener progress;
+  private final ScratchTrainer trainer;
 
-    ScratchSettings settings =
-        recipe
+  private CellTrainee(Bench bench, Work.TrainFromScratch work, Engine.Listener listener) {
+    this.bench = bench;
+    this.work = work;
+    this.progress = new Meter(listener);
+    this.settings =
+        bench
+            .recipe
             .settings()
             .slowed(work.rateFactor())
             .within(new ScratchSettings.Limits(Integer.MAX_VALUE, 0, Optional.empty()));
-    TrainingPlan plan =
-        new TrainingPlan(
-            after,
-            cells.cell(work.architectures().get(0)),
-            cells.nodeForm(),
-            settings,
-            seat.session(),
-            corpus,
-            recipe.identity().apply(corpus.hash()));
-    CellShape shape = settings.shape(plan.cell(), plan.nodeForm(), corpus);
-    try (ScratchTrainer trainer =
+    RecurrentCell cell = bench.cells.cell(work.architectures().get(0));
+    NodeForm nodeForm = bench.cells.nodeForm();
+    this.identity =
+        TrainingPlan.identity(bench.recipe.identity().apply(bench.corpus.hash()), cell, nodeForm);
+    CellShape shape = settings.shape(cell, nodeForm, bench.corpus);
+    this.trainer =
         new ScratchTrainer(
             settings,
-            work.yardstick() ? recipe.lstm().beside(shape) : shape,
-            step -> 1 - (double) step / work.total(),
-            corpus,
-            seat.session(),
-            nanoTime)) {
-      load(work, plan, before).ifPresent(trainer::resume);
-      double perplexity = train(trainer, work);
-      Report report = Objective.PERPLEXITY.report(perplexity, 0);
-      if (Double.isFinite(perplexity)) {
-        new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(after), plan.identity())
-            .save(trainer.checkpoint());
-        if (work.until() == work.total()) {
-          report = finish(trainer, plan);
-        }
-        seat.shelf()
-            .save(Work.TrainFinalist.state(work.name(), work.until()), after, progress::validating);
-      }
-      return new Outcome.Evaluated(List.of(report), (work.until() - work.from()) * minibatch(), 0);
-    }
+            work.yardstick() ? bench.recipe.lstm().beside(shape) : shape,
+            work.isRetraining() ? step -> 1 : work::cooling,
+            bench.corpus,
+            bench.seat.session(),
+            bench.nanoTime);
   }
 
-  /** Returns nothing if the state is lost or damaged, so that the training is repeated. */
-  private Optional<Checkpoint> load(Work.TrainFinalist work, TrainingPlan plan, Path folder)
-      throws IOException {
-    if (work.from() == 0) {
-      return Optional.empty();
-    }
-    String state = Work.TrainFinalist.state(work.name(), work.from());
-    try {
-      seat.shelf().load(state, folder, progress::validating);
-      return Optional.of(
-          new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(folder), plan.identity())
-              .load()
-              .orElseThrow(() -> new UnfitFilesException("it is missing"))
-              .value());
-    } catch (ZipException | EOFException | UnfitFilesException e) {
-      if (e instanceof EOFException && seat.copier().isPresent()) {
-        throw e; // the connection broke
-      }
-      LogEvent.CHECKPOINT_DAMAGED.log(
-          LoggerFactory.getLogger(FinalistTraining.class), state + ": " + e.getMessage());
-      return Optional.empty();
-    }
+  @Override
+  public void load(Path state) throws IOException {
+    trainer.resume(
+        checkpoints(state)
+            .load()
+            .orElseThrow(() -> new NoSuchFileException(state.toString()))
+            .value());
+  }
+
+  @Override
+  public void save(Path state) throws IOException {
+    checkpoints(state).save(trainer.checkpoint());
+  }
+
+  private TrainingCheckpoints checkpoints(Path state) {
+    return new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(state), identity);
+  }
+
+  @Override
+  public Report train() {
+    return Objective.PERPLEXITY.report(work.isRetraining() ? retrain() : compete(), 0);
+  }
+
+  @Override
+  public boolean hasDiverged(Report trained) {
+    return !Double.isFinite(Objective.PERPLEXITY.of(trained));
+  }
+
+  /** Returns the best validation perplexity; infinity if guessing is better. */
+  private double retrain() {
+    double best = trainUntil(work.until()).best().perplexity();
+    return best > bench.corpus.vocabulary().size() ? Double.POSITIVE_INFINITY : best;
   }
 
   /**
@@ -180,9 +166,9 @@ public final class FinalistTraining {
    * at a high learning rate the mean of many steps varies far less than a validation after one of
    * them.
    */
-  private double train(ScratchTrainer trainer, Work.TrainFinalist work) {
-    TrainingProgress middle = trainUntil(trainer, (work.from() + work.until()) / 2);
-    TrainingProgress end = trainUntil(trainer, work.until());
+  private double compete() {
+    TrainingProgress middle = trainUntil((work.from() + work.until()) / 2);
+    TrainingProgress end = trainUntil(work.until());
     double recent = end.perplexitySince(middle);
     if (work.until() == work.total()) {
       trainer.conclude(progress);
@@ -191,7 +177,7 @@ public final class FinalistTraining {
         end.epoch() > 1 || work.until() == work.total()
             ? trainer.progress().best().perplexity()
             : recent;
-    double guessing = work.until() < GRACE ? Double.MAX_VALUE : corpus.vocabulary().size();
+    double guessing = work.until() < GRACE ? Double.MAX_VALUE : bench.corpus.vocabulary().size();
     boolean isStuck =
         2 * (end.steps().dropped() - middle.steps().dropped())
             > end.steps().taken() - middle.steps().taken();
@@ -200,48 +186,46 @@ public final class FinalistTraining {
         : Double.POSITIVE_INFINITY;
   }
 
-  private TrainingProgress trainUntil(ScratchTrainer trainer, long minibatches) {
+  private TrainingProgress trainUntil(long minibatches) {
     Thread thread = Thread.currentThread();
     trainer.train(
         progress,
         null,
         () -> thread.isInterrupted() || trainer.progress().steps().taken() >= minibatches);
     if (thread.isInterrupted()) {
-      throw interrupted();
+      throw new CancellationException("the training was interrupted");
     }
     return trainer.progress();
   }
 
-  private static CancellationException interrupted() {
-    return new CancellationException("the training was interrupted");
-  }
-
   /** Scores the test split. A cell is also exported, and timed beside the LSTM on one device. */
-  private Report finish(ScratchTrainer trainer, TrainingPlan plan) throws IOException {
+  @Override
+  public Report export(Report validated, Path state) throws IOException {
+    save(state); // nas train continues from it
     TrainedCell trained = trainer.finish(progress);
     Map<String, Number> numbers = new LinkedHashMap<>();
     numbers.put(Objective.PERPLEXITY.name(), trained.scores().valid().perplexity());
     numbers.put(TEST, trained.scores().test().perplexity());
     numbers.put(PARAMETERS, trained.shape().parameters());
 
-    numbers.put(LEARNING_RATE, plan.settings().descent().learningRate());
+    numbers.put(LEARNING_RATE, settings.descent().learningRate());
     if (!trained.shape().sizes().isLstm()) {
       addTimes(trained.shape(), numbers);
-      BestCellFolder.write(RunFile.BEST.in(plan.directory()), trained, corpus);
+      BestCellFolder.write(RunFile.BEST.in(state), trained, bench.corpus);
     }
     return Report.of(0, Report.NamedNumber.all(numbers));
   }
 
   /** Lets the cell and the LSTM score a minibatch in turns, and takes the shortest time of each. */
   private void addTimes(CellShape shape, Map<String, Number> numbers) {
-    ScratchSettings.Sizes sizes = recipe.settings().sizes();
-    Minibatch text = corpus.streams(Split.TRAIN, sizes.batch()).at(0, sizes.steps());
+    ScratchSettings.Sizes sizes = settings.sizes();
+    Minibatch text = bench.corpus.streams(Split.TRAIN, sizes.batch()).at(0, sizes.steps());
     try (CellModel cell = model(shape);
-        CellModel lstm = model(recipe.lstm().beside(shape))) {
+        CellModel lstm = model(bench.recipe.lstm().beside(shape))) {
       for (CellModel model : List.of(cell, lstm)) { // the weights do not affect the time
         model.write(
             CellModel.Weights.CURRENT,
-            model.shape().initialWeights(new CounterRandom(0), recipe.settings().weightsRange()));
+            model.shape().initialWeights(new CounterRandom(0), settings.weightsRange()));
       }
       double ofCell = Double.POSITIVE_INFINITY;
       double ofLstm = Double.POSITIVE_INFINITY;
@@ -255,37 +239,44 @@ public final class FinalistTraining {
   }
 
   private CellModel model(CellShape shape) {
-    ScratchSettings settings = recipe.settings();
     return new CellModel(
         shape,
         settings.sizes().batch(),
         settings.regularization(),
-        seat.session(),
+        bench.seat.session(),
         new CounterRandom(0));
   }
 
   private double secondsPerToken(CellModel model, Minibatch text) {
     float[] state = new float[text.batch() * model.shape().sizes().state()];
     progress.validating();
-    long began = nanoTime.getAsLong();
+    long began = bench.nanoTime.getAsLong();
     long tokens = model.evaluate(CellModel.Weights.CURRENT, text, state).tokens();
-    return (nanoTime.getAsLong() - began) / 1e9 / tokens;
-  }
-
-  private long minibatch() {
-    return recipe.settings().sizes().tokens();
+    return (bench.nanoTime.getAsLong() - began) / 1e9 / tokens;
   }
 
   /** Shows the worker that the lease advances. */
   private final class Meter implements TrainingListener {
+    private final Engine.Listener worker;
+    private boolean isNearlyDone;
+
+    Meter(Engine.Listener worker) {
+      this.worker = worker;
+    }
+
     @Override
     public void step(int epoch, double share) {
-      seat.progress().addAndGet(minibatch());
+      bench.seat.progress().addAndGet(settings.sizes().tokens());
+      boolean isLast = work.isRetraining() && epoch == bench.recipe.retrainingEpochs();
+      if (!isNearlyDone && isLast && share > NEARLY_DONE) {
+        isNearlyDone = true;
+        worker.nearlyDone();
+      }
     }
 
     @Override
     public void validating() {
-      seat.progress().incrementAndGet();
+      bench.seat.progress().incrementAndGet();
     }
   }
 }
