@@ -25,20 +25,23 @@ final class AttemptOutput {
 
   private final Path own;
   private final long maxBytes;
-  private final OutputReading reading;
+  private final Consumer<String> printed;
+  private final Consumer<String> logged;
   private final AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
   private final CountDownLatch unread = new CountDownLatch(2);
   private volatile String lastError = "";
 
-  AttemptOutput(Path own, long maxBytes, OutputReading reading) {
+  /** The consumers receive the lines of stdout and of stderr. */
+  AttemptOutput(Path own, long maxBytes, Consumer<String> printed, Consumer<String> logged) {
     this.own = own;
     this.maxBytes = maxBytes;
-    this.reading = reading;
+    this.printed = printed;
+    this.logged = logged;
   }
 
   /** Begins to read both streams. */
   void read(InputStream stdout, InputStream stderr, Executor threads) throws IOException {
-    save(stdout, Program.STDOUT, threads, reading.stdout());
+    save(stdout, Program.STDOUT, threads, printed);
     save(
         stderr,
         Program.STDERR,
@@ -46,7 +49,7 @@ final class AttemptOutput {
         line -> {
           lastError = line;
           sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
-          reading.stderr().accept(line);
+          logged.accept(line);
         });
   }
 
@@ -68,8 +71,12 @@ final class AttemptOutput {
     return unread.await(LAST_OUTPUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  String lastError() {
+    return lastError;
+  }
+
   /** Returns the result of a program that has ended the attempt by itself. */
-  Report result(int exitCode, Launch launch) {
+  Report result(int exitCode, OutputReading reading, Launch launch) {
     Report result =
         exitCode == 0 ? reading.result().get() : Report.failed(ProgramExit.explain(exitCode));
     return result.hasFailed()

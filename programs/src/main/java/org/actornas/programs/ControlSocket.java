@@ -1,6 +1,9 @@
 package org.actornas.programs;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -28,6 +31,7 @@ final class ControlSocket implements Closeable {
 
   static final int PROTOCOL = 1;
 
+  private static final JsonMapper JSON = new JsonMapper();
   private static final int LONGEST_LINE = 16 << 20;
   private static final Duration TICK = Duration.ofMillis(100);
 
@@ -37,7 +41,7 @@ final class ControlSocket implements Closeable {
   /** Decides whether to wait longer, and throws if not. */
   @FunctionalInterface
   interface Patience {
-    void require(Duration silence) throws IOException;
+    void waited(Duration time) throws IOException;
   }
 
   private final Patience patience;
@@ -45,6 +49,7 @@ final class ControlSocket implements Closeable {
   private final ServerSocketChannel server;
   private final Selector selector;
   private final ByteBuffer unread = ByteBuffer.allocate(1 << 16).limit(0);
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private @Nullable SocketChannel socket;
 
   /** Listens in a folder that only this user can enter. */
@@ -77,24 +82,29 @@ final class ControlSocket implements Closeable {
     stopListening();
   }
 
+  boolean wasConnected() {
+    return socket != null;
+  }
+
   private void stopListening() throws IOException {
     server.close();
     Files.deleteIfExists(path);
     Files.deleteIfExists(path.resolveSibling(""));
   }
 
-  /** Counts ticks instead of reading a clock, so a suspended machine kills no program. */
   private void await() throws IOException {
-    Duration silence = Duration.ZERO;
     while (selector.select(key -> {}, TICK.toMillis()) == 0) {
-      silence = silence.plus(TICK);
-      patience.require(silence);
+      patience.waited(TICK);
     }
   }
 
   /** Whether a program's first message has our version of the protocol, and this role. */
   static boolean greetsAs(String role, JsonNode hello) {
     return hello.path("protocol").asInt() == PROTOCOL && hello.path("role").asText().equals(role);
+  }
+
+  static ObjectNode message(String type) {
+    return JSON.createObjectNode().put("type", type);
   }
 
   void send(JsonNode message) throws IOException {
@@ -121,12 +131,26 @@ final class ControlSocket implements Closeable {
     }
   }
 
-  String readLine() throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
+  /** Returns the next message. After an interrupt, another call continues to read it. */
+  JsonNode receive() throws IOException {
+    String text = readLine();
+    line.reset();
+    try {
+      return JSON.readTree(text);
+    } catch (JsonProcessingException e) {
+      throw new ProtocolException(
+          "The program sent a line that is not JSON: %.100s".formatted(text));
+    }
+  }
+
+  private String readLine() throws IOException {
     while (line.size() <= LONGEST_LINE) {
       if (!unread.hasRemaining()) {
-        readSome(unread.clear());
-        unread.flip();
+        try {
+          readSome(unread.clear());
+        } finally {
+          unread.flip();
+        }
       }
       byte next = unread.get();
       if (next == '\n') {
@@ -149,11 +173,15 @@ final class ControlSocket implements Closeable {
   }
 
   @Override
-  public void close() throws IOException {
-    selector.close();
-    if (socket != null) {
-      socket.close();
+  public void close() {
+    try {
+      selector.close();
+      if (socket != null) {
+        socket.close();
+      }
+      stopListening();
+    } catch (IOException e) {
+      // What remains costs no space.
     }
-    stopListening();
   }
 }

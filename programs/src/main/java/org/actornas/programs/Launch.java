@@ -68,6 +68,10 @@ final class Launch {
     this.environment = Map.copyOf(environment);
   }
 
+  ProgramSettings settings() {
+    return settings;
+  }
+
   /** Finds commands as a shell would in the start folder, with the program's variables. */
   static CommandLine commands(ProgramSettings settings, Map<String, String> environment) {
     String inherited = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");

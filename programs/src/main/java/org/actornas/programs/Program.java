@@ -1,27 +1,21 @@
 package org.actornas.programs;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.net.ProtocolException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.protocol.work.Report;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,71 +40,34 @@ public final class Program implements EvaluationMethod {
   private static final String TIMED_OUT = "The program was killed because it ran longer than";
 
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
-  private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
 
-  /**
-   * A process that serves many trials.
-   *
-   * @param home the folder of its first trial. The links there stay, because the process may have
-   *     made their paths absolute
-   */
-  private record Kept(
-      Process process,
-      ProcessFamily family,
-      TrialChannel channel,
-      MarkedStream stdout,
-      MarkedStream stderr,
-      Path home) {}
-
+  private final Supervisor supervisor;
   private final ProgramSettings settings;
   private final CommandTemplate template;
   private final Scoring scoring;
-  private final Launch launch;
   private final SharedFiles shared;
   private final Path folder;
-  private final Runnable progress;
-  private final Watchdog watchdog;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(DaemonThreads.named("program-output"));
-  private boolean keepsAlive;
-  private @Nullable Kept idle;
-  private boolean hasRun;
-  private boolean closed;
-  private @Nullable Runnable killRunning;
 
-  /** Finds a program that reads its choices itself, and prints a reward or a loss. */
-  public Program(
-      ProgramSettings settings, Path folder, Map<String, String> environment, Runnable progress) {
-    this(settings, List.of(), Scoring.DEFAULT, folder, environment, progress);
-  }
+  /** Whether a process waits for its next trial. */
+  private final AtomicBoolean isIdle = new AtomicBoolean();
+
+  private boolean keepsAlive;
 
   /**
-   * Finds the program. The command may name files relative to the start folder.
-   *
    * @param placeholders the decisions that the arguments may name in braces
    * @param folder the parent of the evaluations' working folders
-   * @param environment the environment variables for the program, in addition to those of this
-   *     process
-   * @param progress a callback that is invoked every second while the program runs. It is invoked
-   *     on the thread that called {@link #run}
-   * @throws ProgramMissingException if the program does not exist or is not executable
    */
   public Program(
-      ProgramSettings settings,
+      Supervisor supervisor,
       List<SearchSpace.Decision> placeholders,
       Scoring scoring,
-      Path folder,
-      Map<String, String> environment,
-      Runnable progress) {
-    this.settings = settings;
+      Path folder) {
+    this.supervisor = supervisor;
+    this.settings = supervisor.launch().settings();
     this.template = new CommandTemplate(settings.command(), placeholders);
     this.scoring = scoring;
     this.folder = folder.toAbsolutePath().normalize();
-    this.progress = progress;
-    CommandLine commands = Launch.commands(settings, environment);
-    this.launch = new Launch(settings, commands, environment);
-    this.shared = launch.sharedFiles();
-    this.watchdog = new Watchdog(commands.resolve(Watchdog.COMMAND));
+    this.shared = supervisor.launch().sharedFiles();
   }
 
   /** Lets one process serve many trials from now on, if the program connects to its channel. */
@@ -149,7 +106,7 @@ public final class Program implements EvaluationMethod {
     String top = "check-" + name.replace('/', '-');
     delete(folder(top));
     Report result = run(top + "/" + name, architectureJson, (step, report) -> {}, once);
-    takeIdle().ifPresent(this::dismiss);
+    dismissIdle();
     if (!result.hasFailed() || hasTimedOut(result)) {
       delete(folder(top));
     }
@@ -166,7 +123,7 @@ public final class Program implements EvaluationMethod {
     }
   }
 
-  private static UncheckedIOException unwritable(Path own, IOException e) {
+  static UncheckedIOException unwritable(Path own, IOException e) {
     return new UncheckedIOException("%s can't be written: %s".formatted(own, e.getMessage()), e);
   }
 
@@ -179,24 +136,19 @@ public final class Program implements EvaluationMethod {
     Path own = folder(name);
     Path file = own.resolve(ARCHITECTURE);
     template.doubts(architectureJson).forEach(steps::doubted);
-    Launch filled = launch.filled(template, architectureJson);
-    ProcessBuilder builder = filled.builder(own, architectureJson);
-    if (!hasRun) {
-      hasRun = true;
-      ProcessFamily.killOrphans();
-    }
+    Launch filled = supervisor.launch().filled(template, architectureJson);
     try {
       if (Files.exists(file) && !Files.readString(file).equals(architectureJson)) {
         Disk.deleteAll(own); // stale files from another architecture, left over from a crash
       }
       Files.createDirectories(own);
       Files.writeString(file, architectureJson);
-      filled.link(own);
+
       try {
-        Report result = attempt(filled, builder, own, steps, limits);
+        Report result = attempt(filled, architectureJson, own, steps, limits);
         for (int i = 1; i < limits.attempts() && result.hasFailed(); i++) {
           LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
-          result = attempt(filled, builder, own, steps, limits);
+          result = attempt(filled, architectureJson, own, steps, limits);
         }
         shared
             .firstChange()
@@ -209,7 +161,7 @@ public final class Program implements EvaluationMethod {
                             .formatted(changed)));
         return result;
       } finally {
-        if (!isHome(own)) {
+        if (!supervisor.livesIn(own)) {
           filled.unlink(own);
         }
       }
@@ -217,209 +169,133 @@ public final class Program implements EvaluationMethod {
       throw unwritable(own, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw cancelled();
+      throw Supervisor.cancelled();
     }
   }
 
   private Report attempt(
-      Launch filled, ProcessBuilder builder, Path own, StepListener steps, ProgramSettings limits)
+      Launch filled, String json, Path own, StepListener steps, ProgramSettings limits)
       throws IOException, InterruptedException {
+    OutputReading reading = OutputReading.of(scoring, steps);
     AttemptOutput output =
-        new AttemptOutput(own, settings.maxOutput(), OutputReading.of(scoring, steps));
-    OptionalInt exitCode =
-        keepsAlive
-            ? inKeptProcess(builder, own, output, limits.timeout(), steps)
-            : inNewProcess(builder, output, limits.timeout());
+        new AttemptOutput(own, settings.maxOutput(), reading.stdout(), reading.stderr());
+    ProcessBuilder builder = filled.builder(own, json);
+    OptionalInt exitCode;
+    try {
+      if (isIdle.getAndSet(false) && supervisor.isAlive()) {
+        filled.link(own);
+      } else {
+        supervisor.end(); // an idle process may have died
+        filled.link(own);
+        supervisor.start(builder, own, keepsAlive);
+      }
+      supervisor.read(output);
+      supervisor.allow(limits.timeout());
+      exitCode = keepsAlive ? inKeptProcess(builder, own, output, steps) : supervisor.awaitExit();
+    } finally {
+      if (!isIdle.get()) {
+        supervisor.end();
+      }
+    }
     var unused = output.awaitEnd();
-    requireOpen();
+    supervisor.requireOpen();
     return exitCode.isPresent()
-        ? output.result(exitCode.getAsInt(), filled)
+        ? output.result(exitCode.getAsInt(), reading, filled)
         : output.failed(
             "%s %s s, the evaluation.timeout".formatted(TIMED_OUT, limits.timeoutSeconds()));
   }
 
-  /** Returns the exit code; empty if the time is up. */
-  private OptionalInt inNewProcess(ProcessBuilder builder, AttemptOutput output, Duration timeout)
-      throws IOException, InterruptedException {
-    builder.environment().remove(ControlSocket.VARIABLE); // of an earlier attempt
-    ProcessFamily family = ProcessFamily.create(builder.environment());
-    boolean isAlone = false;
-    Process process = start(builder, family);
-    try {
-      read(output, process.getInputStream(), process.getErrorStream());
-      Duration brief = Collections.min(List.of(ProcessFamily.BRIEF, timeout));
-      isAlone = waitFor(process, brief) && family.hasEndedWith(process);
-      return waitFor(process, timeout.minus(brief))
-          ? OptionalInt.of(process.exitValue())
-          : OptionalInt.empty();
-    } finally {
-      if (!isAlone) {
-        family.end(process, progress);
-      }
-      forget();
-    }
-  }
-
   /** Returns the exit code, which is 0 if the process stays alive; empty if the time is up. */
   private OptionalInt inKeptProcess(
-      ProcessBuilder builder, Path own, AttemptOutput output, Duration timeout, StepListener steps)
-      throws IOException, InterruptedException {
-    Kept kept = takeOrStart(builder, own);
-    Process process = kept.process();
-    boolean stays = false;
-    try {
-      read(output, kept.stdout(), kept.stderr());
-      Path working = Objects.requireNonNull(builder.directory()).toPath();
-      boolean isDone = kept.channel().serve(process, own, working, timeout);
-      boolean isStopped = Thread.interrupted();
-      stays = isDone && output.awaitEnd() && keep(kept);
-      if (isStopped) {
-        throw new InterruptedException();
-      }
-      if (stays) {
-        return OptionalInt.of(0);
-      }
-      kept.channel().close();
-      // A program whose time is up may now end with code 0, but its result is incomplete.
-      Duration left = kept.channel().left();
-      if (left.isNegative() || !waitFor(process, left)) {
-        return OptionalInt.empty();
-      }
-      if (process.exitValue() == 0 && (isDone || !kept.channel().isConnected())) {
-        keepsAlive = false;
-        steps.doubted(
-            "evaluation.keep-alive has no effect, because "
-                + (isDone
-                    ? "the command redirects stdout or stderr"
-                    : "the program does not loop over actornas.trials()"));
-      }
-      return OptionalInt.of(process.exitValue());
-    } finally {
-      if (!stays) {
-        end(kept);
-        launch.link(own); // for the next attempt
-      }
+      ProcessBuilder builder, Path own, AttemptOutput output, StepListener steps)
+      throws InterruptedException {
+    boolean isDone = serve(own, String.valueOf(builder.directory()));
+    boolean isStopped = Thread.interrupted();
+    boolean stays = isDone && output.awaitEnd();
+    isIdle.set(stays);
+    if (isStopped) {
+      throw new InterruptedException();
     }
+    if (stays) {
+      return OptionalInt.of(0);
+    }
+    OptionalInt exitCode = supervisor.awaitExit();
+    if (exitCode.orElse(1) == 0 && (isDone || !supervisor.socket().wasConnected())) {
+      keepsAlive = false;
+      steps.doubted(
+          "evaluation.keep-alive has no effect, because "
+              + (isDone
+                  ? "the command redirects stdout or stderr"
+                  : "the program does not loop over actornas.trials()"));
+    }
+    return exitCode;
   }
 
-  private Kept takeOrStart(ProcessBuilder builder, Path own) throws IOException {
-    Optional<Kept> old = takeIdle();
-    if (old.isPresent()) {
-      if (old.get().process().isAlive()) {
-        return old.get();
+  /**
+   * Sends a trial to the kept process, and waits. docs/protocol.md describes the messages.
+   *
+   * @return whether the program has ended the trial and waits for another one
+   * @throws ProgramMissingException if the program speaks another protocol
+   */
+  private boolean serve(Path own, String working) {
+    ControlSocket socket = supervisor.socket();
+    try {
+      if (!socket.wasConnected()) {
+        socket.accept();
+        JsonNode hello = socket.receive();
+        if (!ControlSocket.greetsAs("trials", hello)) {
+          throw new ProtocolException("It began with " + hello);
+        }
       }
-      end(old.get());
-      launch.link(own);
-    }
-    ProcessFamily family = ProcessFamily.create(builder.environment());
-    TrialChannel channel = new TrialChannel(progress);
-    builder.environment().put(ControlSocket.VARIABLE, channel.path().toString());
-    try {
-      Process process = start(builder, family);
-      return new Kept(
-          process,
-          family,
-          channel,
-          new MarkedStream(process.getInputStream()),
-          new MarkedStream(process.getErrorStream()),
-          own);
-    } catch (IOException | CancellationException e) {
-      channel.close();
-      throw e;
-    }
-  }
-
-  private synchronized boolean keep(Kept kept) {
-    idle = closed ? null : kept;
-    return !closed;
-  }
-
-  private synchronized Optional<Kept> takeIdle() {
-    Optional<Kept> kept = Optional.ofNullable(idle);
-    idle = null;
-    return kept;
-  }
-
-  private synchronized boolean isHome(Path own) {
-    return idle != null && idle.home().equals(own);
-  }
-
-  /** Gives an idle process the time to run the code after its loop. */
-  private void dismiss(Kept kept) {
-    kept.channel().close();
-    try {
-      var unused = waitFor(kept.process(), TrialChannel.GRACE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    end(kept);
-  }
-
-  private void end(Kept kept) {
-    kept.family().end(kept.process(), progress);
-    kept.channel().close();
-    forget();
-    try {
-      launch.unlink(kept.home());
+      socket.send(
+          ControlSocket.message("trial")
+              .put("folder", own.toString())
+              .put("working_directory", working)
+              .put("mark", MarkedStream.MARK));
+      JsonNode answer = answer(socket);
+      if (!answer.path("type").asText().equals("done")) {
+        throw new ProtocolException("It answered a trial with " + answer);
+      }
+      return true;
+    } catch (ProtocolException e) {
+      throw new ProgramMissingException(
+          "evaluation.keep-alive needs version %d of the protocol and the role trials. Let the program use actornas.trials() of this nas. %.200s"
+              .formatted(
+                  ControlSocket.PROTOCOL,
+                  String.valueOf(e.getMessage()).replaceAll("\\p{Cc}+", " ")));
     } catch (IOException e) {
-      // The links cost no space.
+      return false; // the process is ending, or its time is up
     }
   }
 
-  private synchronized Process start(ProcessBuilder builder, ProcessFamily family)
-      throws IOException {
-    requireOpen();
-    watchdog.start();
-    Process process = builder.start();
-    watchdog.watch(process, family);
-    killRunning = () -> family.end(process, () -> {});
-    process.getOutputStream().close();
-    return process;
-  }
-
-  private synchronized void forget() {
-    killRunning = null;
-    watchdog.release();
-  }
-
-  private synchronized void requireOpen() {
-    if (closed) {
-      throw cancelled();
-    }
-  }
-
-  private static CancellationException cancelled() {
-    return new CancellationException("The evaluation was cancelled.");
-  }
-
-  private synchronized void read(AttemptOutput output, InputStream stdout, InputStream stderr)
-      throws IOException {
-    requireOpen();
-    output.read(stdout, stderr, threads);
-  }
-
-  /** Returns false if the time is up. */
-  private boolean waitFor(Process process, Duration timeout) throws InterruptedException {
-    Duration left = timeout;
-    while (left.compareTo(SIGN_OF_LIFE) > 0) {
-      if (process.waitFor(SIGN_OF_LIFE.toMillis(), TimeUnit.MILLISECONDS)) {
-        return true;
+  /** An interrupt asks the program to leave the trial, and stays set. */
+  private JsonNode answer(ControlSocket socket) throws IOException {
+    try {
+      return socket.receive();
+    } catch (InterruptedIOException e) {
+      var unused = Thread.interrupted();
+      try {
+        supervisor.allow(Supervisor.FAREWELL);
+        socket.send(ControlSocket.message("stop"));
+        return socket.receive();
+      } finally {
+        Thread.currentThread().interrupt();
       }
-      progress.run();
-      left = left.minus(SIGN_OF_LIFE);
     }
-    return process.waitFor(left.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void dismissIdle() {
+    if (isIdle.getAndSet(false)) {
+      supervisor.dismiss();
+    }
   }
 
   /** Ends the running program and its descendants, and prevents further evaluations. */
   @Override
-  public synchronized void close() {
-    closed = true;
-    takeIdle().ifPresent(this::dismiss);
-    if (killRunning != null) {
-      killRunning.run();
+  public void close() {
+    synchronized (supervisor) { // no trial may start a process between the two calls
+      dismissIdle();
+      supervisor.close();
     }
-    watchdog.close();
-    threads.shutdown();
   }
 }

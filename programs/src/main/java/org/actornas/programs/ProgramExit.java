@@ -30,7 +30,7 @@ final class ProgramExit {
   static String explain(int code) {
     int signal = code - SIGNAL;
     if (signal < 1 || signal > LAST_SIGNAL) {
-      return "The program failed with exit code " + code;
+      return code == 0 ? "The program ended" : "The program failed with exit code " + code;
     }
     return "The program was killed by "
         + SIGNALS.getOrDefault(signal, "signal " + signal)

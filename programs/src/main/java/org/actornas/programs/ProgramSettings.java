@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.protocol.work.Report;
@@ -55,6 +56,15 @@ public record ProgramSettings(
   public ProgramSettings startedIn(Path start) {
     Folders there = new Folders(start, folders.working(), folders.linksPaths());
     return new ProgramSettings(command, timeout, attempts, maxOutput, there);
+  }
+
+  /**
+   * Checks that the program exists and is executable.
+   *
+   * @throws ProgramMissingException if not
+   */
+  public void requireProgram(Map<String, String> environment) {
+    var unused = Launch.commands(this, environment).resolve(command);
   }
 
   /** The timeout in seconds, such as {@code 0.5}. */

@@ -76,7 +76,8 @@ class CommandTemplateTest {
             10_000,
             new ProgramSettings.Folders(start, ProgramSettings.WorkingDirectory.TRIAL, true));
     try (Program program =
-        new Program(settings, DECISIONS, Scoring.DEFAULT, trials, Map.of(), () -> {})) {
+        new Program(
+            new Supervisor(settings, Map.of(), () -> {}), DECISIONS, Scoring.DEFAULT, trials)) {
       program.run("0", JSON);
     }
     return Files.readAllLines(trials.resolve("0/stdout.txt"));

@@ -44,7 +44,7 @@ class KeptProgramTest {
   private Program program(Duration timeout, int attempts, String... command) {
     Folders folders = new Folders(dir, WorkingDirectory.TRIAL, true);
     Program program =
-        new Program(
+        Programs.of(
             new ProgramSettings(List.of(command), timeout, attempts, 1000, folders),
             dir,
             Map.of("PYTHONPATH", PythonPackage.appendedTo(""), "PYTHONDONTWRITEBYTECODE", "1"),

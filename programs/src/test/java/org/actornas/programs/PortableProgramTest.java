@@ -72,7 +72,7 @@ class PortableProgramTest {
     ProgramSettings settings =
         new ProgramSettings(List.of("sh", "-c", COUNTING), Duration.ofMinutes(1), 1, 100_000);
     return new PortableProgram(
-        new Program(settings, dir.resolve(node), Map.of(), () -> {}),
+        Programs.of(settings, dir.resolve(node), Map.of(), () -> {}),
         copier,
         interval,
         () -> {},

@@ -39,7 +39,7 @@ class ProgramFoldersTest {
     ProgramSettings settings =
         new ProgramSettings(
             command, Duration.ofMinutes(1), 1, 10_000, new Folders(start, working, true));
-    return new Program(settings, trials, Map.of("PYTHONPATH", "/other"), () -> {});
+    return Programs.of(settings, trials, Map.of("PYTHONPATH", "/other"), () -> {});
   }
 
   private Report run(WorkingDirectory working, String script, String... arguments) {
@@ -195,7 +195,7 @@ class ProgramFoldersTest {
             new Folders(start, WorkingDirectory.TRIAL, true));
     List<SearchSpace.Decision> size = List.of(new SearchSpace.Decision("size", List.of(1, 2)));
     try (Program program =
-        new Program(settings, size, Scoring.DEFAULT, trials, Map.of(), () -> {})) {
+        new Program(new Supervisor(settings, Map.of(), () -> {}), size, Scoring.DEFAULT, trials)) {
       return program.run("0", "{\"size\": 1}").failure();
     }
   }

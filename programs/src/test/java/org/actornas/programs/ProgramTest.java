@@ -44,7 +44,7 @@ class ProgramTest {
   }
 
   private Report run(ProgramSettings settings) {
-    try (Program program = new Program(settings, dir, Map.of("GIVEN", "yes"), () -> {})) {
+    try (Program program = Programs.of(settings, dir, Map.of("GIVEN", "yes"), () -> {})) {
       return program.run("task-1", ARCHITECTURE);
     }
   }
@@ -102,7 +102,7 @@ class ProgramTest {
         echo '{"loss": 0.25}'
         """;
 
-    try (Program program = new Program(settings(script, LONG, 1), dir, Map.of(), () -> {})) {
+    try (Program program = Programs.of(settings(script, LONG, 1), dir, Map.of(), () -> {})) {
       program.run(
           "task-1", ARCHITECTURE, (step, result) -> steps.add(step + ": " + result.reward()));
     }
@@ -215,7 +215,7 @@ class ProgramTest {
     String script = "sleep 1000 & echo $! > child; echo '{\"reward\": 1}'";
     Map<String, String> path = Map.of("PATH", programs.toString());
 
-    try (Program program = new Program(settings(script, LONG, 1), dir, path, () -> {})) {
+    try (Program program = Programs.of(settings(script, LONG, 1), dir, path, () -> {})) {
       assertThat(program.run("task-1", ARCHITECTURE).reward()).isEqualTo(1);
     }
     assertThat(runs("child")).isFalse();
@@ -294,7 +294,7 @@ class ProgramTest {
         wait
         """;
     Thread worker = Thread.currentThread();
-    try (Program program = new Program(settings(script, LONG, 1), dir, Map.of(), () -> {})) {
+    try (Program program = Programs.of(settings(script, LONG, 1), dir, Map.of(), () -> {})) {
       assertThatThrownBy(
               () -> program.run("task-1", ARCHITECTURE, (step, result) -> worker.interrupt()))
           .isInstanceOf(CancellationException.class);
@@ -394,7 +394,7 @@ class ProgramTest {
   void close_kills_a_running_program() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     String script = "sleep 1000 & echo $! > child; wait";
-    Program program = new Program(settings(script, LONG, 3), dir, Map.of(), running::countDown);
+    Program program = Programs.of(settings(script, LONG, 3), dir, Map.of(), running::countDown);
     CompletableFuture<Report> result =
         CompletableFuture.supplyAsync(() -> program.run("task-1", ARCHITECTURE));
     running.await();
@@ -411,7 +411,7 @@ class ProgramTest {
   void an_interrupt_kills_the_program() throws IOException {
     String script = "echo $$ > parent; exec sleep 1000";
     Program program =
-        new Program(settings(script, LONG, 3), dir, Map.of(), Thread.currentThread()::interrupt);
+        Programs.of(settings(script, LONG, 3), dir, Map.of(), Thread.currentThread()::interrupt);
 
     assertThatThrownBy(() -> program.run("task-1", ARCHITECTURE))
         .isInstanceOf(CancellationException.class);

@@ -2,8 +2,6 @@ package org.actornas.search;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -20,8 +18,6 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Run;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.search.config.TrialResources;
-import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
@@ -69,34 +65,15 @@ public final class ProgramWorkload implements Workload {
         System::nanoTime);
   }
 
-  /** The variables that give a worker's program its devices and threads. */
-  static Map<String, String> environment(SearchConfig config, Device device) {
-    TrialResources resources = TrialResources.of(config);
-    int cores = config.evaluation().trial().cores();
-    Map<String, String> environment =
-        new HashMap<>(
-            SearchProgram.environment(
-                resources.devices(device),
-                System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "")));
-    environment.putAll(
-        cores > 0
-            ? SearchProgram.threadsFor(cores)
-            : SearchProgram.threads(
-                Runtime.getRuntime().availableProcessors(), resources.count(), System.getenv()));
-    return environment;
-  }
-
   private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
-    Device device = seat.session().device();
+
     Runnable progress = seat.progress()::incrementAndGet;
     Program program =
         new Program(
-            SearchProgram.settings(config, device),
+            SearchProgram.supervisor(config, seat),
             SearchProgram.placeholders(config),
             scoring(config),
-            RunFile.EVALUATIONS.in(seat.run()),
-            environment(config, device),
-            progress);
+            RunFile.EVALUATIONS.in(seat.run()));
     if (config.hasCommand() && config.evaluation().keepsAlive()) {
       program.keepAlive();
     }

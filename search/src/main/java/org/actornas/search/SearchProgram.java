@@ -3,6 +3,7 @@ package org.actornas.search;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,12 +13,15 @@ import org.actornas.programs.Program;
 import org.actornas.programs.ProgramMissingException;
 import org.actornas.programs.ProgramSettings;
 import org.actornas.programs.PythonPackage;
+import org.actornas.programs.Supervisor;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
+import org.actornas.worker.engine.Workload;
 
 /**
  * The program that evaluates a search's architectures: either the user's program or {@code nas
@@ -31,6 +35,19 @@ public final class SearchProgram {
   /** Returns the settings for running the program on a device. */
   static ProgramSettings settings(SearchConfig config, Device device) {
     return config.evaluation().kind().program(config, device);
+  }
+
+  /** Returns the supervisor of a worker's program, which gets the worker's devices and threads. */
+  static Supervisor supervisor(SearchConfig config, Workload.Seat seat) {
+    Device device = seat.session().device();
+    TrialResources resources = TrialResources.of(config);
+    int cores = config.evaluation().trial().cores();
+    String visible = System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "");
+    Map<String, String> variables = new HashMap<>(environment(resources.devices(device), visible));
+    int all = Runtime.getRuntime().availableProcessors();
+    variables.putAll(
+        cores > 0 ? threadsFor(cores) : threads(all, resources.count(), System.getenv()));
+    return new Supervisor(settings(config, device), variables, seat.progress()::incrementAndGet);
   }
 
   /**
@@ -126,7 +143,7 @@ public final class SearchProgram {
     FoundDevices.requireAllotted(config);
     try {
       ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
-      new Program(there, Path.of(""), environment(List.of(Device.CPU), ""), () -> {}).close();
+      there.requireProgram(environment(List.of(Device.CPU), ""));
     } catch (ProgramMissingException e) {
       String key = config.hasCommand() ? "nas.evaluation.command" : "nas.evaluation.kind = scratch";
       throw new SearchFailedException(Reason.CONFIGURATION, key + ": " + e.getMessage(), e);

@@ -2,12 +2,11 @@ package org.actornas.search;
 
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.programs.Resident;
+import org.actornas.programs.SupernetChannel;
 import org.actornas.programs.supernet.SupernetEngine;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
@@ -21,16 +20,12 @@ record SupernetWorkload(SearchConfig config, long retrainingSteps) implements Wo
 
   @Override
   public Engine engine(Seat seat) {
-    Device device = seat.session().device();
+
     Runnable progress = seat.progress()::incrementAndGet;
     Problem problem = config.problem();
     return new SupernetEngine(
-        new Resident(
-            SearchProgram.settings(config, device),
-            SupernetEngine.ROLE,
-            RunFile.EVALUATIONS.in(seat.run()),
-            ProgramWorkload.environment(config, device),
-            progress),
+        new SupernetChannel(
+            SearchProgram.supervisor(config, seat), RunFile.EVALUATIONS.in(seat.run())),
         new SupernetEngine.Settings(
             config.run().seed(),
             problem.objectives(),

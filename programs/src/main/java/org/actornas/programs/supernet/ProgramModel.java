@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.actornas.programs.Resident;
+import org.actornas.programs.SupernetChannel;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.UnfitEngineException;
@@ -42,7 +42,7 @@ final class ProgramModel {
     }
   }
 
-  private final Resident program;
+  private final SupernetChannel program;
   private final long seed;
 
   /**
@@ -54,7 +54,7 @@ final class ProgramModel {
   private @Nullable ModelDescription description;
   private Optional<ModelDescription> expected = Optional.empty();
 
-  ProgramModel(Resident program, long seed) {
+  ProgramModel(SupernetChannel program, long seed) {
     this.program = program;
     this.seed = seed;
   }
@@ -77,7 +77,7 @@ final class ProgramModel {
   void hold(Map<BlockName, float[]> blocks) {
     if (program.start() || !blocks.keySet().containsAll(held.keySet())) {
       held.clear();
-      JsonNode answer = ask(Resident.message("reset").put("seed", seed));
+      JsonNode answer = ask(SupernetChannel.message("reset").put("seed", seed));
       description = valid(() -> ModelDescription.of(answer));
     }
     Optional<String> difference = expected.flatMap(description()::differenceFrom);
@@ -94,7 +94,7 @@ final class ProgramModel {
     if (before == null || !before.refersTo(block)) {
       boolean isState = description().isState(name);
       program.send(
-          Resident.message("block")
+          SupernetChannel.message("block")
               .put("name", name.text())
               .put("bytes", BlockBytes.size(block, isState)));
       BlockBytes.write(block, isState, program::write);
@@ -104,7 +104,7 @@ final class ProgramModel {
   /** Returns all blocks. */
   Map<BlockName, float[]> dump() {
     Map<BlockName, float[]> blocks = new TreeMap<>();
-    ask(Resident.message("dump"), blocks::put);
+    ask(SupernetChannel.message("dump"), blocks::put);
     for (String name : description().weights().keySet()) {
       if (!blocks.containsKey(new BlockName(name))) {
         throw program.failure(
@@ -120,7 +120,7 @@ final class ProgramModel {
    * @param changed receives each block that has changed, in a new array
    */
   Losses train(List<Step> steps, BiConsumer<BlockName, float[]> changed) {
-    ObjectNode request = Resident.message("train");
+    ObjectNode request = SupernetChannel.message("train");
     ArrayNode list = request.putArray("steps");
     for (Step step : steps) {
       with(list.addObject().put("step", step.number()).put("rate", step.rate()), step.choices());
@@ -140,12 +140,13 @@ final class ProgramModel {
    */
   Map<String, Double> evaluate(String choices, Optional<Long> batch) {
     return numbers(
-        ask(with(Resident.message("evaluate"), choices).put("batch", batch.orElse(null))));
+        ask(with(SupernetChannel.message("evaluate"), choices).put("batch", batch.orElse(null))));
   }
 
   /** Lets the program write its model, and returns further numbers about it. */
   Map<String, Double> export(String choices, Path folder) {
-    JsonNode done = ask(with(Resident.message("export"), choices).put("folder", folder.toString()));
+    JsonNode done =
+        ask(with(SupernetChannel.message("export"), choices).put("folder", folder.toString()));
     if (!Files.isRegularFile(folder.resolve("weights.safetensors"))) {
       throw program.failure("The program wrote no weights.safetensors into " + folder);
     }

@@ -10,8 +10,8 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.actornas.programs.Resident;
 import org.actornas.programs.Scoring;
+import org.actornas.programs.SupernetChannel;
 import org.actornas.programs.Tally;
 import org.actornas.programs.TrialSettings;
 import org.actornas.protocol.architecture.Architecture;
@@ -31,9 +31,6 @@ import org.actornas.worker.engine.ResumableTraining;
 
 /** Does a worker's tasks with the supernet of a user's program. */
 public final class SupernetEngine implements Engine {
-
-  /** The role that the program names in its first message. */
-  public static final String ROLE = "supernet";
 
   /**
    * What the engine knows of the search.
@@ -65,14 +62,14 @@ public final class SupernetEngine implements Engine {
     }
   }
 
-  private final Resident program;
+  private final SupernetChannel program;
   private final ProgramModel model;
   private final Settings settings;
 
   /** The shared weights. The arrays are those of the worker's replica, so they cost no memory. */
   private final Map<BlockName, float[]> shared = new TreeMap<>();
 
-  public SupernetEngine(Resident program, Settings settings) {
+  public SupernetEngine(SupernetChannel program, Settings settings) {
     this.program = program;
     this.model = new ProgramModel(program, settings.seed());
     this.settings = settings;

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import org.actornas.programs.ProgramSettings;
-import org.actornas.programs.Resident;
+import org.actornas.programs.SupernetChannel;
+import org.actornas.programs.Supervisor;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.transfer.FolderShelf;
@@ -249,12 +250,10 @@ class SupernetEngineTest {
             1 << 20,
             new ProgramSettings.Folders(folder, ProgramSettings.WorkingDirectory.START, false));
     return new SupernetEngine(
-        new Resident(
-            program,
-            SupernetEngine.ROLE,
-            folder,
-            Map.of("CLASSPATH", System.getProperty("java.class.path")),
-            () -> {}),
+        new SupernetChannel(
+            new Supervisor(
+                program, Map.of("CLASSPATH", System.getProperty("java.class.path")), () -> {}),
+            folder),
         new SupernetEngine.Settings(
             1,
             new Objectives(
