@@ -2,9 +2,6 @@ package org.actornas.programs;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.actornas.protocol.trial.Constraint;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 
 /**
@@ -46,11 +43,6 @@ public record Scoring(
 
   /** The objectives and constraints that the user has named. */
   public List<String> names() {
-    return Stream.concat(
-            objectives.all().stream().map(Objective::name),
-            objectives.constraints().stream().map(Constraint::name))
-        .filter(name -> named || !name.equals(REWARD))
-        .distinct()
-        .toList();
+    return objectives.names().stream().filter(name -> named || !name.equals(REWARD)).toList();
   }
 }

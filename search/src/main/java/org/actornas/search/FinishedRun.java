@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
@@ -53,21 +52,6 @@ public final class FinishedRun {
   private static final Logger LOG = LoggerFactory.getLogger(FinishedRun.class);
   private static final Map<String, RunFile> DRAWINGS =
       Map.of("svg", RunFile.BEST_SVG, "dot", RunFile.BEST_DOT);
-
-  /** The keys that the log line of a finished search has besides its objective. */
-  private static final Set<String> LOGGED =
-      Set.of(
-          "time",
-          "level",
-          "event",
-          "run",
-          "node",
-          "role",
-          "thread",
-          "logger",
-          "architecture",
-          "seconds",
-          "choices");
 
   private final String id;
   private final String code;
@@ -125,9 +109,9 @@ public final class FinishedRun {
 
   private void logFinished(Summary summary, Architecture best) {
     Objective objective = summary.objective();
-    String prefix = LOGGED.contains(objective.name()) ? "objective_" : "";
+
     NamedNumber value =
-        new NamedNumber(prefix + objective.name().replaceAll("\\W", "_"), summary.bestValue());
+        new NamedNumber(objective.name().replaceAll("\\W", "_"), summary.bestValue());
     NamedNumber reward = new NamedNumber(Objective.REWARD.name(), -objective.cost(value.value()));
     boolean isReward = objective.measuresReward();
     LogEvent.SEARCH_FINISHED.log(

@@ -46,18 +46,12 @@ final class Lessons {
               new Results(
                   some.stream().map(i -> entries.get(i).architecture()).toList(),
                   some.stream().map(i -> entries.get(i).report()).toList(),
-                  some.stream().map(i -> hasPolicy ? rank(merits.get(i), merits) : 0.0).toList(),
+                  some.stream()
+                      .map(i -> hasPolicy ? merits.get(i).rankAmong(merits) : 0.0)
+                      .toList(),
                   Optional.empty(),
                   List.of()),
               List.of());
     }
-  }
-
-  /** The share of worse results minus that of better ones. */
-  private static double rank(Merit own, List<Merit> all) {
-    return all.stream()
-        .mapToInt(other -> own.beats(other) ? 1 : other.beats(own) ? -1 : 0)
-        .average()
-        .orElseThrow();
   }
 }

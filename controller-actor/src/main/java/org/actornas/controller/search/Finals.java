@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
@@ -269,12 +268,7 @@ public final class Finals {
 
   /** The numbers of a report that count besides the main objective. */
   private Stream<Report.NamedNumber> tradeOffs(Report report) {
-    List<String> names =
-        Stream.concat(
-                objectives.others().stream().map(Objective::name),
-                objectives.constraints().stream().map(Constraint::name))
-            .filter(name -> !name.equals(objectives.main().name()))
-            .toList();
+    List<String> names = objectives.names().stream().skip(1).toList();
     return report.numbers().stream().filter(one -> names.contains(one.name()));
   }
 

@@ -66,19 +66,8 @@ final class RewardRanks {
     }
   }
 
-  /**
-   * Returns the rank of a report among the latest reports, from -1 to 1. The rank is the fraction
-   * of {@linkplain Merit#beats worse} reports minus the fraction of better ones.
-   */
+  /** Returns the {@linkplain Merit#rankAmong rank} of a report among the latest reports. */
   double of(Report report) {
-    if (reports.isEmpty()) {
-      return 0;
-    }
-    double balance = 0;
-    Merit own = objectives.merit(report);
-    for (Merit other : reports) {
-      balance += own.beats(other) ? 1 : other.beats(own) ? -1 : 0;
-    }
-    return balance / reports.size();
+    return objectives.merit(report).rankAmong(reports);
   }
 }

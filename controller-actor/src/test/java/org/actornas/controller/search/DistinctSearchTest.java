@@ -105,7 +105,8 @@ class DistinctSearchTest {
     assertThat(search.play().architectures()).hasSize(27).doesNotHaveDuplicates();
     assertThat(search.architectures().subList(0, 4))
         .startsWith(favourite)
-        .allMatch(one -> one.distance(favourite) <= 2);
+        .allMatch(
+            one -> IntStream.range(0, 3).anyMatch(i -> one.decision(i) == favourite.decision(i)));
   }
 
   @Test

@@ -75,18 +75,6 @@ public final class Architecture {
     return decisions.clone();
   }
 
-  /**
-   * The number of decisions in which this architecture differs from another one of the same search
-   * space.
-   */
-  public int distance(Architecture other) {
-    int differing = 0;
-    for (int step = 0; step < decisions.length; step++) {
-      differing += decisions[step] == other.decisions[step] ? 0 : 1;
-    }
-    return differing;
-  }
-
   /** The decisions, separated by spaces. */
   @JsonValue
   public String text() {

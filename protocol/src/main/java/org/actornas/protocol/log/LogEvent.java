@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -582,6 +583,10 @@ public enum LogEvent implements Labelled {
   private static final Map<String, LogEvent> BY_LABEL =
       Arrays.stream(values()).collect(toUnmodifiableMap(LogEvent::label, event -> event));
 
+  /** The keys that the line of each event has. */
+  private static final Set<String> COMMON_KEYS =
+      Set.of("time", "level", "event", "run", "node", "role", "thread", "logger");
+
   private final Level level;
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
@@ -635,7 +640,9 @@ public enum LogEvent implements Labelled {
     for (int i = 0; i < values.length; i++) {
       Object value = values[i] instanceof Optional<?> optional ? optional.orElse(null) : values[i];
       if (value instanceof NamedNumber number) {
-        boolean isTaken = keys.contains(number.name()) && !keys.get(i).equals(number.name());
+        boolean isTaken =
+            COMMON_KEYS.contains(number.name())
+                || (keys.contains(number.name()) && !keys.get(i).equals(number.name()));
         builder =
             builder.addKeyValue((isTaken ? "objective_" : "") + number.name(), number.value());
       } else if (value != null) {

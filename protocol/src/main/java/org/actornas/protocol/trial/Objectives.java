@@ -55,6 +55,14 @@ public record Objectives(
     return Stream.concat(Stream.of(main), others.stream()).toList();
   }
 
+  /** The names of the objectives, and then of the other numbers that have a constraint. */
+  public List<String> names() {
+    return Stream.concat(
+            all().stream().map(Objective::name), constraints.stream().map(Constraint::name))
+        .distinct()
+        .toList();
+  }
+
   /** Whether there are further objectives or constraints. */
   public boolean hasTradeOffs() {
     return !others.isEmpty() || !constraints.isEmpty();
