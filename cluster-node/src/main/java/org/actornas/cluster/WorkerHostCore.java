@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.NodeProtocol.Assigned;
+import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.log.LogEvent;
 import org.slf4j.Logger;
 
@@ -139,8 +140,9 @@ final class WorkerHostCore {
       return List.of();
     }
     failure =
-        "refused: %s. Copy the search's files to this node; it tries again by itself"
-            .formatted(reason);
+        NodeStatus.REJECTED
+            + reason
+            + ". Copy the search's files to this node; it tries again by itself";
     isRejected = true;
     rejections++;
     LogEvent.SEARCH_NOT_PREPARED.log(log.get(), search.run(), failure);

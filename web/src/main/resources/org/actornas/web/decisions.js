@@ -40,8 +40,8 @@ function Effects({ detail }) {
   const { effects } = answer;
   const shown = all ? effects : effects.slice(0, FIRST);
   const [least, most] = [Math.min(0, ...shown.map(one => one.low)), Math.max(0, ...shown.map(one => one.high))];
-  const withChoice = ({ decision, choice, label }) => {
-    const [from, to] = label.split(' to '); // neighbouring numbers may share one effect
+  const withChoice = ({ decision, choice, ends }) => {
+    const [from, to] = ends; // neighbouring numbers may share one effect
     return address(['run', run, 'architectures'], to && detail.texts[decision] && isNumeric(detail, decision)
       ? { [`decision:${decision}_from`]: from, [`decision:${decision}_to`]: to } : { choice: `${decision}:${choice}` });
   };

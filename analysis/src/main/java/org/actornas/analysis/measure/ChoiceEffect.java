@@ -3,7 +3,6 @@ package org.actornas.analysis.measure;
 import static java.util.stream.Collectors.averagingDouble;
 import static java.util.stream.Collectors.groupingBy;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +35,7 @@ import org.hipparchus.stat.StatUtils;
  *     difference is {@linkplain #areRelative relative}, -0.03 means 3 % lower
  * @param low the lower end of the 95 % confidence interval
  * @param high the upper end of the 95 % confidence interval
- * @param values the choice for people. Neighbouring numbers may be joined, as in {@code 16 to 64}
+ * @param ends the value of the choice, or the lowest and the highest of neighbouring numbers
  */
 public record ChoiceEffect(
     int decision,
@@ -45,7 +44,7 @@ public record ChoiceEffect(
     double effect,
     double low,
     double high,
-    @JsonIgnore String values) {
+    List<String> ends) {
   /** The minimum number of architectures for a useful confidence interval. */
   private static final int ENOUGH = 5;
 
@@ -211,8 +210,13 @@ public record ChoiceEffect(
             scale.applyAsDouble(effect),
             scale.applyAsDouble(effect - margin),
             scale.applyAsDouble(effect + margin),
-            part.text(space, decision)),
+            space.decisions().get(decision).ends(part.first, part.last)),
         effect == 0 ? 0 : (float) (Math.abs(effect) / margin));
+  }
+
+  /** The choice for people, as in {@code 16 to 64}. */
+  public String values() {
+    return String.join(" to ", ends);
   }
 
   /** Joins rare numbers with their neighbours. A frequent listed choice stays alone. */
@@ -246,13 +250,6 @@ public record ChoiceEffect(
   private record Part(int first, int last, Tally tally) {
     Part plus(Part next) {
       return new Part(first, next.last, tally.plus(next.tally));
-    }
-
-    String text(SearchSpace space, int step) {
-      return first == last
-          ? space.choice(step, first)
-          : (space.choice(step, first) + " to " + space.choice(step, last))
-              .replaceFirst(" to .* to ", " to ");
     }
   }
 

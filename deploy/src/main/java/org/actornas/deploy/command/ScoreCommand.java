@@ -116,14 +116,9 @@ final class ScoreCommand implements Callable<Integer> {
   }
 
   private List<String> readFile(Lexicon lexicon, Path source, String name) throws CommandException {
-    // the reader's advice names the option of a search, which this command lacks
-    UnaryOperator<String> reworded =
-        message ->
-            message
-                .replace(source.toString(), name)
-                .replaceAll("(A new search with )?--set corpus\\.text-field", "--text-field");
+    UnaryOperator<String> reworded = message -> message.replace(source.toString(), name);
     try {
-      return lexicon.tokens(source, doubt -> warn(reworded.apply(doubt)));
+      return lexicon.tokens(source, "--text-field", doubt -> warn(reworded.apply(doubt)));
     } catch (CorpusException e) {
       throw new CommandException(
           ExitCode.CORPUS, reworded.apply(String.valueOf(e.getMessage())), e);

@@ -9,6 +9,7 @@ import org.actornas.cluster.client.ClusterStatus.Details;
 import org.actornas.cluster.client.ClusterStatus.Leased;
 import org.actornas.cluster.client.ClusterStatus.NodeRow;
 import org.actornas.cluster.client.ClusterStatus.WorkerRow;
+import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.Progress;
 import org.actornas.search.text.FailureText;
@@ -176,7 +177,7 @@ public final class StatusView {
     if (node.draining()) {
       return "draining";
     }
-    boolean isRejected = node.failure().startsWith("refused: ");
+    boolean isRejected = node.failure().startsWith(NodeStatus.REJECTED);
     return isRejected ? "refused" : node.member();
   }
 

@@ -242,11 +242,16 @@ public final class NumberRange implements Levels {
 
   /** Names some consecutive bins. */
   Object bins(int first, int last) {
+    List<String> ends = ends(first, last);
+    return ends.size() == 1 ? value(starts[first]) : String.join(" to ", ends);
+  }
+
+  /** The lowest and the highest value of some consecutive bins, or their only value. */
+  List<String> ends(int first, int last) {
     int highest = end(last) - 1;
-    if (highest == starts[first]) {
-      return value(highest);
-    }
-    return boundText(starts[first], -1) + " to " + boundText(highest, 1);
+    return highest == starts[first]
+        ? List.of(value(highest).text())
+        : List.of(boundText(starts[first], -1), boundText(highest, 1));
   }
 
   /** Writes the real bound 0.199999 as its neighbour 0.2. */

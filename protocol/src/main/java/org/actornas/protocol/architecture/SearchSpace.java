@@ -67,6 +67,13 @@ public record SearchSpace(List<Decision> decisions) {
       return levels instanceof NumberRange range ? range.value(level) : choices.get(level);
     }
 
+    /** The lowest and the highest value of some neighbouring choices, or their only value. */
+    public List<String> ends(int first, int last) {
+      return levels instanceof NumberRange range
+          ? range.ends(first, last)
+          : IntStream.of(first, last).distinct().mapToObj(i -> choices.get(i).toString()).toList();
+    }
+
     /** Lists some choices for people. */
     private String text(Set<Integer> some) {
       return levels instanceof NumberRange range

@@ -31,6 +31,9 @@ public record NodeStatus(
     boolean draining,
     String failure,
     Optional<NodeLoad> load) {
+  /** The tag that begins a failure if the controller has rejected the node's workers. */
+  public static final String REJECTED = "refused: ";
+
   public NodeStatus {
     devices = List.copyOf(devices);
     roles = List.copyOf(roles);

@@ -46,7 +46,7 @@ public final class CorpusFolder {
       SplitFiles.unreadParts(path, files).ifPresent(doubts::add);
     }
     for (Path file : files) {
-      NumberedText text = Text.read(file, reading, doubts::add);
+      NumberedText text = Text.read(file, reading, "--set corpus.text-field", doubts::add);
       Misreadings.ofWords(text, reading.tokens()).ifPresent(doubts::add);
       texts.add(text);
     }

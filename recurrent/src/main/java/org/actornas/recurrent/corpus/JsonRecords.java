@@ -37,13 +37,16 @@ final class JsonRecords {
 
   private final String name;
   private final String field;
+  private final String option;
 
   /**
    * @param name the name of the file, for error messages
+   * @param option the option that names the field, for error messages
    */
-  JsonRecords(String name, String field) {
+  JsonRecords(String name, String field, String option) {
     this.name = name;
     this.field = field;
+    this.option = option;
   }
 
   /**
@@ -92,12 +95,13 @@ final class JsonRecords {
         records(json, text -> texts.accept(LONE_SURROGATE.matcher(text).replaceAll("\uFFFD")));
       } catch (JsonProcessingException e) {
         throw new CorpusException(
-            "%s looks like JSON, but line %d is not valid: %s. Correct the line, or read the file as plain text with --set corpus.text-field="
+            "%s looks like JSON, but line %d is not valid: %s. Correct the line, or read the file as plain text with %s="
                 .formatted(
                     name,
                     json.currentLocation().getLineNr(),
                     e.getOriginalMessage()
-                        .replaceFirst("(?s)\\s*\\((start marker|for \\w+ starting).*", "")),
+                        .replaceFirst("(?s)\\s*\\((start marker|for \\w+ starting).*", ""),
+                    option),
             e);
       }
     }
@@ -147,8 +151,8 @@ final class JsonRecords {
     }
     if (text == null) {
       throw new CorpusException(
-          "%s line %d: the JSON record has no field '%s'. Its fields with a string are %s. Name the field that has the text with --set corpus.text-field=NAME."
-              .formatted(name, line, field, others));
+          "%s line %d: the JSON record has no field '%s'. Its fields with a string are %s. Name the field that has the text with %s=NAME."
+              .formatted(name, line, field, others, option));
     }
     return text;
   }

@@ -92,11 +92,12 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
   /**
    * Reads the tokens of a file as those of a corpus are read. Each line ends with {@code <eos>}.
    *
+   * @param option the option that names the field of JSON records, for advice
    * @param doubts receives a warning if the file is probably not read as intended
    * @throws CorpusException if the file cannot be read or decoded, or has no word
    */
-  public List<String> tokens(Path file, Consumer<String> doubts) {
-    return list(Text.read(file, reading, doubts));
+  public List<String> tokens(Path file, String option, Consumer<String> doubts) {
+    return list(Text.read(file, reading, option, doubts));
   }
 
   /** Returns the tokens of the beginning of a sentence, without a final {@code <eos>}. */

@@ -25,7 +25,7 @@ final class Misreadings {
   private Misreadings() {}
 
   /** Judges the first characters of a file that is read as plain text. */
-  static Optional<String> ofStart(String name, String start, Reading reading) {
+  static Optional<String> ofStart(String name, String start, Reading reading, String option) {
     List<String> lines = start.lines().filter(line -> !line.isBlank()).toList();
     long records = lines.stream().filter(line -> RECORD.matcher(line).lookingAt()).count();
     String doubt = null;
@@ -33,7 +33,7 @@ final class Misreadings {
       doubt =
           "looks like JSON Lines, but is read as plain text, with its field names and braces. "
               + (reading.textField().isEmpty()
-                  ? "A new search with --set corpus.text-field=text reads only that field."
+                  ? "A new run with " + option + "=text reads only that field."
                   : "To read only the text, make each line a JSON object, the first one too.");
     } else if (!reading.textField().isEmpty() && JsonRecords.beginsLikeJson(start)) {
       doubt = "begins like JSON, but its first record is not valid, so it is read as plain text.";

@@ -17,10 +17,11 @@ final class Text {
   /**
    * Reads a file.
    *
+   * @param option the option that names the field of JSON records, for advice
    * @param doubts receives a warning if the file is probably not read as intended
    * @throws CorpusException if the file cannot be read or decoded, or has no word
    */
-  static NumberedText read(Path file, Reading reading, Consumer<String> doubts) {
+  static NumberedText read(Path file, Reading reading, String option, Consumer<String> doubts) {
     String name = file.toString();
     NumberedText.Builder builder = new NumberedText.Builder(name);
     Tokenizer tokenizer = new Tokenizer(reading.tokens(), builder);
@@ -33,9 +34,9 @@ final class Text {
             String start = start(characters);
             if (!reading.textField().isEmpty()
                 && JsonRecords.isJson(name, start, start.length() == START)) {
-              records(new JsonRecords(name, reading.textField()), characters, tokenizer);
+              records(new JsonRecords(name, reading.textField(), option), characters, tokenizer);
             } else {
-              Misreadings.ofStart(name, start, reading).ifPresent(doubts);
+              Misreadings.ofStart(name, start, reading, option).ifPresent(doubts);
               lines(characters, tokenizer);
             }
           });
