@@ -483,6 +483,10 @@ paths:
                       properties:
                         name: {type: string, description: "name of the decision, such as prev_2"}
                         label: {type: string, description: "the choice in words, such as node 1"}
+                        ends:
+                          type: array
+                          items: {type: string}
+                          description: the value of the choice, or the lowest and the highest of joined numbers
                         decision: {type: integer}
                         choice: {type: integer}
                         cells: {type: integer, description: number of distinct cells with this choice}

@@ -115,6 +115,12 @@ public record RunFacts(
       if (json.path("objectives") instanceof ObjectNode wanted) {
         List.of("others", "constraints")
             .forEach(key -> wanted.putIfAbsent(key, wanted.arrayNode()));
+        for (JsonNode one : wanted.findParents("decimals")) {
+          // before this key existed, a user's perplexity never had two decimals
+          boolean ofPaper =
+              one.path("name").asText().equals("perplexity") && one.path("decimals").asInt() == 2;
+          ((ObjectNode) one).putIfAbsent("of_paper", wanted.booleanNode(ofPaper));
+        }
       }
       RunFacts facts = JSON.treeToValue(json, RunFacts.class);
       if (facts == null || facts.version != VERSION) {

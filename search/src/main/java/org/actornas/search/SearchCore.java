@@ -115,7 +115,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
           parts.corpusFacts().get().write(storage.fence());
         }
         List<Trial> history =
-            parts.supernet().isEmpty() || parts.config().hasCommand()
+            parts.supernet().isEmpty() || parts.problem().hasUsersModel()
                 ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of();
         if (wider.isPresent()) {

@@ -202,7 +202,7 @@ public final class SearchParts {
             sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
             corpusFacts().flatMap(problem::finals).or(problem::finals),
             config.startingPoints(),
-            config.hasCommand(),
+            problem.hasUsersModel(),
             config.finals()),
         new LeaseDesk.Rules(
             corpusHash(),

@@ -49,6 +49,11 @@ record SupernetProblem(SearchConfig config) implements Problem {
   }
 
   @Override
+  public boolean hasUsersModel() {
+    return true;
+  }
+
+  @Override
   public Workload load() {
     return new SupernetWorkload(config, config.study().retrainMinibatches());
   }

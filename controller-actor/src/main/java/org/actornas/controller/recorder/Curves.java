@@ -116,7 +116,7 @@ final class Curves {
         objective.name().replaceAll("[\\\\`*<\\[]", "\\\\$0")
             + " "
             + objective.text(objective.of(best.result()));
-    if (objective.equals(Objective.PERPLEXITY)) {
+    if (objective.ofPaper()) {
       String cell = best.architecture().text();
       events.text(epoch, "epoch/best_cell", "`%s`, %s on one minibatch".formatted(cell, result));
     } else {

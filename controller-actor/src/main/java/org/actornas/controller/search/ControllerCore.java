@@ -37,7 +37,7 @@ import org.actornas.runs.results.EpochSummary;
 public final class ControllerCore<W> {
   private final SearchState state;
   private final boolean samplesOnDemand;
-  private final boolean hasCommand;
+  private final boolean hasUsersModel;
   private final Budget budget;
   private final Endings endings;
   private final LeaseDesk<W> desk;
@@ -80,7 +80,7 @@ public final class ControllerCore<W> {
     this.log = log;
     this.now = now;
     this.state = settings.newSearch();
-    this.hasCommand = settings.subject().hasCommand();
+    this.hasUsersModel = settings.subject().hasUsersModel();
     this.budget = settings.search().budget();
     this.samplesOnDemand = !settings.search().usesSharedWeights();
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
@@ -139,7 +139,7 @@ public final class ControllerCore<W> {
 
     @Override
     public void exhausted(Leases.Lost lost, String reason) {
-      if (hasCommand && !samplesOnDemand) {
+      if (hasUsersModel) {
         fail(reason + ". Correct the program, and resume the search");
       } else if (lost.task() instanceof Task.ScratchTraining task
           && task.stage() == Phase.RETRAINING) {
@@ -481,7 +481,7 @@ public final class ControllerCore<W> {
       if (trained.task().stage() == Phase.RETRAINING) {
         log.candidate(trained.task().id(), trained.trial(), objective);
       } else {
-        log.finalist(trained, round.orElseThrow(), objective, hasCommand);
+        log.finalist(trained, round.orElseThrow(), objective, hasUsersModel);
       }
     }
     effects.stale().forEach(log::rewardStale);

@@ -48,8 +48,8 @@ public record ControllerSettings(
    *
    * @param starts the supernet's new cursor for each id. Only shared training asks for one
    * @param guessing the value of the objective that mere guessing reaches; empty if it is unknown
-   * @param hasCommand whether a user's command computes the results. Its rewards have no known
-   *     scale, and the user can mend its failures
+   * @param hasUsersModel whether the shared weights are those of a user's model. Its rewards have
+   *     no known scale, and the user can mend its failures
    * @param limits shape the finals if a budget of time replaces their plan
    */
   public record Subject(
@@ -58,9 +58,9 @@ public record ControllerSettings(
       OptionalDouble guessing,
       Optional<FinalsPlan> finals,
       List<StartingPoint> startWith,
-      boolean hasCommand,
+      boolean hasUsersModel,
       FinalsPlan.Limits limits) {
-    /** A problem without a command. */
+    /** A problem without a user's model. */
     public Subject(
         Objectives objectives,
         IntFunction<StreamCursor> starts,

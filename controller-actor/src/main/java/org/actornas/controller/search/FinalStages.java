@@ -79,7 +79,7 @@ final class FinalStages {
       }
       return finals
           .filter(begun -> begun.isOpen(trained.task().id()))
-          .map(begun -> begun.finish(trained, nextTask, subject.hasCommand()));
+          .map(begun -> begun.finish(trained, nextTask, subject.hasUsersModel()));
     }
     return Optional.empty();
   }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -277,7 +276,7 @@ public final class Finals {
     Report all = trial.result();
     Report only = objectives.main().report(objectives.of(trial), all.reward());
     List<Report.NamedNumber> numbers =
-        objectives.main().equals(Objective.PERPLEXITY)
+        objectives.main().ofPaper()
             ? Stream.concat(only.numbers().stream(), tradeOffs(all)).toList()
             : all.numbers();
     return trial.with(

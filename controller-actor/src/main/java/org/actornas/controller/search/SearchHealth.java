@@ -32,9 +32,7 @@ public final class SearchHealth {
 
   /** The advice for a search that diverges. Only the cell has the keys of {@code nas.model}. */
   static Remedy remedy(Objectives objectives) {
-    return objectives.main().equals(Objective.PERPLEXITY)
-        ? Remedy.DIVERGED_SEARCH
-        : Remedy.DIVERGED_SUPERNET;
+    return objectives.main().ofPaper() ? Remedy.DIVERGED_SEARCH : Remedy.DIVERGED_SUPERNET;
   }
 
   void epochEnded(EpochSummary epoch) {

@@ -145,9 +145,7 @@ public final class SearchLog {
         trial.origin().worker(),
         known(objective.name(), trial.result().number(objective.name())),
         trial.reward(),
-        space
-            .filter(any -> !objective.equals(Objective.PERPLEXITY))
-            .map(all -> all.json(trial.architecture())));
+        space.filter(any -> !objective.ofPaper()).map(all -> all.json(trial.architecture())));
   }
 
   void bestImproved(Trial best, Objectives objectives) {
@@ -235,7 +233,7 @@ public final class SearchLog {
         LogEvent.SEARCH_DIVERGED,
         epoch.epoch(),
         known(Metric.BEST_VALUE.column(objectives), Metric.BEST_VALUE.of(epoch).doubleValue()),
-        objectives.main().equals(Objective.PERPLEXITY)
+        objectives.main().ofPaper()
             ? Optional.of((int) guessing.orElse(0)) // the size of the vocabulary
             : known("guessing", guessing.orElse(Double.NaN)),
         SearchHealth.remedy(objectives).text());

@@ -87,10 +87,7 @@ public final class SearchState {
         new PolicyProgress(
             settings,
             new ControllerSteps.Rewards(
-                objectives,
-                rewardEntropyWeight,
-                coverage.repeats(),
-                subject.hasCommand() && settings.usesSharedWeights()));
+                objectives, rewardEntropyWeight, coverage.repeats(), subject.hasUsersModel()));
     this.finals = new FinalStages(settings.candidates(), subject, pace);
     this.best = new BestTrial(objectives);
     this.phase = firstPhase();

@@ -13,7 +13,6 @@ import org.actornas.controller.predictor.Climb;
 import org.actornas.controller.predictor.FirstDesign;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 
 /**
@@ -105,7 +104,7 @@ final class PredictorSearch implements Explorer {
 
   @Override
   public Function<RandomGenerator, Architecture> explore(List<Member> population) {
-    boolean repeats = sharesWeights() && !objectives.main().equals(Objective.PERPLEXITY);
+    boolean repeats = sharesWeights() && !objectives.main().ofPaper();
     Set<Architecture> known =
         population.stream()
             .skip(repeats ? Math.max(0, population.size() - REST) : 0)

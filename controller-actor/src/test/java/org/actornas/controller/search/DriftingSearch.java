@@ -19,6 +19,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.EntropyUse;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.runs.plan.SearchSettings;
@@ -102,7 +103,8 @@ final class DriftingSearch implements AutoCloseable {
                 OptionalDouble.empty(),
                 Optional.empty(),
                 List.of(),
-                true),
+                true,
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
             Optional.empty());
     state.learnFrom(stepsPerUpdate);
     return state;

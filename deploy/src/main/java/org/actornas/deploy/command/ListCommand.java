@@ -92,7 +92,7 @@ final class ListCommand implements Callable<Integer> {
   /** Whether the best value comes from a user's supernet, and could be taken for a trained one. */
   private static boolean isOfSupernet(RunOutline outline) {
     return outline.objectives().span() == Objectives.Span.STAGE
-        && !outline.objectives().main().equals(Objective.PERPLEXITY)
+        && !outline.objectives().main().ofPaper()
         && !outline.reached().isTrained()
         && !Double.isNaN(outline.best());
   }

@@ -44,11 +44,6 @@ public final class ProgressView {
 
   private ProgressView() {}
 
-  /** Whether the search is the paper's, which judges cells by how well they predict tokens. */
-  static boolean isOfCells(Objectives objectives) {
-    return objectives.main().equals(Objectives.PERPLEXITY.main());
-  }
-
   /**
    * Returns a block of four lines. No line is wider than the terminal.
    *
@@ -75,7 +70,7 @@ public final class ProgressView {
     }
     FittedLine machine = named("machine", style);
     add(machine, "workers", part(now.busyWorkers(), now.workers()) + " busy");
-    if (isOfCells(objectives)) {
+    if (objectives.main().ofPaper()) {
       add(machine, "tokens/s", Numbers.rough(now.tokensPerSecond()));
     }
     add(machine, "elapsed", Numbers.duration(now.elapsed()));
@@ -181,9 +176,9 @@ public final class ProgressView {
     return "%s of the %s of each epoch, %s"
         .formatted(
             SearchTerms.capitalized(Printable.of(name)),
-            isOfCells(objectives) ? "cells" : "architectures",
+            objectives.main().ofPaper() ? "cells" : "architectures",
             objectives.span() == Objectives.Span.STAGE
-                ? (isOfCells(objectives)
+                ? (objectives.main().ofPaper()
                     ? "each on one validation minibatch"
                     : "with shared weights on one minibatch")
                 : "as the program reports it");

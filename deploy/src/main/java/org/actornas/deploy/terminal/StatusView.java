@@ -166,8 +166,7 @@ public final class StatusView {
   }
 
   private static boolean isOfCells(ClusterStatus status) {
-    return status.search() != null
-        && ProgressView.isOfCells(status.search().standing().objectives());
+    return status.search() != null && status.search().standing().objectives().main().ofPaper();
   }
 
   private static String state(NodeRow node) {

@@ -9,8 +9,10 @@ import org.actornas.protocol.work.Report;
  *
  * @param name {@code reward}, or the name of one of a report's numbers
  * @param decimals the decimal places that people see; negative for four significant digits
+ * @param ofPaper whether the problem declares it as the paper's objective. Its results then have
+ *     the released forms of cells in files, events and tables. The name alone never decides this
  */
-public record Objective(String name, Goal goal, int decimals) {
+public record Objective(String name, Goal goal, int decimals, boolean ofPaper) {
   /** The reward of a report, which can have any magnitude. */
   public static final Objective REWARD = new Objective("reward", Goal.MAX, -1);
 
@@ -18,12 +20,16 @@ public record Objective(String name, Goal goal, int decimals) {
    * The objective of the paper. Released files, keys and events spell its name, so their writers
    * need to know it.
    */
-  public static final Objective PERPLEXITY = new Objective("perplexity", Goal.MIN, 2);
+  public static final Objective PERPLEXITY = new Objective("perplexity", Goal.MIN, 2, true);
 
   /** Whether lower or higher values are better. */
   public enum Goal implements Labelled {
     MIN,
     MAX
+  }
+
+  public Objective(String name, Goal goal, int decimals) {
+    this(name, goal, decimals, false);
   }
 
   /** The value in a report; NaN if it has none. */

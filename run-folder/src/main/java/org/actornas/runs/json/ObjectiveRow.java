@@ -32,6 +32,9 @@ public record ObjectiveRow(String name, String label, String goal, int decimals,
   }
 
   public Objectives objectives() {
+    if (equals(of(Objectives.PERPLEXITY))) {
+      return Objectives.PERPLEXITY; // no other objective of this name has its label
+    }
     return new Objectives(
         new Objective(name, goal.equals(Goal.MIN.label()) ? Goal.MIN : Goal.MAX, decimals),
         span.equals(Span.STAGE.label()) ? Span.STAGE : Span.SEARCH);

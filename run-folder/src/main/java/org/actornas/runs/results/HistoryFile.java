@@ -122,7 +122,7 @@ public final class HistoryFile {
       decisions.add(
           active ? Integer.valueOf(trial.architecture().decision(decisions.size())) : null);
     }
-    if (objectives.main().equals(Objective.PERPLEXITY)
+    if (objectives.main().ofPaper()
         && (report.numbers().size() == 1 || objectives.hasTradeOffs())) {
       line.put(objectives.main().name(), objectives.of(trial)).put("reward", report.reward());
       if (objectives.hasTradeOffs()) {

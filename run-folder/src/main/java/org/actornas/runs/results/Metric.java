@@ -112,7 +112,7 @@ public enum Metric {
   /** The metrics that the live status shows, in the order of the console's table. */
   public static List<Metric> ofStatus(Objectives objectives) {
     // Other rewards only repeat the objective, and their baseline may be one of ranks.
-    boolean showsRewards = objectives.main().equals(Objective.PERPLEXITY);
+    boolean showsRewards = objectives.main().ofPaper();
     return live(objectives).stream()
         .filter(
             one ->
@@ -175,7 +175,7 @@ public enum Metric {
   private static boolean isReleased(Objectives objectives) {
     return objectives.span() == Objectives.Span.SEARCH
         ? namesake(objectives).name().equals(Objective.PERPLEXITY.name())
-        : objectives.main().equals(Objective.PERPLEXITY);
+        : objectives.main().ofPaper();
   }
 
   private static double training(EpochSummary epoch) {
@@ -264,7 +264,7 @@ public enum Metric {
 
   /** The name of an objective where space is short. */
   public static String shortName(Objective objective) {
-    return objective.equals(Objective.PERPLEXITY) ? "ppl" : oneLine(objective.name());
+    return objective.ofPaper() ? "ppl" : oneLine(objective.name());
   }
 
   private String named(String pattern, Objectives objectives) {

@@ -6,6 +6,14 @@ import org.actornas.runs.SearchFailedException;
 /** A problem that a search can run: its definition, and the work behind it. */
 public interface Problem extends ProblemDefinition {
   /**
+   * Whether the shared weights are those of a user's model. Its rewards have no known scale, a
+   * failed report means divergence, and the user can mend a task that keeps failing.
+   */
+  default boolean hasUsersModel() {
+    return false;
+  }
+
+  /**
    * Loads the data and checks that it fits the settings.
    *
    * @throws SearchFailedException if no search can run; the message says why
