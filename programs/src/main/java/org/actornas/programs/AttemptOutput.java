@@ -77,8 +77,7 @@ final class AttemptOutput {
 
   /** Returns the result of a program that has ended the attempt by itself. */
   Report result(int exitCode, OutputReading reading, Launch launch) {
-    Report result =
-        exitCode == 0 ? reading.result().get() : Report.failed(ProgramExit.explain(exitCode));
+    Report result = exitCode == 0 ? reading.result() : Report.failed(ProgramExit.explain(exitCode));
     return result.hasFailed()
         ? Report.failed(
             result.failure()

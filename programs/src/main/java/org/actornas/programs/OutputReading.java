@@ -1,82 +1,35 @@
 package org.actornas.programs;
 
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.actornas.programs.EvaluationMethod.StepListener;
 import org.actornas.protocol.work.Report;
 
-/**
- * Reads the lines of one attempt. What stderr has counts only if stdout lacks it.
- *
- * @param result supplies the result after the last line
- */
-record OutputReading(Consumer<String> stdout, Consumer<String> stderr, Supplier<Report> result) {
-  private static final String SOURCE = "The program printed";
-
+/** Reads the lines of one attempt. */
+record OutputReading(PrintedResult stdout, PrintedResult stderr) {
   static OutputReading of(Scoring scoring, StepListener steps) {
-    if (scoring.takesLastReward()) {
-      return ofReward(scoring.stepName(), steps);
-    }
-    OutputReading numbers = ofNumbers(scoring, steps);
-    return scoring.named()
-        ? numbers
-        : numbers.failingWith(ofReward(scoring.stepName(), (step, result) -> {}));
+    PrintedResult stdout = new PrintedResult(scoring, steps, steps);
+    // The order between the streams is unknown, so stderr, where Python's logging writes, reports
+    // only the steps of a named objective, and only until stdout has one.
+    StepListener logged =
+        new StepListener() {
+          @Override
+          public void reached(long step, Report result) {
+            if (scoring.named() && !stdout.hasSteps()) {
+              steps.reached(step, result);
+            }
+          }
+
+          @Override
+          public void measured(double step, double reward) {
+            if (scoring.named() && !stdout.hasSteps()) {
+              steps.measured(step, reward);
+            }
+          }
+        };
+    return new OutputReading(stdout, new PrintedResult(scoring, logged, steps));
   }
 
-  private OutputReading failingWith(OutputReading guard) {
-    return new OutputReading(
-        stdout.andThen(guard.stdout),
-        stderr.andThen(guard.stderr),
-        () -> {
-          Report own = result.get();
-          Report last = guard.result.get();
-          return last.hasFailed() ? last : own;
-        });
-  }
-
-  private static OutputReading ofReward(String stepName, StepListener steps) {
-    PrintedResult printed = new PrintedResult(stepName, steps);
-    // The order between the two streams is unknown, so only stdout reports steps.
-    PrintedResult logged = new PrintedResult(stepName, (step, result) -> {});
-    return new OutputReading(
-        printed::readLine,
-        logged::readLine,
-        () -> (!printed.hasResult() && logged.hasResult() ? logged : printed).result());
-  }
-
-  private static OutputReading ofNumbers(Scoring scoring, StepListener steps) {
-    Tally printed = new Tally(scoring, SOURCE, steps);
-    Tally logged =
-        new Tally(
-            scoring,
-            SOURCE,
-            scoring.named() ? new LoggedSteps(printed, steps) : (step, result) -> {});
-    PrintedNumbers stdout = new PrintedNumbers(scoring, printed, steps);
-    PrintedNumbers stderr = new PrintedNumbers(scoring, logged, steps);
-    return new OutputReading(
-        stdout::readLine,
-        stderr::readLine,
-        () -> {
-          stdout.flush();
-          stderr.flush();
-          return printed.result(logged);
-        });
-  }
-
-  /** Passes on the steps of stderr, where Python's logging writes, until stdout has one. */
-  private record LoggedSteps(Tally stdout, StepListener steps) implements StepListener {
-    @Override
-    public void reached(long step, Report result) {
-      if (!stdout.hasSteps()) {
-        steps.reached(step, result);
-      }
-    }
-
-    @Override
-    public void measured(double step, double reward) {
-      if (!stdout.hasSteps()) {
-        steps.measured(step, reward);
-      }
-    }
+  /** Returns the result after the last line. */
+  Report result() {
+    return stdout.result(stderr);
   }
 }

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.actornas.programs.PrintedObjects.Printed;
 
 /**
  * Finds the objects in braces that a program prints: anywhere in a line or indented over several
@@ -41,7 +44,8 @@ final class PrintedObjects {
               + "|\\b(?:True|False|None|np\\.True_|np\\.False_)\\b|[()]");
 
   /** Matches the text of one value, far enough to tell what kind it is. */
-  private static final Pattern VALUE = Pattern.compile("<[^>\\n]*+|[^,}\\n]*+");
+  private static final Pattern VALUE =
+      Pattern.compile("\\p{javaWhitespace}*+(<[^>\\n]*+|[^,}\\n]*+)");
 
   private static final Pattern PLAIN = Pattern.compile("\\{ *\"[^\\n]*");
   private static final Pattern CONTINUATION = Pattern.compile("[\\s\"'}\\]]");
@@ -66,23 +70,23 @@ final class PrintedObjects {
    * An object that a program has printed.
    *
    * @param fields empty if the text is incomplete or cannot be parsed
-   * @param result the text of the value of {@code reward} or {@code loss}. The keys of inner
-   *     objects do not count
+   * @param result its {@code reward}, or else its {@code loss}. The keys of inner objects do not
+   *     count
    * @param isPlain whether the object is a line of JSON by itself
    */
-  record Printed(
-      String text, Optional<JsonNode> fields, Optional<String> result, boolean isPlain) {}
+  record Printed(String text, Optional<JsonNode> fields, Optional<Entry> result, boolean isPlain) {}
 
-  private final Consumer<Printed> objects;
-  private final Consumer<String> texts;
+  /** A key, and the text of its value. */
+  record Entry(String key, String value) {}
+
+  private final BiConsumer<String, List<Printed>> texts;
   private final StringBuilder open = new StringBuilder();
   private int depth;
 
   /**
-   * @param texts receives each line after its objects. The lines of one object come together
+   * @param texts receives each line with its objects. The lines of one object come together
    */
-  PrintedObjects(Consumer<Printed> objects, Consumer<String> texts) {
-    this.objects = objects;
+  PrintedObjects(BiConsumer<String, List<Printed>> texts) {
     this.texts = texts;
   }
 
@@ -118,24 +122,24 @@ final class PrintedObjects {
     String text = open.toString().strip();
     open.setLength(0);
     depth = 0;
-    findObjects(text);
-    texts.accept(text);
+    texts.accept(text, objectsIn(text));
   }
 
-  private void findObjects(String text) {
+  private static List<Printed> objectsIn(String text) {
+    List<Printed> objects = new ArrayList<>();
     Matcher beginning = BEGINNING.matcher(text);
     int unclosed = 0;
     for (int from = 0; unclosed < MAX_UNCLOSED && beginning.find(from); ) {
       int start = beginning.start();
       if (text.charAt(start) != '{') {
-        objects.accept(
-            new Printed(
-                text.substring(start), Optional.empty(), Optional.of(beginning.group()), false));
-        return;
+        Entry result = new Entry(key(beginning), beginning.group());
+        objects.add(
+            new Printed(text.substring(start), Optional.empty(), Optional.of(result), false));
+        break;
       }
       Extent extent = extent(text, start);
       String object = text.substring(start, extent.end());
-      objects.accept(
+      objects.add(
           new Printed(
               object,
               extent.isClosed() ? parse(object) : Optional.empty(),
@@ -146,37 +150,37 @@ final class PrintedObjects {
       from = isStray ? start + 1 : extent.end();
       unclosed += isStray ? 1 : 0;
     }
+    return objects;
   }
 
-  private record Extent(int end, boolean isClosed, Optional<String> result) {}
+  private record Extent(int end, boolean isClosed, Optional<Entry> result) {}
 
   private static Extent extent(String text, int start) {
     int level = 0;
-    int value = -1;
-    for (Matcher token = TOKEN.matcher(text).region(start, text.length()); token.find(); ) {
+    Optional<MatchResult> key = Optional.empty();
+    Matcher token = TOKEN.matcher(text).region(start, text.length());
+    while (token.find()) {
       level += nesting(token);
+      if (level == 0) {
+        break;
+      }
       if (level == 1
           && token.start("key") >= 0
-          && (value < 0 || token.group().contains("reward"))) {
-        value = token.end();
-      }
-      if (level == 0) {
-        return new Extent(token.end(), true, valueAt(text, value));
+          && (key.isEmpty() || key(token).equals(Scoring.REWARD))) {
+        key = Optional.of(token.toMatchResult());
       }
     }
-    return new Extent(text.length(), false, valueAt(text, value));
+    int end = level == 0 ? token.end() : text.length();
+    return new Extent(end, level == 0, key.map(found -> entry(text, found)));
   }
 
-  private static Optional<String> valueAt(String text, int start) {
-    if (start < 0) {
-      return Optional.empty();
-    }
-    int first = start;
-    while (first < text.length() && Character.isWhitespace(text.charAt(first))) {
-      first++;
-    }
-    Matcher value = VALUE.matcher(text).region(first, text.length());
-    return Optional.of(value.lookingAt() ? value.group() : "");
+  private static String key(MatchResult found) {
+    return found.group().contains(Scoring.REWARD) ? Scoring.REWARD : Scoring.LOSS;
+  }
+
+  private static Entry entry(String text, MatchResult key) {
+    Matcher value = VALUE.matcher(text).region(key.end(), text.length());
+    return new Entry(key(key), value.lookingAt() ? value.group(1) : "");
   }
 
   private static int nesting(MatchResult token) {

@@ -1,24 +1,35 @@
 package org.actornas.programs;
 
+import static org.actornas.programs.Scoring.LOSS;
+import static org.actornas.programs.Scoring.REWARD;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.programs.EvaluationMethod.StepListener;
 import org.actornas.programs.PrintedObjects.Printed;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the result in the output of a program: the last object with a {@code reward} or a {@code
- * loss}. If that object cannot be used, the evaluation fails. An earlier result never replaces it.
+ * Reads one stream of a program.
+ *
+ * <p>The last object with a {@code reward} or a {@code loss} is the result. If that object cannot
+ * be used, or the loss diverges afterwards, the evaluation fails. An earlier result never replaces
+ * it. If further numbers or steps count, a {@link Tally} gets them all, also those in text.
  */
 final class PrintedResult {
-  private static final String REWARD = "reward";
-  private static final String LOSS = "loss";
   private static final int LONGEST_QUOTE = 200;
 
   /** Matches a number, or what a program prints when it has none. */
@@ -26,116 +37,289 @@ final class PrintedResult {
       Pattern.compile(
           "(?i)(?<![\\w.])(?:\\d*+\\.?\\d*+(?<=\\d|\\d\\.)(?:e[-+]?\\d++)?|nan|inf|infinity|none|null)(?!\\w)|^\\W*+$");
 
-  /**
-   * Matches what outdates an earlier result without being one: a loss that has diverged, as in
-   * {@code Loss is nan} or at the end of a list, and a result as a list of pairs.
-   */
-  private static final Pattern OUTDATING =
+  /** Matches a loss that has diverged, as in {@code Loss is nan} or at the end of a list. */
+  private static final Pattern DIVERGED =
       Pattern.compile(
           "(?i)(?<![\\w/.-])loss[\"']?+ *+(?:is|became|[=:]) *+(?:[-+]?(?:nan|inf(?:inity)?)\\b|\\[[^\\[\\]]*+(?<=nan|inf)])"
-              + "|\\b(?:nan|non-finite) loss\\b|\\('(?:loss|reward)', [-\\dn]");
+              + "|\\b(?:nan|non-finite) loss\\b");
+
+  /** Matches a result in a list of pairs, which cannot be read. */
+  private static final Pattern PAIR = Pattern.compile("(?i)\\('(loss|reward)', [-\\dn]");
+
+  private static final Pattern DECIMAL = Pattern.compile("-?\\d++(\\.\\d++)?([eE][-+]?\\d++)?");
+
+  private static final Pattern SUMMARY = Pattern.compile("(?i)\\W*+final\\b");
 
   /** Matches colours, and the lines that pretty-printers draw to show the indentation. */
   private static final Pattern DECORATION = Pattern.compile("\u001B\\[[\\d;?]*[A-Za-z]|\u2502");
 
-  private final String stepName;
-  private final StepListener steps;
-  private final PrintedObjects objects = new PrintedObjects(this::read, text -> {});
-  private @Nullable Printed last;
+  /** Stands for a result whose numbers the tally has. */
+  private static final Report COUNTED = Report.of(0, List.of());
+
+  private final Scoring scoring;
+  private final StepListener listener;
+  private final StepListener doubts;
+  private final Tally tally;
+  private final LabelledNumbers labelled;
+  private final Set<String> wanted;
+  private final List<String> resultKeys;
+  private final PrintedObjects objects = new PrintedObjects(this::read);
+
+  /** The last result, or the failure that has outdated it. */
+  private Optional<Report> last = Optional.empty();
+
+  private boolean isLastInText;
   private boolean hasPlainReward;
 
   /** The last object that is no result, for the error message. */
-  private @Nullable Printed other;
+  private String other = "";
 
-  PrintedResult(String stepName, StepListener steps) {
-    this.stepName = stepName;
-    this.steps = steps;
+  /** The names that came in a line of JSON. */
+  private final Set<String> inJson = new HashSet<>();
+
+  /** Of these, the names that a text has had since. */
+  private final Set<String> disputed = new HashSet<>();
+
+  /** The names that came in a line of JSON with a step. A text does not replace their values. */
+  private final Set<String> exact = new HashSet<>();
+
+  /** The step of a heading such as {@code Epoch 3/10}, which holds for the following lines. */
+  private OptionalDouble heading = OptionalDouble.empty();
+
+  private boolean headingHasMain;
+
+  /**
+   * @param listener receives the steps
+   * @param doubts receives the warnings and units
+   */
+  PrintedResult(Scoring scoring, StepListener listener, StepListener doubts) {
+    this.doubts = doubts;
+    this.scoring = scoring;
+    this.listener = listener;
+    this.tally = new Tally(scoring, "The program printed", listener);
+    this.labelled = new LabelledNumbers(scoring.names(), scoring.stepName(), doubts);
+    this.wanted = scoring.wanted();
+    this.resultKeys = scoring.resultKeys();
   }
 
-  static String undecorated(String line) {
-    return DECORATION.matcher(line).replaceAll("");
+  boolean hasSteps() {
+    return tally.hasSteps();
   }
 
-  synchronized void readLine(String decorated) {
-    String line = undecorated(decorated);
-    if (last != null && !hasPlainReward && OUTDATING.matcher(line).find()) {
-      // if the line has a result, that replaces this one
-      last = new Printed(line, Optional.empty(), Optional.of(line), false);
-    }
-    objects.readLine(line);
-  }
-
-  private void read(Printed object) {
-    if (object.result().isEmpty() || (!object.isPlain() && isOnlyLogged(object))) {
-      other = object;
-      return;
-    }
-    last = object;
-    hasPlainReward |=
-        object.isPlain() && object.fields().filter(fields -> fields.has(REWARD)).isPresent();
-    object
-        .fields()
-        .map(fields -> fields.path(stepName))
-        .filter(JsonNode::isNumber)
-        .ifPresentOrElse(
-            step -> {
-              Report result = result(object);
-              steps.measured(step.doubleValue(), result.reward());
-              steps.reached(step.longValue(), result);
-            },
-            () -> steps.printed(result(object)));
+  synchronized void readLine(String line) {
+    objects.readLine(DECORATION.matcher(line).replaceAll(""));
   }
 
   /**
-   * Whether an object is a log message: a loss beside a printed reward, a list of losses, or a
-   * setting such as {@code {'loss': 'mse', 'rate': 0.1}}.
+   * Returns the result after the last line. What stderr has counts only if this stream lacks it.
    */
-  private boolean isOnlyLogged(Printed object) {
-    if (hasPlainReward && !object.text().contains(REWARD)) {
-      return true;
+  synchronized Report result(PrintedResult stderr) {
+    Optional<Report> printed = finish();
+    Optional<Report> logged = stderr.finish();
+    Optional<Report> result = printed.or(() -> logged);
+    if (scoring.takesLastReward()) {
+      return result.orElseGet(this::missing);
     }
-    String value = object.result().orElseThrow();
-    if (object.fields().filter(fields -> fields.has(stepName)).isPresent()) {
+    Report counted = tally.result(stderr.tally);
+    if (scoring.named() && (counted.hasFailed() || result.isEmpty())) {
+      return counted;
+    }
+    return result.map(one -> one.hasFailed() ? one : counted).orElseGet(this::missing);
+  }
+
+  private synchronized Optional<Report> finish() {
+    objects.flush();
+    tally.finishStep();
+    for (String name : disputed) {
+      doubts.doubted(
+          "\"%s\" is in a line of JSON and in a later text, and the %s counts. Give each number its own name"
+              .formatted(name, exact.contains(name) ? "JSON" : "text"));
+    }
+    return last;
+  }
+
+  /** Reads a line, or all lines of an object. */
+  private void read(String text, List<Printed> found) {
+    if (last.isPresent() && !hasPlainReward) {
+      // if the text has a result, that replaces this failure
+      text.lines().filter(this::outdates).forEach(line -> last = Optional.of(unreadable(line)));
+    }
+    for (Printed object : found) {
+      if (isResult(object)) {
+        take(object);
+      } else {
+        other = object.text();
+      }
+    }
+    if (!scoring.takesLastReward()) {
+      count(text, found);
+    }
+  }
+
+  private boolean outdates(String line) {
+    Matcher pair = PAIR.matcher(line);
+    return (resultKeys.contains(LOSS) && DIVERGED.matcher(line).find())
+        || (!isLastInText
+            && pair.find()
+            && resultKeys.contains(pair.group(1).toLowerCase(Locale.ROOT)));
+  }
+
+  /**
+   * Whether an object is a result and no log message: a loss beside a printed reward, a list of
+   * losses, or a setting such as {@code {'loss': 'mse', 'rate': 0.1}}.
+   */
+  private boolean isResult(Printed object) {
+    if (object.result().filter(result -> resultKeys.contains(result.key())).isEmpty()) {
       return false;
     }
-    boolean isAlone = object.fields().filter(fields -> fields.size() == 1).isPresent();
-    return value.startsWith("[")
-        || value.startsWith("{")
-        || (!isAlone && !NUMBER.matcher(value).find());
-  }
-
-  /** Whether the output has something that looks like a result. Call this at its end. */
-  synchronized boolean hasResult() {
-    objects.flush();
-    return last != null;
-  }
-
-  /** Returns the printed reward and metrics, or a failure if there is no valid result. */
-  synchronized Report result() {
-    objects.flush();
-    if (last != null) {
-      return result(last);
+    String value = object.result().get().value();
+    JsonNode fields = object.fields().orElse(MissingNode.getInstance());
+    boolean isList = value.startsWith("[") || value.startsWith("{");
+    boolean hasStep = fields.has(scoring.stepName());
+    boolean isAlone = fields.size() == (hasStep ? 2 : 1);
+    boolean isValue = !isList && (isAlone || NUMBER.matcher(value).find());
+    if (scoring.named()) {
+      // The program may not be written for nas, so an object only replaces another one.
+      return last.isPresent() && !isLastInText && isValue;
     }
+    return object.isPlain()
+        || ((isValue || hasStep) && (!hasPlainReward || object.text().contains(REWARD)));
+  }
+
+  private void take(Printed object) {
+    Report result =
+        object.fields().map(PrintedResult::report).orElseGet(() -> unreadable(object.text()));
+    last = Optional.of(result);
+    JsonNode fields = object.fields().orElse(MissingNode.getInstance());
+    hasPlainReward |= !scoring.named() && object.isPlain() && fields.has(REWARD);
+    if (scoring.takesLastReward()) {
+      JsonNode step = fields.path(scoring.stepName());
+      if (step.isNumber()) {
+        listener.measured(step.doubleValue(), result.reward());
+        listener.reached(step.longValue(), result);
+      } else {
+        listener.printed(result);
+      }
+    }
+  }
+
+  /** Passes the numbers in a text and in its objects to the tally. */
+  private void count(String text, List<Printed> found) {
+    Map<String, Double> fields = new LinkedHashMap<>();
+    StringBuilder rest = new StringBuilder();
+    int copied = 0;
+    boolean isJson = false;
+    for (Printed object : found) {
+      Map<String, Double> own = new LinkedHashMap<>();
+      object.fields().ifPresent(node -> collect("", node, own));
+      int start =
+          Collections.disjoint(wanted, own.keySet()) ? -1 : text.indexOf(object.text(), copied);
+      if (start >= 0) {
+        fields.putAll(own);
+        isJson = object.isPlain();
+        rest.append(text, copied, start).append(';');
+        copied = start + object.text().length();
+      }
+    }
+
+    Map<String, Double> numbers = labelled.in(rest.append(text, copied, text.length()).toString());
+    if (!scoring.named()) {
+      scoring.mainNames().forEach(numbers::remove);
+    } else if (resultKeys.stream()
+        .anyMatch(key -> fields.containsKey(key) || numbers.containsKey(key))) {
+      last = Optional.of(COUNTED);
+      isLastInText = Collections.disjoint(resultKeys, fields.keySet());
+    }
+    if (text.contains("Namespace(")) {
+      numbers.remove(scoring.stepName()); // argparse prints its option --epoch
+    }
+    numbers.keySet().stream().filter(inJson::contains).forEach(disputed::add);
+    disputed.removeAll(fields.keySet());
+    numbers
+        .entrySet()
+        .removeIf(one -> exact.contains(one.getKey()) && Double.isFinite(one.getValue()));
+    numbers.putAll(fields);
+    if (SUMMARY.matcher(text).lookingAt() && headingHasMain) {
+      heading = OptionalDouble.empty();
+    }
+    add(numbers, isJson, fields.containsKey(scoring.stepName()));
+  }
+
+  private void collect(String prefix, JsonNode object, Map<String, Double> numbers) {
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      String name = prefix + field.getKey();
+      JsonNode value = field.getValue();
+      boolean isRead = wanted.contains(name) || name.equals(scoring.stepName());
+      if (value.isNumber() || (isRead && DECIMAL.matcher(value.asText()).matches())) {
+        numbers.put(name, value.asDouble());
+      } else if (isRead && value.asText().matches("(?i)null|nan|-?inf(inity)?")) {
+        numbers.put(name, Double.NaN);
+      } else if (wanted.stream().anyMatch(one -> one.startsWith(name + "."))) {
+        collect(name + ".", value, numbers);
+      }
+    }
+  }
+
+  /**
+   * @param isWhole whether an object has named its own step, so that no later line belongs to it
+   */
+  private void add(Map<String, Double> numbers, boolean isJson, boolean isWhole) {
+    double own = numbers.getOrDefault(scoring.stepName(), Double.NaN);
+    boolean hasStep = Double.isFinite(own);
+    if (hasStep) {
+      heading = OptionalDouble.of(own);
+      headingHasMain = numbers.containsKey(scoring.mainName(numbers));
+      tally.beginStep(heading);
+    }
+    String main = scoring.mainName(numbers);
+    boolean hasMain = numbers.containsKey(main);
+    if (isJson) {
+      if (hasStep && hasMain && !exact.contains(main)) {
+        tally.forgetSteps();
+      }
+      List<String> finite =
+          wanted.stream()
+              .filter(name -> Double.isFinite(numbers.getOrDefault(name, Double.NaN)))
+              .toList();
+      inJson.addAll(finite);
+      if (heading.isPresent()) {
+        exact.addAll(finite);
+      }
+    }
+    OptionalDouble step = heading;
+    if (Collections.disjoint(wanted, numbers.keySet())) {
+      tally.mention(numbers.keySet());
+    } else {
+      step.ifPresent(value -> numbers.put(scoring.stepName(), value));
+      tally.addPart(step, numbers);
+    }
+    if (isWhole && hasMain) {
+      heading = OptionalDouble.empty();
+      tally.finishStep();
+    }
+  }
+
+  private Report missing() {
     return Report.failed(
-        other == null
+        other.isEmpty()
             ? "The program printed no result. Its last line must be like {\"reward\": 0.9}"
             : "The program printed no result. The line %s has no number \"reward\" or \"loss\", like {\"reward\": 0.9}"
                 .formatted(quote(other)));
   }
 
-  private static String quote(Printed object) {
-    String text = object.text().strip().replaceAll("[\\s\\p{Cc}]+", " ");
+  private static String quote(String printed) {
+    String text = printed.strip().replaceAll("[\\s\\p{Cc}]+", " ");
     return text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "..." : text;
   }
 
-  private static Report result(Printed printed) {
-    if (printed.fields().isEmpty()) {
-      return Report.failed(
-          "The program's last result cannot be read: %s. Expected JSON like {\"reward\": 0.9}, of at most %d MiB"
-              .formatted(quote(printed), ProgramOutput.LONGEST_LINE >> 20));
-    }
-    JsonNode object = printed.fields().get();
-    String name = key(object);
+  private static Report unreadable(String printed) {
+    return Report.failed(
+        "The program's last result cannot be read: %s. Expected JSON like {\"reward\": 0.9}, of at most %d MiB"
+            .formatted(quote(printed), ProgramOutput.LONGEST_LINE >> 20));
+  }
+
+  private static Report report(JsonNode object) {
+    String name = object.has(REWARD) ? REWARD : LOSS;
     JsonNode value = object.path(name);
     if (!isFinite(value)) {
       return Report.failed(
@@ -153,10 +337,6 @@ final class PrintedResult {
     }
     double reward = name.equals(REWARD) ? value.doubleValue() : -value.doubleValue();
     return Report.of(reward, numbers);
-  }
-
-  private static String key(JsonNode object) {
-    return object.has(REWARD) ? REWARD : LOSS;
   }
 
   private static boolean isFinite(JsonNode value) {

@@ -178,7 +178,8 @@ public final class Program implements EvaluationMethod {
       throws IOException, InterruptedException {
     OutputReading reading = OutputReading.of(scoring, steps);
     AttemptOutput output =
-        new AttemptOutput(own, settings.maxOutput(), reading.stdout(), reading.stderr());
+        new AttemptOutput(
+            own, settings.maxOutput(), reading.stdout()::readLine, reading.stderr()::readLine);
     ProcessBuilder builder = filled.builder(own, json);
     OptionalInt exitCode;
     try {

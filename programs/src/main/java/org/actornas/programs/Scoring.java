@@ -2,6 +2,9 @@ package org.actornas.programs;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.protocol.trial.Objectives;
 
 /**
@@ -44,5 +47,23 @@ public record Scoring(
   /** The objectives and constraints that the user has named. */
   public List<String> names() {
     return objectives.names().stream().filter(name -> named || !name.equals(REWARD)).toList();
+  }
+
+  /** The names of all numbers that may count. */
+  Set<String> wanted() {
+    return Stream.concat(names().stream(), mainNames().stream()).collect(Collectors.toSet());
+  }
+
+  /**
+   * The keys of an object whose last value must be usable. The best step of a named objective
+   * counts whatever follows.
+   */
+  List<String> resultKeys() {
+    if (!named) {
+      return mainNames();
+    }
+    return score == TrialSettings.Score.BEST
+        ? List.of()
+        : names().stream().filter(List.of(REWARD, LOSS)::contains).limit(1).toList();
   }
 }

@@ -31,7 +31,7 @@ public final class Tally {
   private final Scoring scoring;
   private final String source;
   private final EvaluationMethod.StepListener listener;
-  private final Set<String> needed = new HashSet<>();
+  private final Set<String> needed;
   private final Map<String, Double> latest = new LinkedHashMap<>();
   private final Set<String> seen = new LinkedHashSet<>();
   private final Set<String> changing = new HashSet<>();
@@ -50,8 +50,7 @@ public final class Tally {
     this.scoring = scoring;
     this.source = source;
     this.listener = listener;
-    needed.addAll(scoring.names());
-    needed.addAll(scoring.mainNames());
+    this.needed = scoring.wanted();
   }
 
   /** Adds numbers that were reported together. They need not be finite. */

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class OutputReadingTest {
+  private static final Objective LOSS = new Objective("loss", Objective.Goal.MIN, -1);
+
   private final List<String> steps = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private final StepWatch watch = new StepWatch(0, Scoring.DEFAULT);
@@ -51,9 +53,9 @@ class OutputReadingTest {
               }
             });
     for (String line : lines) {
-      (line.startsWith("!") ? reading.stderr() : reading.stdout()).accept(line);
+      (line.startsWith("!") ? reading.stderr() : reading.stdout()).readLine(line);
     }
-    return reading.result().get();
+    return reading.result();
   }
 
   @ParameterizedTest
@@ -247,5 +249,53 @@ class OutputReadingTest {
     assertThat(read(line).failure()).endsWith("but \"train loss\", \"val loss\"");
     main = new Objective("val loss", Objective.Goal.MIN, -1);
     assertThat(read(line).numbersByName()).isEqualTo(Map.of("train loss", 0.47, "val loss", 0.78));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Loss is nan",
+        "NaN loss, stopping",
+        "loss became inf",
+        "non-finite loss",
+        "{\"loss\": \"diverged\"}",
+        "{\"loss\": 0,5}",
+        "{'loss': <tf.Tensor: numpy=0.5>}",
+        "OrderedDict([('loss', 0.5)])"
+      })
+  void a_loss_is_outdated_until_the_next_one_whether_or_not_it_is_named(String line) {
+    for (Objective objective : List.of(Objective.REWARD, LOSS)) {
+      main = objective;
+      assertThat(read("{\"loss\": 0.3}", line).hasFailed()).isTrue();
+      assertThat(read("!{\"loss\": 0.3}", "!" + line).hasFailed()).isTrue();
+      assertThat(read("{\"loss\": 0.3}", line, "{\"loss\": 2}").reward()).isEqualTo(-2);
+    }
+  }
+
+  @Test
+  void a_sign_of_divergence_outdates_a_loss_in_a_text_but_fails_no_step() {
+    main = LOSS;
+    assertThat(read("epoch 1 loss=3", "NaN loss").failure()).contains("NaN loss");
+    assertThat(steps).containsExactly("1:-3.0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"loss\": 2};{\"loss\": \"mse\", \"rate\": 1, \"epoch\": 9}",
+        "{\"loss\": 2};{\"epoch\": [1, 2], \"loss\": [3, 2]}",
+        "{\"loss\": 2};{\"reward\": null}",
+        "loss: 2;[('loss', 2.0)]",
+        "loss=3;acc=nan loss=2",
+        "loss=2;!NaN loss"
+      })
+  void log_messages_leave_a_named_loss(String lines) {
+    main = LOSS;
+    assertThat(read(lines.split(";", -1)).reward()).isEqualTo(-2);
+  }
+
+  @Test
+  void a_diverged_loss_leaves_an_objective_of_another_name() {
+    assertThat(read("{\"acc\": 1, \"loss\": 2}", "NaN loss").reward()).isEqualTo(1);
   }
 }

@@ -23,11 +23,11 @@ class PrintedResultTest {
   private final List<Long> steps = new ArrayList<>();
 
   private Report result(String output) throws IOException {
-    PrintedResult printed = new PrintedResult("step", (step, result) -> steps.add(step));
+    OutputReading printed = OutputReading.of(Scoring.DEFAULT, (step, result) -> steps.add(step));
     new ProgramOutput(
             new ByteArrayInputStream(output.getBytes(StandardCharsets.UTF_8)),
             new OutputFile(folder.resolve("stdout.txt"), 1000),
-            printed::readLine)
+            printed.stdout()::readLine)
         .run();
     return printed.result();
   }
