@@ -83,8 +83,9 @@ final class EvaluatorCalls implements EvaluationMethod {
     }
     return isLate
         ? Report.failed(
-            "The evaluator was interrupted because it ran longer than %s s"
-                .formatted(settings.timeoutSeconds()))
+                "The evaluator was interrupted because it ran longer than %s s"
+                    .formatted(settings.timeoutSeconds()))
+            .timedOut(settings.timeout())
         : call.result;
   }
 

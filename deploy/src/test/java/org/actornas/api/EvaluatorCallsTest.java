@@ -85,6 +85,7 @@ class EvaluatorCallsTest {
             .run("1", ARCHITECTURE, (step, intermediate) -> {});
 
     assertThat(result.failure()).contains("was interrupted because it ran longer than 0.001 s");
+    assertThat(result.timeout()).contains(Duration.ofMillis(1));
   }
 
   @Test

@@ -47,7 +47,7 @@ public final class CheckedProgram implements EvaluationMethod {
     Report result = program.run(name, architectureJson, steps);
     if (!result.hasFailed()) {
       works.set(true);
-    } else if (!works.get() && !Program.hasTimedOut(result)) {
+    } else if (!works.get() && result.timeout().isEmpty()) {
       // A program that lacks something fails as quickly for any architecture.
       Duration limit = Duration.ofNanos(2 * (nanoTime.getAsLong() - started)).plus(MARGIN);
       succeeded.get().ifPresent(json -> check(name, json, limit));
@@ -57,7 +57,7 @@ public final class CheckedProgram implements EvaluationMethod {
 
   private void check(String name, String json, Duration limit) {
     Report result = program.runBriefly(name, json, limit);
-    if (result.hasFailed() && !Program.hasTimedOut(result)) {
+    if (result.hasFailed() && result.timeout().isEmpty()) {
       throw new ProgramMissingException(
           "The program now fails even for an architecture that succeeded before the resume, so the failure does not count. %s Remove the cause, or resume the search in the folder that has the program's files."
               .formatted(result.failure()));

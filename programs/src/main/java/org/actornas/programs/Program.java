@@ -37,8 +37,6 @@ public final class Program implements EvaluationMethod {
   static final String STDOUT = "stdout.txt";
   static final String STDERR = "stderr.txt";
 
-  private static final String TIMED_OUT = "The program was killed because it ran longer than";
-
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
 
   private final Supervisor supervisor;
@@ -107,7 +105,7 @@ public final class Program implements EvaluationMethod {
     delete(folder(top));
     Report result = run(top + "/" + name, architectureJson, (step, report) -> {}, once);
     dismissIdle();
-    if (!result.hasFailed() || hasTimedOut(result)) {
+    if (!result.hasFailed() || result.timeout().isPresent()) {
       delete(folder(top));
     }
     return result;
@@ -125,10 +123,6 @@ public final class Program implements EvaluationMethod {
 
   static UncheckedIOException unwritable(Path own, IOException e) {
     return new UncheckedIOException("%s can't be written: %s".formatted(own, e.getMessage()), e);
-  }
-
-  static boolean hasTimedOut(Report result) {
-    return result.failure().startsWith(TIMED_OUT);
   }
 
   private Report run(
@@ -202,8 +196,11 @@ public final class Program implements EvaluationMethod {
     supervisor.requireOpen();
     return exitCode.isPresent()
         ? output.result(exitCode.getAsInt(), reading, filled)
-        : output.failed(
-            "%s %s s, the evaluation.timeout".formatted(TIMED_OUT, limits.timeoutSeconds()));
+        : output
+            .failed(
+                "The program was killed because it ran longer than %s s, the evaluation.timeout"
+                    .formatted(limits.timeoutSeconds()))
+            .timedOut(limits.timeout());
   }
 
   /** Returns the exit code, which is 0 if the process stays alive; empty if the time is up. */

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -19,8 +17,6 @@ import org.actornas.protocol.work.Report;
  */
 public record ProgramSettings(
     List<String> command, Duration timeout, int attempts, long maxOutput, Folders folders) {
-  private static final Pattern TIMED_OUT =
-      Pattern.compile("because it ran longer than (\\d+\\.?\\d*) s");
 
   /** The folder in which a program runs. */
   public enum WorkingDirectory {
@@ -74,8 +70,6 @@ public record ProgramSettings(
 
   /** Whether a report is that of an evaluation that had a shorter timeout, and exceeded it. */
   public boolean allowsMoreTime(Report report) {
-    Matcher limit = TIMED_OUT.matcher(report.failure());
-    return limit.find()
-        && Double.parseDouble(limit.group(1)) < Double.parseDouble(timeoutSeconds());
+    return report.timeout().filter(limit -> limit.toMillis() < timeout.toMillis()).isPresent();
   }
 }

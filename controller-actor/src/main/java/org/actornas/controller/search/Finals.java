@@ -262,7 +262,8 @@ public final class Finals {
         report.failure(),
         report.stopped(),
         report.promotions(),
-        report.course());
+        report.course(),
+        report.cause());
   }
 
   /** The numbers of a report that count besides the main objective. */

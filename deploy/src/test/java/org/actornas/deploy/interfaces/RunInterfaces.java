@@ -94,14 +94,16 @@ final class RunInterfaces {
         inventory, "json nas resume", SmallSearch.plain("resume", "--json", "--epochs=2", run));
   }
 
-  /** Writes a program that saves its environment and fails once. Returns its configuration file. */
+  /**
+   * Writes a program that saves its environment and times out once. Returns its configuration file.
+   */
   private static String program(Path folder) throws IOException {
     Path script =
         Files.writeString(
             folder.resolve("program.sh"),
             """
             saved=$(dirname "$0")/environment
-            [ -f "$saved" ] || { env -0 >environment; mv environment "$saved"; exit 1; }
+            [ -f "$saved" ] || { env -0 >environment; mv environment "$saved"; exec sleep 60; }
             [ -f architecture.json ] && echo '{"reward": 1, "my_cost": 0.5}'
             """);
     String config =
@@ -111,7 +113,7 @@ final class RunInterfaces {
             { name = my_layers, choices = [1, 2] }
             { name = my_rate, choices = [0.1, 1], when = { my_layers = [2] } }
           ]
-          evaluation { kind = command, attempts = 1, command = [sh, "%s"] }
+          evaluation { kind = command, attempts = 1, timeout = 2s, command = [sh, "%s"] }
         }
         """;
     return Files.writeString(folder.resolve("program.conf"), config.formatted(script)).toString();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -25,15 +26,17 @@ import java.util.Optional;
  *     rewards
  * @param promotions the number of {@linkplain Rungs rungs} that the program has passed
  * @param course only the history stores it, and no checkpoint
+ * @param cause empty unless the failure has one of these causes. Only the history stores it
  */
-@JsonIgnoreProperties("course")
+@JsonIgnoreProperties({"course", "cause"})
 public record Report(
     double reward,
     List<NamedNumber> numbers,
     String failure,
     boolean stopped,
     int promotions,
-    Optional<Course> course) {
+    Optional<Course> course,
+    Optional<FailureCause> cause) {
   /**
    * Orders reports from worst to best: the failed ones, then those that were stopped early, then
    * the complete ones. An early reward can be compared only with rewards at the same rung.
@@ -53,7 +56,7 @@ public record Report(
       @JsonProperty("failure") String failure,
       @JsonProperty("stopped") boolean stopped,
       @JsonProperty("promotions") int promotions) {
-    this(reward, numbers, failure, stopped, promotions, Optional.empty());
+    this(reward, numbers, failure, stopped, promotions, Optional.empty(), Optional.empty());
   }
 
   /** The report of a program that was not stopped. */
@@ -63,21 +66,34 @@ public record Report(
 
   /** Returns a copy of this report, marked as stopped early. */
   public Report asLast() {
-    return new Report(reward, numbers, failure, true, promotions, course);
+    return new Report(reward, numbers, failure, true, promotions, course, cause);
   }
 
   /** Returns a copy of this report with the given number of passed rungs. */
   public Report promoted(int rungs) {
-    return new Report(reward, numbers, failure, stopped, rungs, course);
+    return new Report(reward, numbers, failure, stopped, rungs, course, cause);
   }
 
   /** Returns a copy of this report with another reward. */
   public Report rewarded(double other) {
-    return new Report(other, numbers, failure, stopped, promotions, course);
+    return new Report(other, numbers, failure, stopped, promotions, course, cause);
   }
 
   public Report with(Course taken) {
-    return new Report(reward, numbers, failure, stopped, promotions, Optional.of(taken));
+    return new Report(reward, numbers, failure, stopped, promotions, Optional.of(taken), cause);
+  }
+
+  /** Returns a copy of this failure with a time limit as its cause. */
+  public Report timedOut(Duration limit) {
+    Optional<FailureCause> late = Optional.of(new FailureCause.TimedOut(limit));
+    return new Report(reward, numbers, failure, stopped, promotions, course, late);
+  }
+
+  /** The time limit that has ended the evaluation; empty if none has. */
+  public Optional<Duration> timeout() {
+    return cause.orElse(null) instanceof FailureCause.TimedOut late
+        ? Optional.of(late.limit())
+        : Optional.empty();
   }
 
   /** The report of an evaluation that succeeded. */

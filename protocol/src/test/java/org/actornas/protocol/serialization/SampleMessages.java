@@ -83,6 +83,11 @@ final class SampleMessages {
             LEASE, "worker-2", Outcome.Evaluated.of(List.of(REPORT)), Duration.ZERO),
         new ControllerProtocol.WorkDone(
             LEASE, "worker-2", Outcome.Evaluated.of(List.of(FAILED)), Duration.ZERO),
+        new ControllerProtocol.WorkDone(
+            LEASE,
+            "worker-2",
+            Outcome.Evaluated.of(List.of(FAILED.timedOut(Duration.ofSeconds(2)))),
+            Duration.ZERO),
         new ControllerProtocol.ReachedRung(LEASE, "worker-2", 1, REPORT, ref(refs, "worker")),
         new ControllerProtocol.WorkFailed(LEASE, "worker-1", "out of memory", false),
         new ControllerProtocol.WorkFailed(LEASE, "worker-1", "out of memory", true),

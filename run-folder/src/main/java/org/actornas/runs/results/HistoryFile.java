@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -23,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
@@ -60,6 +63,12 @@ public final class HistoryFile {
   private static final String CHOICES = "choices";
   private static final String NUMBERS = "numbers";
   private static final String WEIGHTS_VERSION = "weights_version";
+  private static final String TIMEOUT = "timeout_seconds";
+
+  /** Matches the failures in which earlier releases, which lack that key, stored a timeout. */
+  private static final Pattern STORED_TIMEOUT =
+      Pattern.compile(
+          "The (?:program was killed|evaluator was interrupted) because it ran longer than (\\d+\\.?\\d*) s");
 
   private HistoryFile() {}
 
@@ -77,6 +86,7 @@ public final class HistoryFile {
       long weightsVersion,
       String time,
       String failure,
+      double timeoutSeconds,
       boolean stopped,
       int promotions,
       String started,
@@ -84,6 +94,9 @@ public final class HistoryFile {
       @JsonSetter(contentNulls = Nulls.FAIL) List<double[]> curve) {
     Report report() {
       Report report = new Report(reward, NamedNumber.all(numbers), failure, stopped, promotions);
+      if (timeoutSeconds > 0) {
+        report = report.timedOut(Duration.ofMillis(Math.round(timeoutSeconds * 1000)));
+      }
       return started.isEmpty() ? report : report.with(course());
     }
 
@@ -106,6 +119,7 @@ public final class HistoryFile {
   private static final ObjectNode USUAL =
       JSON.createObjectNode()
           .put("failure", "")
+          .put(TIMEOUT, 0)
           .put("stopped", false)
           .put("promotions", 0)
           .put("started", "")
@@ -142,6 +156,7 @@ public final class HistoryFile {
     line.put("failure", report.failure())
         .put("stopped", report.stopped())
         .put("promotions", report.promotions());
+    report.timeout().ifPresent(limit -> line.put(TIMEOUT, limit.toMillis() / 1000.0));
     report
         .course()
         .ifPresent(
@@ -270,6 +285,10 @@ public final class HistoryFile {
         line.putIfAbsent(NUMBERS, JSON.createObjectNode().set(single, line.get(single)));
       } else {
         line.putIfAbsent(WEIGHTS_VERSION, IntNode.valueOf(0));
+      }
+      Matcher timeout = STORED_TIMEOUT.matcher(line.path("failure").asText());
+      if (!line.has(TIMEOUT) && timeout.lookingAt()) {
+        line.put(TIMEOUT, Double.parseDouble(timeout.group(1)));
       }
       USUAL.properties().forEach(key -> line.putIfAbsent(key.getKey(), key.getValue()));
       return JSON.treeToValue(line, Line.class);

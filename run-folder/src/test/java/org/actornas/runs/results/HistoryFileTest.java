@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -89,6 +90,28 @@ class HistoryFileTest {
     assertThatThrownBy(() -> read(line(FINITE).replace("[1,0,1,0,0]", "[1,1,1,0,0]")))
         .isInstanceOf(DamagedFileException.class)
         .hasMessageContaining("line 1: ");
+  }
+
+  @Test
+  void a_timeout_is_read_from_its_key_or_from_the_sentence_of_an_earlier_release()
+      throws IOException {
+    Duration limit = Duration.ofMillis(1500);
+    String sentence =
+        "The program was killed because it ran longer than 1.5 s, the evaluation.timeout.";
+    StringBuilder text = new StringBuilder();
+    for (Report report :
+        List.of(
+            Report.failed("late").timedOut(limit),
+            Report.failed(sentence),
+            Report.failed("The evaluator was interrupted because it ran longer than 1.5 s"),
+            Report.failed("stderr.txt ends with: " + sentence))) {
+      text.append(line(byProgram(Architecture.of(0, 0, 1), report), CONDITIONAL));
+    }
+
+    assertThat(text).containsOnlyOnce("\"timeout_seconds\":1.5");
+    assertThat(read(text.toString(), CONDITIONAL).lines())
+        .extracting(trial -> trial.result().timeout().orElse(Duration.ZERO))
+        .containsExactly(limit, limit, limit, Duration.ZERO);
   }
 
   @Test

@@ -1,0 +1,11 @@
+package org.actornas.protocol.work;
+
+import java.time.Duration;
+
+/**
+ * Why a trial failed, for the causes on which code acts. The sentence in its report is for users.
+ */
+public sealed interface FailureCause {
+  /** The last attempt ran longer than its limit. */
+  record TimedOut(Duration limit) implements FailureCause {}
+}
