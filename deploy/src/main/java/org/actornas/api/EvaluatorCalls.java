@@ -29,11 +29,6 @@ final class EvaluatorCalls implements EvaluationMethod {
   private final Scoring scoring;
   private final Runnable progress;
 
-  /** Calls an evaluator whose returned reward counts. */
-  EvaluatorCalls(Evaluator evaluator, ProgramSettings settings, Runnable progress) {
-    this(evaluator, settings, Scoring.DEFAULT, progress);
-  }
-
   /**
    * @param settings the timeout and the number of attempts
    * @param progress a callback that runs once a second during an evaluation

@@ -28,7 +28,8 @@ class EvaluatorCallsTest {
   }
 
   private static Report run(Evaluator evaluator) {
-    return new EvaluatorCalls(evaluator, settings(Duration.ofHours(1), 2), () -> {})
+    return new EvaluatorCalls(
+            evaluator, settings(Duration.ofHours(1), 2), Scoring.DEFAULT, () -> {})
         .run("1", ARCHITECTURE, (step, result) -> {});
   }
 
@@ -66,7 +67,8 @@ class EvaluatorCallsTest {
         };
 
     Report result =
-        new EvaluatorCalls(evaluator, settings(Duration.ofHours(1), 1), progress::countDown)
+        new EvaluatorCalls(
+                evaluator, settings(Duration.ofHours(1), 1), Scoring.DEFAULT, progress::countDown)
             .run("1", ARCHITECTURE, (step, intermediate) -> {});
 
     assertThat(result.reward()).isEqualTo(1);
@@ -81,6 +83,7 @@ class EvaluatorCallsTest {
                   return Evaluation.reward(1);
                 },
                 settings(Duration.ofMillis(1), 1),
+                Scoring.DEFAULT,
                 () -> {})
             .run("1", ARCHITECTURE, (step, intermediate) -> {});
 
@@ -99,6 +102,7 @@ class EvaluatorCallsTest {
               }
             },
             settings(Duration.ofHours(1), 2),
+            Scoring.DEFAULT,
             () -> {});
     Thread worker = Thread.currentThread();
 

@@ -66,7 +66,6 @@ public final class ProgramWorkload implements Workload {
   }
 
   private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
-
     Runnable progress = seat.progress()::incrementAndGet;
     Program program =
         new Program(

@@ -1,18 +1,15 @@
 package org.actornas.search;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.actornas.programs.Program;
 import org.actornas.programs.ProgramMissingException;
 import org.actornas.programs.ProgramSettings;
-import org.actornas.programs.PythonPackage;
+import org.actornas.programs.ProgramVariables;
 import org.actornas.programs.Supervisor;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.Labelled;
@@ -28,7 +25,6 @@ import org.actornas.worker.engine.Workload;
  * train}, which trains each cell from scratch.
  */
 public final class SearchProgram {
-  private static final String THREADS = "OMP_NUM_THREADS";
 
   private SearchProgram() {}
 
@@ -43,10 +39,13 @@ public final class SearchProgram {
     TrialResources resources = TrialResources.of(config);
     int cores = config.evaluation().trial().cores();
     String visible = System.getenv().getOrDefault("CUDA_VISIBLE_DEVICES", "");
-    Map<String, String> variables = new HashMap<>(environment(resources.devices(device), visible));
+    Map<String, String> variables =
+        new HashMap<>(ProgramVariables.environment(resources.devices(device), visible));
     int all = Runtime.getRuntime().availableProcessors();
     variables.putAll(
-        cores > 0 ? threadsFor(cores) : threads(all, resources.count(), System.getenv()));
+        cores > 0
+            ? ProgramVariables.threadsFor(cores)
+            : ProgramVariables.threads(all, resources.count(), System.getenv()));
     return new Supervisor(settings(config, device), variables, seat.progress()::incrementAndGet);
   }
 
@@ -76,51 +75,6 @@ public final class SearchProgram {
     return command;
   }
 
-  /**
-   * Returns environment variables that tell a program which devices to use. CUDA hides all other
-   * GPUs from the program. The {@code PATH} includes {@code nas}, so that the program can call it,
-   * and the {@code PYTHONPATH} includes the package {@code actornas}.
-   *
-   * @param visible the GPUs that this process may use, as in {@code CUDA_VISIBLE_DEVICES}; empty
-   *     for all
-   */
-  static Map<String, String> environment(List<Device> devices, String visible) {
-    String[] ids = visible.split(",", -1);
-    String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
-    String bin = System.getProperty("nas.bin"); // set by the start script
-    return Map.of(
-        "PATH",
-        bin == null ? path : bin + File.pathSeparator + path,
-        "PYTHONPATH",
-        PythonPackage.appendedTo(System.getenv().getOrDefault("PYTHONPATH", "")),
-        "NAS_DEVICE",
-        devices.get(0).text(),
-        "CUDA_VISIBLE_DEVICES",
-        devices.stream()
-            .filter(Device::isGpu)
-            .map(
-                gpu -> visible.isEmpty() ? Integer.toString(gpu.index()) : ids[gpu.index()].strip())
-            .collect(Collectors.joining(",")));
-  }
-
-  /**
-   * Returns the variable that gives each of several programs its share of the cores. Numerical
-   * libraries would otherwise start a thread for every core in each program.
-   *
-   * @param inherited the environment of this process. A value that the user has set stays
-   */
-  static Map<String, String> threads(int cores, int workers, Map<String, String> inherited) {
-    return workers == 1 || inherited.containsKey(THREADS)
-        ? Map.of()
-        : Map.of(THREADS, Integer.toString(Math.max(1, cores / workers)));
-  }
-
-  /** Returns the variables that make numerical libraries use the cores that a trial asks for. */
-  static Map<String, String> threadsFor(int cores) {
-    return Stream.of(THREADS, "MKL_NUM_THREADS", "OPENBLAS_NUM_THREADS", "TF_NUM_INTRAOP_THREADS")
-        .collect(Collectors.toMap(name -> name, name -> Integer.toString(cores)));
-  }
-
   /** Returns the decisions that the user's command may name in braces. */
   static List<SearchSpace.Decision> placeholders(SearchConfig config) {
     return config.hasCommand()
@@ -143,7 +97,7 @@ public final class SearchProgram {
     FoundDevices.requireAllotted(config);
     try {
       ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
-      there.requireProgram(environment(List.of(Device.CPU), ""));
+      there.requireProgram(ProgramVariables.environment(List.of(Device.CPU), ""));
     } catch (ProgramMissingException e) {
       String key = config.hasCommand() ? "nas.evaluation.command" : "nas.evaluation.kind = scratch";
       throw new SearchFailedException(Reason.CONFIGURATION, key + ": " + e.getMessage(), e);

@@ -3,20 +3,26 @@ package org.actornas.search;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.programs.SupernetChannel;
+import org.actornas.programs.supernet.SupernetEngine;
 import org.actornas.programs.supernet.SupernetPresentation;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
 
 /** Finds the best architecture in a user's model whose weights all architectures share. */
-record SupernetProblem(SearchConfig config) implements Problem {
+record SupernetProblem(SearchConfig config) implements Problem, Workload {
   private static final Objectives LOSS =
       new Objectives(new Objective("loss", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
 
@@ -55,7 +61,26 @@ record SupernetProblem(SearchConfig config) implements Problem {
 
   @Override
   public Workload load() {
-    return new SupernetWorkload(config, config.study().retrainMinibatches());
+    return this;
+  }
+
+  @Override
+  public Engine engine(Seat seat) {
+    return new SupernetEngine(
+        new SupernetChannel(
+            SearchProgram.supervisor(config, seat), RunFile.EVALUATIONS.in(seat.run())),
+        new SupernetEngine.Settings(
+            config.run().seed(),
+            objectives(),
+            this::json,
+            config.study().retrainMinibatches(),
+            seat.shelf(),
+            seat.progress()::incrementAndGet));
+  }
+
+  @Override
+  public Optional<Supernet> supernet() {
+    return Optional.of(new OpenSupernet());
   }
 
   @Override

@@ -1,4 +1,4 @@
-package org.actornas.search;
+package org.actornas.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SearchProgramTest {
+class ProgramVariablesTest {
   @Test
   void several_programs_share_the_cores_unless_the_user_has_decided() {
-    assertThat(SearchProgram.threads(8, 3, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "2"));
-    assertThat(SearchProgram.threads(2, 4, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "1"));
-    assertThat(SearchProgram.threads(8, 1, Map.of())).isEmpty();
-    assertThat(SearchProgram.threads(8, 3, Map.of("OMP_NUM_THREADS", "8"))).isEmpty();
+    assertThat(ProgramVariables.threads(8, 3, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "2"));
+    assertThat(ProgramVariables.threads(2, 4, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "1"));
+    assertThat(ProgramVariables.threads(8, 1, Map.of())).isEmpty();
+    assertThat(ProgramVariables.threads(8, 3, Map.of("OMP_NUM_THREADS", "8"))).isEmpty();
   }
 
   @ParameterizedTest
@@ -27,17 +27,17 @@ class SearchProgramTest {
     "gpu:0, GPU-a1, GPU-a1"
   })
   void a_program_sees_only_the_gpu_of_its_worker(String device, String visible, String expected) {
-    assertThat(SearchProgram.environment(List.of(new Device(device)), visible))
+    assertThat(ProgramVariables.environment(List.of(new Device(device)), visible))
         .containsEntry("NAS_DEVICE", device)
         .containsEntry("CUDA_VISIBLE_DEVICES", expected);
   }
 
   @Test
   void a_trial_gets_the_gpus_and_cores_that_it_asks_for() {
-    assertThat(SearchProgram.environment(List.of(Device.gpu(2), Device.gpu(3)), "4,5,6,7"))
+    assertThat(ProgramVariables.environment(List.of(Device.gpu(2), Device.gpu(3)), "4,5,6,7"))
         .containsEntry("NAS_DEVICE", "gpu:2")
         .containsEntry("CUDA_VISIBLE_DEVICES", "6,7");
-    assertThat(SearchProgram.threadsFor(3))
+    assertThat(ProgramVariables.threadsFor(3))
         .containsEntry("OMP_NUM_THREADS", "3")
         .containsEntry("MKL_NUM_THREADS", "3");
   }
