@@ -52,11 +52,27 @@ paths:
       responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
   /search/resume:
     post:
-      summary: Continue a paused search, or a stopped search that the body names
+      summary: Continue a paused search, or a stopped or failed search that the body names
       security: [{token: []}]
       requestBody:
         content:
           application/json: {schema: {type: object, properties: {run: {$ref: "#/components/schemas/SearchName"}}}}
+      responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
+  /search/amend:
+    post:
+      summary: Continue a stopped, failed or finished search with other settings
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [run]
+              properties:
+                run: {$ref: "#/components/schemas/SearchName"}
+                config: {type: string, description: "HOCON with the changes, like the file of nas resume --config"}
+                overrides: {type: string, description: "HOCON that overrides config, like the other options of nas resume"}
       responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
   /search/stop:
     post:

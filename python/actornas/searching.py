@@ -115,7 +115,10 @@ def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, q
             names = [one["name"] for one in keys.get("objectives", ())] or ["loss"]
             server = stack.enter_context(contextlib.closing(FunctionServer(objective, names, scratch)))
         run = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
-        nas = NasProcess(["run", run, f"--config={file}"], server.variables if server else {}, scratch, quiet)
+        reason = scratch / "reason"
+        reason.touch()
+        variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
+        nas = NasProcess(["run", run, f"--config={file}"], variables, scratch, quiet)
         stack.callback(nas.close)
         if not quiet and keys["evaluation.kind"] == "command":
             nas.show_count(folder / "history.jsonl")
@@ -124,7 +127,7 @@ def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, q
         try:
             nas.wait()
         except ConfigurationError as error:
-            if not re.match(r"the run in .* is complete[.:]", str(error)):
+            if reason.read_text(encoding="utf-8").strip() != "complete":
                 # The user has never seen the file.
                 message = re.sub(re.escape(str(file)) + r"(: ?\d+)?", "search()", str(error))
                 raise ConfigurationError(re.sub(r"the (\w+) in line \d+", r"one \1", message)) from None

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.InvalidConfigException;
 import org.actornas.tensorflow.NativeResources;
 import org.slf4j.Logger;
 
@@ -53,7 +54,7 @@ final class Background<C> {
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    return cause instanceof SearchFailedException
+    return cause instanceof SearchFailedException || cause instanceof InvalidConfigException
         ? String.valueOf(cause.getMessage())
         : cause.toString();
   }

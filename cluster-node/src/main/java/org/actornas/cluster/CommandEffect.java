@@ -18,7 +18,7 @@ import org.actornas.runs.HostedSearch.Hosting;
 record CommandEffect(
     Optional<HostedSearch> search, Optional<ControllerProtocol> forward, Answered answer) {
 
-  private static CommandEffect accepted(
+  static CommandEffect accepted(
       HostedSearch next, Optional<ControllerProtocol> forward, String text) {
     return new CommandEffect(Optional.of(next), forward, new Answered(true, text));
   }
@@ -63,26 +63,18 @@ record CommandEffect(
           "search %s is still saving its results. Resume it when it is stopped"
               .formatted(search.run()));
     }
+    if (command instanceof HostProtocol.Amend) {
+      return unchanged(
+          false,
+          "search %s has not ended, so its settings cannot change. First stop it with nas stop, which keeps its results"
+              .formatted(search.run()));
+    }
     return isPaused
         ? accepted(
             search.at(SearchStage.RUNNING),
             Optional.of(new ControllerProtocol.ContinueSearch()),
             search.run() + " is resumed")
         : unchanged(false, "search %s is not paused".formatted(search.run()));
-  }
-
-  /** Determines the effect of resuming a search that is not open. */
-  static CommandEffect ofReopening(String run, Optional<HostedSearch> saved) {
-    if (saved.isEmpty() || saved.get().stage().isOpen()) {
-      return unchanged(false, "there is no search " + run);
-    }
-    HostedSearch search = saved.get();
-    return search.stage() == SearchStage.STOPPED
-        ? accepted(search.reopened(), Optional.empty(), run + " is resumed")
-        : unchanged(
-            false,
-            "search %s has %s. Only a paused or stopped search can be resumed"
-                .formatted(run, search.stage().label()));
   }
 
   /**

@@ -45,6 +45,7 @@ import org.slf4j.LoggerFactory;
  *  GET  /status?run=NAME                        status of the cluster and a search
  *  POST /search {"config", "run", "priority", "weight"}   submits a search
  *  POST /search/pause | resume | stop {"run"}
+ *  POST /search/amend {"run", "config", "overrides"}   resumes with other settings
  *  POST /search/priority {"run", "priority"}
  *  POST /search/weight {"run", "weight"}
  *  POST /nodes/NAME/drain
@@ -118,6 +119,7 @@ final class HttpApi extends AllDirectives {
                                     search("pause", HostProtocol.Pause::new),
                                     search("resume", HostProtocol.Continue::new),
                                     search("stop", HttpApi::stop),
+                                    path("amend", () -> body(this::amend)),
                                     path("priority", () -> body(this::prioritize)),
                                     path("weight", () -> body(this::weigh)))))),
         pathPrefix(
@@ -144,7 +146,7 @@ final class HttpApi extends AllDirectives {
             return inner.apply(JsonText.read(text.isBlank() ? "{}" : text, CommandBody.class));
           } catch (JsonMappingException e) {
             return badRequest(
-                "%s is invalid; expected an object in which run and config are strings, and priority and weight are whole numbers"
+                "%s is invalid; expected an object in which run, config and overrides are strings, and priority and weight are whole numbers"
                     .formatted(
                         e.getPath().isEmpty() ? "the body" : e.getPath().get(0).getFieldName()));
           } catch (JsonProcessingException e) {
@@ -252,6 +254,12 @@ final class HttpApi extends AllDirectives {
         ? wrongWeight(weight)
         : command(
             "submit", to -> new HostProtocol.Submit(body.run(), config, priority, weight, to));
+  }
+
+  private Route amend(CommandBody body) {
+    String config = Objects.requireNonNullElse(body.config(), "");
+    String overrides = Objects.requireNonNullElse(body.overrides(), "");
+    return command("amend", to -> new HostProtocol.Amend(body.run(), config, overrides, to));
   }
 
   private Route prioritize(CommandBody body) {

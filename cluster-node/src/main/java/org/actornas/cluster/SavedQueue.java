@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
-import org.actornas.checkpoint.FencedOffException;
+import org.actornas.checkpoint.Fence;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
@@ -31,9 +31,9 @@ final class SavedQueue {
     }
   }
 
-  /** Checks that no other host has taken over. */
-  void require() throws FencedOffException {
-    book.require();
+  /** The fence, which holds until another host takes over. */
+  Fence fence() {
+    return book.fence();
   }
 
   void save(HostedSearch search) throws IOException {

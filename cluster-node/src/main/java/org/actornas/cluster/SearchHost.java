@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -70,6 +72,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
 
   private record NotBegun(HostProtocol.Submit submit, String reason) implements Command {}
 
+  private record Amended(HostProtocol.SearchCommand command, CommandEffect effect)
+      implements Command {}
+
   private record Retry(String run) implements Command {}
 
   private record Released(ActorRef<SearchLeader.Command> leader) implements Command {}
@@ -90,6 +95,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
 
   /** The leaders that the host has not stopped, by the name of their search. */
   private final Map<String, ActorRef<SearchLeader.Command>> leaders = new HashMap<>();
+
+  /** The ended searches whose settings are being checked and replaced. */
+  private final Set<String> amending = new HashSet<>();
 
   private long spawned;
 
@@ -140,6 +148,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         .onMessage(Received.class, received -> onReceived(received.message()))
         .onMessage(Begun.class, this::onBegun)
         .onMessage(NotBegun.class, this::onNotBegun)
+        .onMessage(Amended.class, this::onAmended)
         .onMessage(Retry.class, this::onRetry)
         .onMessage(Released.class, this::onReleased)
         .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
@@ -201,11 +210,33 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   // ---- users
 
   private void onCommand(HostProtocol.SearchCommand command) throws IOException {
-    CommandEffect effect =
-        core.reopens(command)
-            ? partners.searches().reopening(command.run())
-            : core.effectOf(
-                command, run -> RunFile.hasCheckpoints(partners.searches().directory(run)));
+    if (!core.reopens(command)) {
+      apply(
+          command,
+          core.effectOf(
+              command, run -> RunFile.hasCheckpoints(partners.searches().directory(run))));
+    } else if (amending.add(command.run())) {
+      background.run(
+          () -> new Amended(command, partners.searches().reopening(command, book.fence())),
+          reason -> new Amended(command, notResumed(command, reason)));
+    } else {
+      apply(command, notResumed(command, "another command is resuming it"));
+    }
+  }
+
+  private static CommandEffect notResumed(HostProtocol.SearchCommand command, String reason) {
+    return CommandEffect.unchanged(
+        false, "search %s cannot be resumed: %s".formatted(command.run(), reason));
+  }
+
+  private Behavior<Command> onAmended(Amended amended) throws IOException {
+    if (amending.remove(amended.command().run())) { // else the host has restarted since
+      apply(amended.command(), amended.effect());
+    }
+    return this;
+  }
+
+  private void apply(HostProtocol.SearchCommand command, CommandEffect effect) throws IOException {
     if (effect.search().isEmpty()) {
       command.replyTo().tell(effect.answer());
     } else if (saved(effect.search().get(), command.replyTo())) {
@@ -371,7 +402,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
 
   private void lead(HostedSearch search) throws FencedOffException {
     try {
-      book.require();
+      book.fence().require();
     } catch (FencedOffException e) {
       throw overtaken(e);
     }

@@ -70,7 +70,7 @@ final class SearchHostCore {
 
   /** Whether a command asks to resume a search that is not open. */
   boolean reopens(HostProtocol.SearchCommand command) {
-    return command instanceof HostProtocol.Continue
+    return (command instanceof HostProtocol.Continue || command instanceof HostProtocol.Amend)
         && !command.run().isEmpty()
         && searches.search(command.run()).isEmpty();
   }
@@ -92,7 +92,7 @@ final class SearchHostCore {
   /** Applies a change of a search, and passes a message on if the search has a leader. */
   void onSaved(HostedSearch next, Optional<ControllerProtocol> forward) {
     if (searches.search(next.run()).isEmpty()) {
-      onAccepted(next); // a user has resumed a stopped search
+      onAccepted(next); // a user has resumed an ended search
       return;
     }
     LedSearch search = searches.search(next.run()).orElseThrow();

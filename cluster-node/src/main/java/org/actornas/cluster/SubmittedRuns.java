@@ -12,9 +12,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.cluster.security.NodeCertificates;
+import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.transfer.FolderCopier;
@@ -27,6 +28,7 @@ import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.FoundDevices;
+import org.actornas.search.LifeCycle;
 import org.actornas.search.OutOfMemoryEnd;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.SearchCore;
@@ -35,24 +37,20 @@ import org.actornas.search.SearchProgram;
 import org.actornas.search.SettingNote;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
-import org.actornas.search.WarmStart;
 import org.actornas.search.WorkerCrew;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.search.text.FailureText;
 import org.actornas.tensorflow.NativeResources;
+import org.actornas.worker.engine.Workload;
 
 /**
  * Prepares submitted searches on this node. The methods read files and take seconds, so callers use
  * a dispatcher for blocking calls.
  */
 final class SubmittedRuns {
-  private static final String NODES_APART =
-      "# A search on a cluster: the keys that each node has for itself are not here.\n\n";
-
   private static final String ORIGIN = "the submitted configuration";
 
   private static final int KEY_BYTES = 24;
@@ -140,10 +138,7 @@ final class SubmittedRuns {
     }
   }
 
-  /**
-   * Adds the keys that a submission omits. They come from the run's config.conf, because the
-   * defaults may have changed since the submission.
-   */
+  /** Returns the settings of the run's config.conf, which may have been amended. */
   private static String completed(String submitted, Path folder) throws SearchFailedException {
     try {
       return accepted(submitted).continuing(RunFile.CONFIG.in(folder)).searchAsWritten();
@@ -167,17 +162,15 @@ final class SubmittedRuns {
   }
 
   /**
-   * Creates a search's parts on a core node. An error message about the corpus includes the node's
+   * Loads a search's problem on a core node. An error message about the corpus includes the node's
    * name, because the corpus may be present on the user's machine but missing on the node.
    */
-  private SearchParts partsOfCore(String run, String config) throws SearchFailedException {
+  private Workload loadOnCore(SearchConfig settings) throws SearchFailedException {
+    requireLeaseSize(settings);
     try {
-      return parts(run, config);
+      return settings.problem().load();
     } catch (SearchFailedException e) {
-      throw e.reason() == Reason.CORPUS
-          ? new SearchFailedException(
-              Reason.CORPUS, "on the core node %s: %s".formatted(name, e.getMessage()), e)
-          : e;
+      throw e.reason() == Reason.CORPUS ? onCore(e) : e;
     }
   }
 
@@ -201,22 +194,23 @@ final class SubmittedRuns {
           Reason.CONFIGURATION,
           "no run can be called '%s': expected %s".formatted(run, SearchConfig.Run.ID));
     }
-    SearchParts parts = partsOfCore(run, submitted.searchText());
-    requireLeaseSize(parts);
-    WarmStart.require(parts.config());
     try {
-      RunDirectory.named(runs(), run)
-          .write(
-              code, parts.config().run().seed(), NODES_APART + submitted.absolute().searchText());
+      LifeCycle.createHosted(
+          runs(),
+          run,
+          submitted,
+          code,
+          search -> search.onNode(node, run, cores),
+          this::loadOnCore);
       return run;
     } catch (IOException e) {
-      throw unwritable(directory(run), e);
+      throw onCore(LifeCycle.unwritable(directory(run), e));
     }
   }
 
   /** Checks that the cells of a training lease fit in one message. */
-  private static void requireLeaseSize(SearchParts parts) throws SearchFailedException {
-    int cells = parts.config().search().shared().minibatchesPerLease();
+  private static void requireLeaseSize(SearchConfig settings) throws SearchFailedException {
+    int cells = settings.search().shared().minibatchesPerLease();
     long most = Lease.MAX_BYTES / BYTES_OF_A_CELL;
     if (cells > most) {
       throw new SearchFailedException(
@@ -227,23 +221,28 @@ final class SubmittedRuns {
   }
 
   /**
-   * Determines the effect of resuming a search that is not open. Reads the run's folder, because
-   * the queue remembers only the latest ended searches.
+   * Amends a search that is not open, and returns the effect of resuming it. Reads the run's
+   * folder, because the queue remembers only the latest ended searches.
    */
-  CommandEffect reopening(String run) {
-    try {
-      Optional<HostedSearch> saved =
-          SearchConfig.Run.isId(run) ? SearchBook.search(directory(run)) : Optional.empty();
-      CommandEffect effect = CommandEffect.ofReopening(run, saved);
-      if (effect.search().isPresent()) {
-        // rejects a run whose trained model would not match the next best architecture
-        new RunDirectory(run, directory(run)).requireUnfinished(Integer.MAX_VALUE);
-      }
-      return effect;
-    } catch (IOException | SearchFailedException e) {
-      return CommandEffect.unchanged(
-          false, "search %s cannot be resumed: %s".formatted(run, e.getMessage()));
+  CommandEffect reopening(HostProtocol.SearchCommand command, Fence fence)
+      throws SearchFailedException, InvalidConfigException, IOException {
+    String run = command.run();
+    Optional<HostedSearch> saved =
+        SearchConfig.Run.isId(run) ? SearchBook.search(directory(run)) : Optional.empty();
+    if (saved.isEmpty() || saved.get().stage().isOpen()) {
+      return CommandEffect.unchanged(false, "there is no search " + run);
     }
+    ConfigSources.Changes changes =
+        command instanceof HostProtocol.Amend amend
+            ? new ConfigSources.Changes(amend.config(), amend.overrides())
+            : ConfigSources.Changes.NONE;
+    LifeCycle.amendHosted(
+        new RunDirectory(run, directory(run)),
+        changes,
+        fence,
+        search -> search.onNode(node, run, cores),
+        this::loadOnCore);
+    return CommandEffect.accepted(saved.get().reopened(), Optional.empty(), run + " is resumed");
   }
 
   /** Deletes the folder of a run that was not accepted. */
@@ -266,19 +265,14 @@ final class SubmittedRuns {
           "on the core node %s: the run's folder %s is gone. Put it back".formatted(name, folder));
     }
     String config = completed(submitted, folder);
-    SearchParts parts = partsOfCore(run, config);
+    SearchConfig settings = settings(run, config);
+    SearchParts parts = new SearchParts(settings, folder, loadOnCore(settings));
     parts.workload().log();
     try {
       return new Ready(
-          parts, SearchCore.Resources.open(parts, folder, node.cluster().address().host()), config);
-    } catch (UnfitFilesException e) {
-      throw new SearchFailedException(
-          Reason.FILES,
-          "on the core node %s: the run in %s cannot be resumed: %s"
-              .formatted(name, folder, e.getMessage()),
-          e);
-    } catch (IOException e) {
-      throw unwritable(folder, e);
+          parts, LifeCycle.open(parts, folder, node.cluster().address().host()), config);
+    } catch (SearchFailedException e) {
+      throw onCore(e);
     }
   }
 
@@ -382,11 +376,8 @@ final class SubmittedRuns {
         tls.enabled() ? Optional.of(NodeCertificates.of(tls)) : Optional.empty());
   }
 
-  private SearchFailedException unwritable(Path folder, IOException e) {
+  private SearchFailedException onCore(SearchFailedException e) {
     return new SearchFailedException(
-        Reason.CONFIGURATION,
-        "on the core node %s: the run's folder %s can't be written to: %s"
-            .formatted(name, folder, FailureText.of(e)),
-        e);
+        e.reason(), "on the core node %s: %s".formatted(name, e.getMessage()), e);
   }
 }

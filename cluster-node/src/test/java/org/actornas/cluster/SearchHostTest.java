@@ -171,19 +171,20 @@ class SearchHostTest {
 
   @Test
   void a_search_that_cannot_be_resumed_says_why() throws Exception {
-    saveEnded("failed", "2025-01-01T00:00:00Z", SearchStage.FAILED);
+
     saveEnded("trained", "2025-01-01T00:00:00Z", SearchStage.STOPPED);
     Files.createDirectories(runs.resolve("trained/checkpoints/from-scratch"));
     ActorRef<HostProtocol> host = host();
 
-    assertThat(resume(host, "failed")).startsWith("search failed has failed");
+    host.tell(new HostProtocol.Amend("run", "nas.search.epochs = 99", "", answers.ref()));
+    assertThat(answers.receiveMessage(PATIENCE).message()).contains("has not ended", "nas stop");
     assertThat(resume(host, "trained")).contains("cannot be resumed", "nas train");
     assertThat(resume(host, "other")).isEqualTo("there is no search other");
     assertThat(resume(host, "./trained")).isEqualTo("there is no search ./trained");
   }
 
   private void saveEnded(String run, String accepted, SearchStage stage) throws Exception {
-    Files.createDirectory(runs.resolve(run));
+    Files.writeString(Files.createDirectory(runs.resolve(run)).resolve("config.conf"), SMALL);
     SearchBook.open(runs)
         .save(
             HostedSearch.accepted(run, -1, accepted, SMALL).stopping("enough").over(stage, "end"));

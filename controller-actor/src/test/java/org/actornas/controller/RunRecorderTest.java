@@ -57,6 +57,7 @@ class RunRecorderTest {
     return RunStorage.open(
         folder,
         new Identity("a", Map.of()),
+        (keys, checkpoint) -> {},
         CellSpace.of(3),
         Objectives.PERPLEXITY,
         Map.of(),

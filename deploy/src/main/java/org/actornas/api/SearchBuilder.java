@@ -3,7 +3,6 @@ package org.actornas.api;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -12,26 +11,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.checkpoint.RunFile;
-import org.actornas.programs.ProgramSettings;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
-import org.actornas.search.FolderLock;
+import org.actornas.search.LifeCycle;
+import org.actornas.search.LocalRun;
 import org.actornas.search.LocalSearch;
 import org.actornas.search.ProgramWorkload;
-import org.actornas.search.RunDirectory;
 import org.actornas.search.RunningSearch;
 import org.actornas.search.SearchParts.JavaParts;
-import org.actornas.search.SearchRequest;
-import org.actornas.search.WarmStart;
-import org.actornas.search.Widening;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.NativeCache;
+import org.actornas.worker.engine.Workload;
 
 /**
  * Describes a search and starts it. Everything except the evaluator and the decisions has a
@@ -156,21 +151,24 @@ public final class SearchBuilder {
    */
   public Search start() {
     try {
-      long started = System.nanoTime();
+
       ConfigSources sources = new ConfigSources().preset(ConfigSources.DEFAULT_PRESET);
       settings.forEach((key, value) -> sources.option("set(\"" + key + "\")", key, value));
       ResolvedConfig config = sources.continuingNamedRun().resolve();
-      return start(config.on(Runtime.getRuntime().availableProcessors()), started);
+      return start(config.on(Runtime.getRuntime().availableProcessors()));
     } catch (InvalidConfigException
         | SearchFailedException
         | IOException
         | NativeCache.UnusableCacheException e) {
       throw new SearchException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new SearchException(e);
     }
   }
 
-  private Search start(ResolvedConfig config, long started)
-      throws SearchFailedException, IOException {
+  private Search start(ResolvedConfig config)
+      throws SearchFailedException, InvalidConfigException, IOException, InterruptedException {
     SearchConfig.Run named = config.settings().run();
     ProblemKind kind = config.settings().evaluation().kind();
     if (kind.reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
@@ -185,66 +183,27 @@ public final class SearchBuilder {
           "the search has a custom strategy (nas.run.strategy = java). Pass it to"
               + " strategy(Strategy)");
     }
-    Path folder = named.directory().resolve(named.id());
-    boolean isNew = named.id().isEmpty() || !Files.exists(RunFile.CONFIG.in(folder));
-    RunDirectory run =
-        isNew
-            ? RunDirectory.create(config, named.strategy().label())
-            : RunDirectory.existing(folder);
-    FolderLock lock = FolderLock.take(run.path());
+    LocalRun run = LifeCycle.createOrAmend(config, this::workload);
     try {
-      if (!isNew) {
-        run.requireResumable(config.settings());
-        Widening.apply(run, config);
-      }
       SearchSpace space = config.settings().space();
       EventQueue events = new EventQueue(space);
-      ProgramSettings limits = config.settings().evaluation().program();
-      SearchRequest request =
-          new SearchRequest(
-              run,
-              config.settings(),
-              new ProgramWorkload(
-                  config.settings(),
-                  seat ->
-                      new EvaluatorCalls(
-                          evaluator,
-                          limits,
-                          ProgramWorkload.scoring(config.settings()),
-                          seat.progress()::incrementAndGet)),
-              started,
-              AKKA,
-              events,
-              Optional.of(new JavaParts(own.map(strategy -> new StrategyCalls(strategy, space)))));
-      if (isNew) {
-        WarmStart.require(config.settings());
-      }
-      RunningSearch running = new LocalSearch().start(request);
-      Search search = Search.of(run.path(), running, lock, events);
-      if (!isNew) {
-        writeConfig(run, config, search);
-      }
-      return search;
-    } catch (SearchFailedException | IOException | RuntimeException e) {
-      lock.close();
-      if (isNew) {
-        run.discard();
-      }
+      JavaParts java = new JavaParts(own.map(strategy -> new StrategyCalls(strategy, space)));
+      RunningSearch running = run.start(new LocalSearch(), AKKA, events, Optional.of(java));
+      return Search.of(run.directory().path(), running, run.lock(), events);
+    } catch (SearchFailedException | IOException | InterruptedException | RuntimeException e) {
+      run.abandon();
       throw e;
     }
   }
 
-  /**
-   * Saves the configuration of a resumed search, because the user may have raised the number of
-   * epochs.
-   */
-  private static void writeConfig(RunDirectory run, ResolvedConfig config, Search search)
-      throws IOException {
-    try {
-      run.write(config);
-    } catch (IOException e) {
-      search.close();
-      throw e;
-    }
+  private Workload workload(SearchConfig config) {
+    return new ProgramWorkload(
+        config,
+        seat ->
+            new EvaluatorCalls(
+                evaluator,
+                config.evaluation().program(),
+                ProgramWorkload.scoring(config),
+                seat.progress()::incrementAndGet));
   }
 }

@@ -57,8 +57,17 @@ public sealed interface HostProtocol extends WireMessage {
   /** Pauses a search. */
   record Pause(String run, ActorRef<Answered> replyTo) implements SearchCommand {}
 
-  /** Continues a paused search, or a stopped search that the command names. */
+  /** Continues a paused search, or an ended search that the command names. */
   record Continue(String run, ActorRef<Answered> replyTo) implements SearchCommand {}
+
+  /**
+   * Continues an ended search with other settings.
+   *
+   * @param config the changes of a user's file, in HOCON
+   * @param overrides the changes of the command line, in HOCON
+   */
+  record Amend(String run, String config, String overrides, ActorRef<Answered> replyTo)
+      implements SearchCommand {}
 
   /**
    * Ends a search early and keeps its best result so far. The host answers without waiting for the

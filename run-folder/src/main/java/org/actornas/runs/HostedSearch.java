@@ -66,7 +66,7 @@ public record HostedSearch(
     return new HostedSearch(version, run, how, priority, weight, accepted, config, stop, result);
   }
 
-  /** Reopens a stopped search. It keeps its priority, its weight and its place in the queue. */
+  /** Reopens an ended search. It keeps its priority, its weight and its place in the queue. */
   public HostedSearch reopened() {
     return new HostedSearch(
         version, run, SearchStage.RUNNING, priority, weight, accepted, config, "", "");

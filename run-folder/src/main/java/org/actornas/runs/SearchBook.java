@@ -84,6 +84,20 @@ public final class SearchBook {
     return searches;
   }
 
+  /** Whether a host may lead a run. No host leads a copy in another place or of another name. */
+  public static boolean isHosted(Path run) {
+    try {
+      for (Path path : List.of(run.toAbsolutePath().normalize(), run.toRealPath())) {
+        if (Files.exists(path.resolveSibling(HOST)) && search(path).isPresent()) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      return Run.isSubmitted(run);
+    }
+  }
+
   /** The saved stage of a cluster's search; empty if the run does not belong to a cluster. */
   public static Optional<SearchStage> stage(Path run) throws IOException {
     return search(run).map(HostedSearch::stage);
@@ -114,13 +128,9 @@ public final class SearchBook {
     return Optional.empty();
   }
 
-  /**
-   * Checks that no other host has opened the book after this one.
-   *
-   * @throws FencedOffException if another host has opened it
-   */
-  public void require() throws FencedOffException {
-    fence.require();
+  /** The fence, which holds until another host opens the book. */
+  public Fence fence() {
+    return fence;
   }
 
   /**

@@ -8,6 +8,10 @@ public final class SearchFailedException extends Exception {
   public enum Reason {
     /** A configuration error, such as a nonexistent device. */
     CONFIGURATION,
+    /** The run has reached its budget or its last epoch, and nothing more is asked for. */
+    COMPLETE,
+    /** A resumed run would get another value of a setting that determines its results. */
+    FIXED_SETTING,
     /** A corpus error, such as a missing file. */
     CORPUS,
     /** A problem with the run's files, such as a damaged checkpoint. */

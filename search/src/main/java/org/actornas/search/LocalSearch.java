@@ -3,20 +3,16 @@ package org.actornas.search;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.SearchConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +47,7 @@ public final class LocalSearch implements SearchRunner {
     SearchParts parts =
         new SearchParts(
             config, request.run().path(), request.workload(), request.java(), Optional.empty());
-    SearchCore.Resources resources = resources(parts, request.run().path());
+    SearchCore.Resources resources = LifeCycle.open(parts, request.run().path(), hostName());
     LogEvent.SEARCH_STARTED.log(
         LOG,
         config.run().strategy().label(),
@@ -67,23 +63,6 @@ public final class LocalSearch implements SearchRunner {
             SearchGuardian.create(parts, resources, report, result), "actor-nas", akka(request));
     return new RunningLocalSearch(
         request, parts, system, resources, result, since(request.started()));
-  }
-
-  private static SearchCore.Resources resources(SearchParts parts, Path directory)
-      throws SearchFailedException {
-    try {
-      return SearchCore.Resources.open(parts, directory, hostName());
-    } catch (UnfitFilesException e) {
-      throw new SearchFailedException(
-          Reason.FILES,
-          "the run in %s cannot be resumed: %s".formatted(directory, e.getMessage()),
-          e);
-    } catch (IOException e) {
-      throw new SearchFailedException(
-          Reason.CONFIGURATION,
-          "the run's folder %s cannot be written to: %s".formatted(directory, e),
-          e);
-    }
   }
 
   private static String hostName() {

@@ -23,6 +23,7 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.ShownPhase;
@@ -86,7 +87,7 @@ public record RunDirectory(String id, Path path) {
   }
 
   /** Throws what {@link #create} would throw, but leaves nothing behind. */
-  public static void requireCreatable(SearchConfig.Run run) throws SearchFailedException {
+  static void requireCreatable(SearchConfig.Run run) throws SearchFailedException {
     String id =
         run.id().isEmpty()
             ? newName(run.directory(), Clock.systemUTC(), run.strategy().label())
@@ -119,7 +120,11 @@ public record RunDirectory(String id, Path path) {
   }
 
   public void write(ResolvedConfig config) throws IOException {
-    write(Version.current(), config.settings().run().seed(), config.runText());
+    write(
+        Version.current(),
+        config.settings().run().seed(),
+        config.runText(),
+        FileChanges.unfenced());
   }
 
   /**
@@ -128,13 +133,13 @@ public record RunDirectory(String id, Path path) {
    * @param code the version and commit of the program
    * @param config HOCON that reproduces the run
    */
-  public void write(String code, long seed, String config) throws IOException {
+  void write(String code, long seed, String config, FileChanges changes) throws IOException {
     String text =
         "# The whole configuration of run %s: nas run --config config.conf repeats it.%n"
                 .formatted(id)
             + "# actor-nas %s, seed %d%n%n".formatted(code, seed)
             + config;
-    FileChanges changes = FileChanges.unfenced();
+
     changes.write(RunFile.CONFIG.in(path), text.getBytes(StandardCharsets.UTF_8));
     changes.forceNames(path.toAbsolutePath().resolveSibling(""));
   }
@@ -147,10 +152,10 @@ public record RunDirectory(String id, Path path) {
   public static RunDirectory existing(Path directory) throws SearchFailedException {
     Path path = directory.toAbsolutePath().normalize();
     var unused = config(path);
-    if (Files.exists(RunFile.CLUSTER_SEARCH.in(path))) {
+    if (SearchBook.isHosted(path)) {
       throw new SearchFailedException(
           Reason.FILES,
-          "%s belongs to a search on a cluster; only a core node can continue it"
+          "%s belongs to a search on a cluster; only a core node can continue it. To continue on this machine, resume a copy of the folder"
               .formatted(directory));
     }
     try {
@@ -195,19 +200,19 @@ public record RunDirectory(String id, Path path) {
   }
 
   /**
-   * Checks that the search can continue. The caller must hold the {@link FolderLock}.
+   * Checks that the search can continue.
    *
    * @param epochs the number of epochs that the search should have
    * @throws SearchFailedException if the search is already complete with at least this many epochs,
    *     or if {@code nas train} has trained its best cell. Also thrown if the run has a file where
    *     a folder belongs, or vice versa
    */
-  public void requireUnfinished(int epochs) throws SearchFailedException {
+  private void requireUnfinished(int epochs) throws SearchFailedException {
     requireKind(FOLDERS, Files::isRegularFile, "a file. It should be a folder");
     requireKind(FILES, Files::isDirectory, "a folder. It should be a file");
     if (isComplete(path) && facts(path).epochs() >= epochs) {
       throw new SearchFailedException(
-          Reason.CONFIGURATION,
+          Reason.COMPLETE,
           "the run in %s is complete. To continue it, add --epochs with more than %d."
               .formatted(path, facts(path).epochs()));
     }
@@ -226,15 +231,18 @@ public record RunDirectory(String id, Path path) {
     }
   }
 
-  /** Also checks that a complete search has not reached its budget. */
-  public void requireResumable(SearchConfig config) throws SearchFailedException {
+  /**
+   * Also checks that a complete search has not reached its budget. Released Python packages match
+   * "the run in ... is complete", so these words must stay.
+   */
+  void requireResumable(SearchConfig config) throws SearchFailedException {
     Budget budget = config.search().budget();
     if (!budget.parts().isEmpty() && isComplete(path)) {
       Optional<Budget.Part> reached = reached(config);
       if (reached.isPresent()) {
         String name = reached.get().label();
         throw new SearchFailedException(
-            Reason.CONFIGURATION,
+            Reason.COMPLETE,
             "the run in %s is complete: it has reached budget.%s = %s. To continue it, add --%s with a %s."
                 .formatted(
                     path,
@@ -299,7 +307,7 @@ public record RunDirectory(String id, Path path) {
    * @param runs the folder of all runs
    * @throws SearchFailedException if a run of that name exists
    */
-  public static RunDirectory named(Path runs, String id) throws IOException, SearchFailedException {
+  static RunDirectory named(Path runs, String id) throws IOException, SearchFailedException {
     Path path = runs.resolve(id);
     requireShort(path);
     Files.createDirectories(path);

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.actornas.buffer.MemoryBuffer;
 import org.actornas.buffer.state.BufferState;
 import org.actornas.checkpoint.Disk;
@@ -79,11 +81,15 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
     public static Resources open(SearchParts parts, Path run, String host) throws IOException {
       JournalImport.ifNeeded(parts, run, Disk.local());
       boolean hasBegun = RunFile.hasCheckpoints(run);
-      Optional<WiderSpace> wider = Widening.sinceCheckpoint(run, parts);
+      AtomicReference<Optional<WiderSpace>> widened = new AtomicReference<>(Optional.empty());
       RunStorage storage =
           RunStorage.open(
               run,
-              wider.isPresent() ? parts.identity().changing(Widening.KEY) : parts.identity(),
+              parts.identity().changing(Widening.KEY),
+              (settings, search) -> {
+                widened.set(Widening.sinceCheckpoint(run, parts, settings));
+                requireEpochs(parts, search);
+              },
               parts.config().space(),
               parts.config().problem().objectives(),
               parts.config().searchSettings(),
@@ -100,7 +106,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
         logRestart();
       }
       try {
-        requireEpochs(parts, saved);
+
         RunFacts.delete(storage.fence());
         if (saved.stream()
             .allMatch(
@@ -118,6 +124,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
             parts.supernet().isEmpty() || parts.problem().hasUsersModel()
                 ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of();
+        Optional<WiderSpace> wider = Objects.requireNonNull(widened.get());
         if (wider.isPresent()) {
           saved = saved.map(search -> Widening.translated(search, wider.get(), history, parts));
         }
@@ -139,10 +146,9 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
       }
     }
 
-    private static void requireEpochs(SearchParts parts, Optional<SavedSearch> saved)
-        throws UnfitFilesException {
+    static void requireEpochs(SearchParts parts, SavedSearch saved) throws UnfitFilesException {
       int epochs = parts.problem().schedule().mostEpochs();
-      int begun = saved.map(search -> search.search().point().epoch()).orElse(0);
+      int begun = saved.search().point().epoch();
       if (begun > epochs) {
         throw new UnfitFilesException(
             "nas.search.epochs is %d, but epoch %d has begun. Set it to at least %d"
@@ -152,7 +158,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
   }
 
   /** Tells the user that a search that had begun has no checkpoint to continue from. */
-  public static void logRestart() {
+  static void logRestart() {
     LogEvent.SEARCH_RESTARTED.log(
         LOG,
         "the search ended before its first checkpoint, so it starts again from the beginning and"

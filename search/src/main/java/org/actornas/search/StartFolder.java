@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
@@ -58,12 +59,48 @@ public final class StartFolder {
       throws InvalidConfigException, SearchFailedException {
     ResolvedConfig resolved = sources.resolve();
     StartFolder start = new StartFolder(resolved.settings());
-    return set(sources, start.given(resolved).orElseGet(start::ofNewSearch));
+    Path folder = start.given(resolved).orElseGet(start::ofNewSearch);
+    return sources.option(ResolvedConfig.MACHINE, KEY, folder.toString());
   }
 
-  /** Sets the folder in a configuration. */
-  public static ConfigSources set(ConfigSources sources, Path folder) {
-    return sources.option("this machine", KEY, folder.toString());
+  /**
+   * Returns the configuration of a resumed run with the new places of files that have moved.
+   *
+   * @param notes receives a line for the user about each folder that is not the expected one
+   * @throws SearchFailedException if the script of the program is missing
+   */
+  static ResolvedConfig follow(
+      Path run, SearchConfig stored, ResolvedConfig wanted, Consumer<String> notes)
+      throws SearchFailedException {
+    SearchConfig settings = wanted.settings();
+    StartFolder start = new StartFolder(settings);
+    ResolvedConfig next = wanted;
+    if (settings.hasCommand()) {
+      Path folder = start.given(wanted).orElseGet(() -> start.ofResumed(run));
+      start.requireScript(
+          folder,
+          run,
+          "Resume the search in the folder that has the file, or add --set %s=FOLDER."
+              .formatted(KEY));
+      next = next.with("nas." + KEY, folder.toString());
+      if (!folder.equals(start.current)
+          || !folder.equals(new StartFolder(stored).recorded.orElse(folder))) {
+        notes.accept("note: the paths in evaluation.command refer to " + folder);
+      }
+    }
+    boolean hasOwnText =
+        settings.text().isPresent()
+            && !settings.corpus().isGlosses()
+            && settings.corpus().path().equals(stored.corpus().path());
+    for (String key :
+        hasOwnText ? List.of("corpus.path", "run.warm-start") : List.of("run.warm-start")) {
+      Optional<Path> moved = start.moved(Path.of(wanted.merged().getString("nas." + key)), run);
+      if (moved.isPresent()) {
+        next = next.with("nas." + key, moved.get().toString());
+        notes.accept("note: %s has moved to %s".formatted(key, moved.get()));
+      }
+    }
+    return next;
   }
 
   /**

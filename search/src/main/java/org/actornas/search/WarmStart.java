@@ -27,6 +27,7 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.SessionSettings;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,27 @@ public final class WarmStart {
           "nas.run.warm-start = %s: %s".formatted(config.run().warmStart(), e.getMessage()),
           e);
     }
+  }
+
+  /**
+   * Finds the earlier run of a submitted search among the runs of a core node. The submission has
+   * NAME or runs/NAME, possibly below the folder of the user, which the node need not have.
+   */
+  static ResolvedConfig among(Path runs, ResolvedConfig config) {
+    Path given = config.settings().run().warmStart();
+    if (given.toString().isEmpty() || isUsable(given)) {
+      return config;
+    }
+    Path start = config.settings().evaluation().program().folders().start();
+    Path name = given.startsWith(start) ? start.relativize(given) : given;
+    Path own = runs.resolve(name.startsWith("runs") ? Path.of("runs").relativize(name) : name);
+    return isUsable(own) || name.getNameCount() == 1
+        ? config.with("nas.run.warm-start", own.toString())
+        : config;
+  }
+
+  private static boolean isUsable(Path earlier) {
+    return Files.isRegularFile(earlier) || Files.isRegularFile(RunFile.CONFIG.in(earlier));
   }
 
   /** Returns the strategy's initial state; empty if no warm start is configured. */

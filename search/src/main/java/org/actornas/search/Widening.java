@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.actornas.checkpoint.DamagedFileException;
@@ -27,7 +30,6 @@ import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ProblemKind;
-import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.Printable;
 import org.slf4j.LoggerFactory;
@@ -39,48 +41,44 @@ import org.slf4j.LoggerFactory;
  * its lines name their choices. A checkpoint has only levels, so the configuration that explains
  * them is copied first. Whenever a search opens such a checkpoint, it translates it in memory.
  */
-public final class Widening {
-
-  public static final String KEY = "nas.search-space.decisions";
+final class Widening {
+  static final String KEY = "nas.search-space.decisions";
 
   private Widening() {}
 
+  /** Whether two configurations have other decisions. Cells have no written decisions. */
+  static boolean differs(SearchConfig before, SearchConfig now) {
+    return now.text().isEmpty()
+        && !(EarlierResults.isSame(before.space(), now.space())
+            && Objects.equals(before.values().get(KEY), now.values().get(KEY)));
+  }
+
   /**
-   * Gives a run the search space of a configuration, if that differs from its own. The caller must
-   * hold the {@link FolderLock}.
+   * Prepares a run for another config.conf. If the run cannot be resumed with it, no file changes.
    *
-   * @throws SearchFailedException if the space is not wider, or the run cannot be resumed. No file
-   *     has changed then
+   * @throws SearchFailedException if the space is neither the same nor wider
    */
-  public static void apply(RunDirectory run, ResolvedConfig config) throws SearchFailedException {
-    SearchConfig now = config.settings();
-    if (now.text().isPresent()) {
-      return; // cells have no written decisions
+  static void prepare(Path run, SearchConfig before, SearchParts now, FileChanges changes)
+      throws SearchFailedException, IOException {
+    if (!EarlierResults.isSame(before.space(), now.config().space())) {
+      requireWider(run, before.space(), now.config());
     }
-    Path own = RunFile.CONFIG.in(run.path());
-    try {
-      SearchConfig before = read(own);
-      String wanted = now.values().getOrDefault(KEY, "");
-      if (!EarlierResults.isSame(before.space(), now.space())) {
-        requireWider(run.path(), before.space(), now);
-      } else if (wanted.equals(before.values().get(KEY))) {
-        return;
+    String wanted = now.config().values().getOrDefault(KEY, "");
+    Map<String, String> checkpoint = new HashMap<>();
+    RunStorage.inspect(
+        run,
+        now.identity().changing(KEY),
+        (settings, search) -> {
+          SearchCore.Resources.requireEpochs(now, search);
+          checkpoint.putAll(settings);
+        });
+    if (differs(before, now.config())) {
+      String saved = checkpoint.getOrDefault(KEY, wanted);
+      Path copy = copy(run, saved);
+      if (!saved.equals(wanted) && Files.notExists(copy)) { // else an earlier resume made it
+        changes.write(copy, Files.readAllBytes(RunFile.CONFIG.in(run)));
       }
-      String saved =
-          RunStorage.savedSettings(run.path(), now.searchOf("").changing(KEY))
-              .getOrDefault(KEY, wanted);
-      FileChanges changes = FileChanges.unfenced();
-      Path copy = copy(run.path(), saved);
-      if (!saved.equals(wanted) && Files.notExists(copy)) { // else an earlier resume has made it
-        changes.write(copy, Files.readAllBytes(own));
-      }
-      changes.delete(RunFile.FACTS.in(run.path())); // the final policy fits only the earlier space
-      run.write(config);
-    } catch (IOException e) {
-      throw new SearchFailedException(
-          Reason.FILES,
-          "the run in %s cannot be resumed: %s".formatted(run.path(), e.getMessage()),
-          e);
+      changes.delete(RunFile.FACTS.in(run)); // the final policy fits only the earlier space
     }
   }
 
@@ -142,20 +140,26 @@ public final class Widening {
     }
   }
 
-  /** Empty unless the run was widened after its last checkpoint. */
-  static Optional<WiderSpace> sinceCheckpoint(Path run, SearchParts parts) throws IOException {
-    if (parts.supernet().isPresent()) {
-      return Optional.empty();
-    }
+  /**
+   * Empty unless the run was widened after its last checkpoint.
+   *
+   * @param settings the settings in that checkpoint
+   * @throws UnfitFilesException if the decisions have changed in any other way
+   */
+  static Optional<WiderSpace> sinceCheckpoint(
+      Path run, SearchParts parts, Map<String, String> settings) throws IOException {
     Identity identity = parts.identity();
-    String saved = RunStorage.savedSettings(run, identity.changing(KEY)).get(KEY);
-    if (saved == null
-        || saved.equals(identity.settings().get(KEY))
-        || Files.notExists(copy(run, saved))) {
-      return Optional.empty();
+    String saved = settings.getOrDefault(KEY, identity.implied().getOrDefault(KEY, "nothing"));
+    if (!saved.equals(identity.settings().get(KEY))
+        && parts.supernet().isEmpty()
+        && Files.exists(copy(run, saved))) {
+      WiderSpace wider = new WiderSpace(read(copy(run, saved)).space(), parts.config().space());
+      if (wider.loss(List.of()).isEmpty()) {
+        return Optional.of(wider);
+      }
     }
-    return Optional.of(new WiderSpace(read(copy(run, saved)).space(), parts.config().space()))
-        .filter(wider -> wider.loss(List.of()).isEmpty());
+    identity.with(KEY, saved).requireSame(identity);
+    return Optional.empty();
   }
 
   /** Returns a checkpoint in the wider space, with a new strategy that knows the history. */

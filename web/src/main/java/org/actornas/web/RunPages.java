@@ -1,7 +1,5 @@
 package org.actornas.web;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
 import akka.http.javadsl.model.HttpResponse;
@@ -201,14 +199,8 @@ public final class RunPages extends AllDirectives {
       return LogView.read(RecordedLog.in(nodeLogs), "", parameters);
     }
     Path run = run(name).folder();
-    Path own = RunFile.LOGS.in(run);
-    boolean hasOwn = Files.isDirectory(own, NOFOLLOW_LINKS);
-    if (hasOwn && !Run.isSubmitted(run)) {
-      return LogView.read(RecordedLog.in(own), "", parameters);
-    }
-    // nas train logs to the run's own folder
-    RecordedLog log = hasOwn ? RecordedLog.in(nodeLogs, own) : RecordedLog.in(nodeLogs);
-    return LogView.read(log, String.valueOf(run.getFileName()), parameters);
+    String search = Run.isSubmitted(run) ? String.valueOf(run.getFileName()) : "";
+    return LogView.read(RecordedLog.ofRun(run, nodeLogs), search, parameters);
   }
 
   private static Optional<Objective> objective(Parameters parameters, RunSnapshot record) {

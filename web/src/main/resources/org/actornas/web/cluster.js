@@ -8,7 +8,7 @@ import { Headings, State, Waiting } from './parts.js';
 
 const INTERVAL_MS = 2000;
 const OPEN = ['queued', 'starting', 'running', 'paused', 'broken'];
-const LISTED = [...OPEN, 'stopped']; // a stopped search can be selected and resumed
+const LISTED = [...OPEN, 'stopped', 'failed']; // a stopped or failed search can be selected and resumed
 const TOKEN = 'actor-nas-token';
 
 export function Cluster() {
@@ -68,7 +68,7 @@ export function Cluster() {
     <${Search} overview=${answer}>
       <p class="controls">
         <button disabled=${stage !== 'running'} onClick=${() => command('pause')}>Pause</button>
-        <button disabled=${!['paused', 'stopped'].includes(stage)} onClick=${() => command('resume')}>Resume</button>
+        <button disabled=${!['paused', 'stopped', 'failed'].includes(stage)} onClick=${() => command('resume')}>Resume</button>
         <button disabled=${!OPEN.includes(stage)} onClick=${stop}>Stop</button>
       </p>
     <//>

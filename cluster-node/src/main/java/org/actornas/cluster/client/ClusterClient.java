@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.actornas.cluster.client.CommandBody.Answer;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.json.ObjectiveRow;
+import org.actornas.search.config.ConfigSources;
 import org.actornas.search.logging.RecordedLog;
 import org.jspecify.annotations.Nullable;
 
@@ -185,7 +186,7 @@ public final class ClusterClient {
    */
   public String submit(String run, String config, int priority, int weight)
       throws ClusterException, InterruptedException {
-    return post("/search", new CommandBody(run, config, priority, weight));
+    return post("/search", new CommandBody(run, config, null, priority, weight));
   }
 
   /**
@@ -196,17 +197,24 @@ public final class ClusterClient {
    * @return the node's answer, as text for the user
    */
   public String command(String what, String run) throws ClusterException, InterruptedException {
-    return post("/search/" + what, new CommandBody(run, null, null, null));
+    return post("/search/" + what, new CommandBody(run, null, null, null, null));
+  }
+
+  /** Continues an ended search with other settings. Returns the node's answer for the user. */
+  public String amend(String run, ConfigSources.Changes changes)
+      throws ClusterException, InterruptedException {
+    return post(
+        "/search/amend", new CommandBody(run, changes.file(), changes.commandLine(), null, null));
   }
 
   /** Changes the priority of a search. Returns the node's answer, as text for the user. */
   public String prioritize(String run, int priority) throws ClusterException, InterruptedException {
-    return post("/search/priority", new CommandBody(run, null, priority, null));
+    return post("/search/priority", new CommandBody(run, null, null, priority, null));
   }
 
   /** Changes the weight of a search. Returns the node's answer, as text for the user. */
   public String weigh(String run, int weight) throws ClusterException, InterruptedException {
-    return post("/search/weight", new CommandBody(run, null, null, weight));
+    return post("/search/weight", new CommandBody(run, null, null, null, weight));
   }
 
   /**

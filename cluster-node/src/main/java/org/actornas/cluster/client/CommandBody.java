@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
  * The body of a POST request to a node. Each command reads only the keys that it needs.
  *
  * @param run the name of the search; may be empty
- * @param config the configuration of a new search, in HOCON
+ * @param config the configuration of a new search, or changes to that of an ended one, in HOCON
+ * @param overrides further changes, which count as those of a command line
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CommandBody(
     String run,
     @JsonSetter(nulls = Nulls.SET) @Nullable String config,
+    @JsonSetter(nulls = Nulls.SET) @Nullable String overrides,
     @Nullable Integer priority,
     @Nullable Integer weight) {
 

@@ -56,6 +56,11 @@ public final class RunStorage implements AutoCloseable {
     this.damaged = restored.map(Restored::damaged).orElse(List.of());
   }
 
+  /** Looks at a checkpoint and the settings of its identity, and may reject it. */
+  public interface Inspection {
+    void accept(Map<String, String> settings, SavedSearch saved) throws IOException;
+  }
+
   /**
    * Opens the files of a run and becomes its leader. Before it changes anything, it reads the
    * newest undamaged checkpoint and checks that this checkpoint belongs to the search.
@@ -71,6 +76,7 @@ public final class RunStorage implements AutoCloseable {
   public static RunStorage open(
       Path run,
       Identity identity,
+      Inspection inspection,
       SearchSpace space,
       Objectives objectives,
       Map<String, String> settings,
@@ -82,11 +88,11 @@ public final class RunStorage implements AutoCloseable {
     RunFile.requireOnlyFiles(run);
     requireFormat(run, disk);
     CheckpointFolder checkpoints = SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run));
-    Optional<Restored<SavedSearch>> restored = restore(run, identity, checkpoints);
+    Optional<Restored<SavedSearch>> restored = restore(run, identity, inspection, checkpoints);
     Fence fence = Fence.take(run, disk);
     if (!checkpoints.newest().equals(restored.map(Restored::newest))) {
       // the former leader has saved a checkpoint in the meantime
-      restored = restore(run, identity, checkpoints);
+      restored = restore(run, identity, inspection, checkpoints);
     }
     Files.createDirectories(RunFile.CHECKPOINTS.in(run));
     new PolicyFile(run).delete(fence);
@@ -113,22 +119,16 @@ public final class RunStorage implements AutoCloseable {
   }
 
   /**
-   * Returns the settings in the checkpoint that {@link #open} would read; none if there is no
-   * checkpoint. Changes no file.
+   * Inspects the checkpoint that {@link #open} would read, if there is one. Changes no file.
    *
    * @throws UnfitFilesException if the run cannot be resumed with this identity
    */
-  public static Map<String, String> savedSettings(Path run, Identity identity) throws IOException {
+  public static void inspect(Path run, Identity identity, Inspection inspection)
+      throws IOException {
     RunFile.requireOnlyFiles(run);
     requireFormat(run, Disk.local());
-    return SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run))
-        .restore(
-            parts -> {
-              RunFiles.require(run, SavedSearchFormat.read(identity, parts).files());
-              return SavedSearchFormat.settings(identity, parts);
-            })
-        .map(Restored::value)
-        .orElse(Map.of());
+    var unused =
+        restore(run, identity, inspection, SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run)));
   }
 
   private static void requireFormat(Path run, Disk disk) throws IOException {
@@ -144,11 +144,13 @@ public final class RunStorage implements AutoCloseable {
   }
 
   private static Optional<Restored<SavedSearch>> restore(
-      Path run, Identity identity, CheckpointFolder checkpoints) throws IOException {
+      Path run, Identity identity, Inspection inspection, CheckpointFolder checkpoints)
+      throws IOException {
     return checkpoints.restore(
         parts -> {
           SavedSearch saved = SavedSearchFormat.read(identity, parts);
           RunFiles.require(run, saved.files());
+          inspection.accept(SavedSearchFormat.settings(identity, parts), saved);
           return saved;
         });
   }

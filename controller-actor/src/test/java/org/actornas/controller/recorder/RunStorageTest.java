@@ -61,6 +61,7 @@ class RunStorageTest {
     return RunStorage.open(
         run,
         search,
+        (keys, checkpoint) -> {},
         CellSpace.of(3),
         Objectives.PERPLEXITY,
         Map.of(),

@@ -83,6 +83,7 @@ final class AwaitedSearches {
           "To continue the search: " + cluster.suggest("resume", run));
       return ExitCode.SEARCH_STOPPED;
     }
+    screen.print("After you have removed the cause: " + cluster.suggest("resume", run));
     return ExitCode.SEARCH_FAILED;
   }
 

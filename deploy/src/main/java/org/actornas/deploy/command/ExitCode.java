@@ -74,7 +74,8 @@ public enum ExitCode {
       };
     } else if (failure instanceof SearchFailedException search) {
       return switch (search.reason()) {
-        case CONFIGURATION -> CONFIGURATION;
+        case CONFIGURATION, COMPLETE -> CONFIGURATION;
+        case FIXED_SETTING -> USAGE;
         case CORPUS -> CORPUS;
         case FILES -> UNREADABLE_RUN;
         case SEARCH -> SEARCH_FAILED;

@@ -6,6 +6,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.actornas.protocol.log.Labelled;
+import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.Spelling;
 import org.actornas.search.text.FailureText;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,16 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
       Exception failure, CommandLine command, @Nullable ParseResult parsed) {
     PrintWriter err = command.getErr();
     ExitCode code = report(failure, err);
+    String reasonFile = System.getenv("NAS_REASON_FILE");
+    if (reasonFile != null
+        && !reasonFile.isEmpty()
+        && failure instanceof SearchFailedException search) {
+      try {
+        Files.writeString(Path.of(reasonFile), Labelled.labelOf(search.reason()) + "\n");
+      } catch (IOException e) {
+        err.println("warning: NAS_REASON_FILE can't be written: " + FailureText.of(e));
+      }
+    }
     err.flush();
     return code.code();
   }

@@ -114,11 +114,13 @@ final class LogsCommand implements Callable<Integer> {
     Path folder = given.folder(path -> hasLogs(path) || GivenRun.isRun(path));
     boolean isSubmitted = Run.isSubmitted(folder);
     if (isSubmitted && !cluster.isNamed() && isInNodeLogs(given.search())) {
-      // nas train logs to the run's own folder
-      return ofFiles(given.search(), NODE_LOGS, RunFile.LOGS.in(folder));
+      return (limit, after) ->
+          RecordedLog.ofRun(folder, NODE_LOGS).newest(filter(given.search()), limit, after);
     }
     if (hasLogs(folder)) {
-      Source own = ofFiles("", RunFile.LOGS.in(folder));
+      Source own =
+          (limit, after) ->
+              RecordedLog.in(RunFile.LOGS.in(folder)).newest(filter(""), limit, after);
       return isSubmitted && cluster.isNamed() ? ofCoreOr(given.search(), own) : own;
     }
     if (!GivenRun.isLocal(folder) && SearchConfig.Run.isId(given.search())) {
@@ -132,10 +134,6 @@ final class LogsCommand implements Callable<Integer> {
   private static boolean isInNodeLogs(String search) throws IOException {
     RecordedLog.Filter any = new RecordedLog.Filter(Level.TRACE, "", "", search, "");
     return !RecordedLog.in(NODE_LOGS).newest(any, 1, Instant.MIN).isEmpty();
-  }
-
-  private Source ofFiles(String search, Path... folders) {
-    return (limit, after) -> RecordedLog.in(folders).newest(filter(search), limit, after);
   }
 
   /** Reads the run's own log if the core node does not answer. */

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.actornas.checkpoint.RunFile;
@@ -18,23 +19,19 @@ import org.actornas.deploy.terminal.Terminal;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
-import org.actornas.search.FolderLock;
-import org.actornas.search.FoundDevices;
+import org.actornas.search.LifeCycle;
+import org.actornas.search.LocalRun;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.RunningSearch;
-import org.actornas.search.SearchCore;
-import org.actornas.search.SearchRequest;
 import org.actornas.search.SearchRunner;
 import org.actornas.search.SettingNote;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
-import org.actornas.search.Widening;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.text.Style;
-import org.actornas.worker.engine.Workload;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,16 +103,13 @@ final class RunCommand implements Callable<Integer> {
     ResolvedConfig written = StartFolder.record(config.sources()).resolve();
     written.notes().forEach(err::println);
     ResolvedConfig resolved = CorpusChecks.here(written);
-    long started = System.nanoTime();
-    Workload workload = SearchChecks.ofNew(resolved.settings(), FoundDevices::require);
     List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
-    Prepared prepared = new Prepared(resolved, false, workload, started, notes);
-    RunDirectory run = RunDirectory.create(resolved, resolved.settings().run().strategy().label());
-    try (FolderLock lock = FolderLock.take(run.path())) {
-      return run(run, prepared);
+    LocalRun run = LifeCycle.create(resolved, LifeCycle::load);
+    try (run) {
+      return run(run, notes);
     } catch (SearchFailedException e) {
       if (e.reason() != SearchFailedException.Reason.SEARCH) {
-        run.discard(); // the search has not started
+        run.abandon();
       }
       throw e;
     }
@@ -131,38 +125,16 @@ final class RunCommand implements Callable<Integer> {
               .formatted(directory, run.id()));
     }
     if (config.hasPreset()) {
-      throw ResumedConfig.rejected("--preset cannot be used", RunDirectory.config(run.path()));
+      throw LifeCycle.fixedSetting("--preset cannot be used", run);
     }
-    try (FolderLock lock = FolderLock.take(run.path())) {
-      ResumedConfig stored = ResumedConfig.read(run.path(), config);
-      ResolvedConfig resolved = stored.resolved();
-      resolved.notes().forEach(err::println);
-      stored.notes().forEach(err::println);
-      run.requireResumable(resolved.settings());
-      long started = System.nanoTime();
-      Workload workload = SearchChecks.ofResumed(resolved.settings(), FoundDevices::require);
-      List<SettingNote> notes = inStudy ? List.of() : SettingNotes.ofDevices(resolved);
-      Widening.apply(run, resolved);
-      return run(run, new Prepared(resolved, stored.isChanged(), workload, started, notes));
+    try (LocalRun amended = LifeCycle.amend(run, config::resuming, err::println, LifeCycle::load)) {
+      return run(amended, inStudy ? List.of() : SettingNotes.ofDevices(amended.config()));
     }
   }
 
-  /**
-   * A search that can start.
-   *
-   * @param isChanged whether the configuration replaces the run's config.conf
-   * @param started the value of {@link System#nanoTime} when the preparation of the search began
-   * @param notes the warnings to log at the start
-   */
-  private record Prepared(
-      ResolvedConfig config,
-      boolean isChanged,
-      Workload workload,
-      long started,
-      List<SettingNote> notes) {}
-
-  private int run(RunDirectory run, Prepared prepared)
+  private int run(LocalRun prepared, List<SettingNote> notes)
       throws SearchFailedException, InterruptedException, CommandException {
+    RunDirectory run = prepared.directory();
     ResolvedConfig resolved = prepared.config();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     Style style = probe.style();
@@ -187,40 +159,21 @@ final class RunCommand implements Callable<Integer> {
         logging.observe(
             new FinalsLines(resolved.settings().problem().objectives().main(), screen::log));
       }
-      search(run, prepared, interruption, screen, logging);
+      notes.forEach(SettingNote::log);
+      search(prepared, interruption, screen, logging);
       return interruption.exitCode();
     }
   }
 
   private void search(
-      RunDirectory run,
-      Prepared prepared,
-      Interruption interruption,
-      Screen screen,
-      RunLogging logging)
+      LocalRun prepared, Interruption interruption, Screen screen, RunLogging logging)
       throws SearchFailedException, InterruptedException, CommandException {
     Logger log =
         LoggerFactory.getLogger(RunCommand.class); // a static logger would slow down --help
-    ResolvedConfig resolved = prepared.config();
-    SearchRequest request =
-        new SearchRequest(
-            run,
-            resolved.settings(),
-            prepared.workload(),
-            prepared.started(),
-            resolved.akka(),
-            screen);
-    prepared.notes().forEach(SettingNote::log);
-    if (resumed != null
-        && Files.notExists(RunFile.HISTORY.in(run.path()))
-        && !RunFile.hasCheckpoints(run.path())) {
-      SearchCore.logRestart(); // it had written no file of the search yet
-    }
+    RunDirectory run = prepared.directory();
     try {
-      RunningSearch search = runner.start(request);
-      if (prepared.isChanged()) {
-        run.write(resolved); // written only after the search has resumed successfully
-      }
+      RunningSearch search =
+          prepared.start(runner, prepared.config().akka(), screen, Optional.empty());
       if (!quiet) {
         screen.log("run " + run.id() + " in " + run.path());
         if (!inStudy) {

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.Countdown;
@@ -26,13 +24,12 @@ import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.FolderLock;
 import org.actornas.search.FoundDevices;
+import org.actornas.search.LifeCycle;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.SearchProgram;
 import org.actornas.search.SearchRunner;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
-import org.actornas.search.config.ConfigSources;
-import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -103,7 +100,7 @@ final class StudyCommand implements Callable<Integer> {
     noTraining |= corpus.isEmpty() || workload.supernet().isEmpty();
     SearchProgram.require(resolved.settings());
     FoundDevices.require(resolved.settings());
-    Path study = open(resolved);
+    Path study = LifeCycle.createOrFindStudy(resolved);
     for (String key : SearchConfig.PROGRAM_CONDITIONS) {
       if (!resolved.source(key).startsWith(study.toString())) {
         conditions.add("--set=%s=%s".formatted(key, resolved.merged().getString(key)));
@@ -111,12 +108,7 @@ final class StudyCommand implements Callable<Integer> {
     }
     try (FolderLock lock = FolderLock.take(study)) {
       // the study keeps its original configuration, even if this command has a different --seed
-      SearchConfig settings =
-          new ConfigSources()
-              .run(RunFile.CONFIG.in(study))
-              .resolve()
-              .on(Runtime.getRuntime().availableProcessors())
-              .settings();
+      SearchConfig settings = LifeCycle.stored(study).settings();
       start = new StartFolder(settings).ofResumed(study);
       return study(plan, study, settings, corpus);
     }
@@ -182,53 +174,6 @@ final class StudyCommand implements Callable<Integer> {
         "the study stopped at %s; run it again with --run-id %s to continue"
             .formatted(where, study.getFileName()));
     return code;
-  }
-
-  /**
-   * Creates the study's folder, or finds the folder of an earlier study with the same
-   * configuration.
-   */
-  private static Path open(ResolvedConfig resolved)
-      throws CommandException, SearchFailedException, InvalidConfigException {
-    SearchConfig.Run run = resolved.settings().run();
-    Path known = run.directory().resolve(run.id());
-    Path file = RunFile.CONFIG.in(known);
-    if (run.id().isEmpty() || !Files.exists(file)) {
-      return RunDirectory.create(resolved, "study").path();
-    }
-    String changes = Identity.changes(fixed(earlier(file, run)), fixed(resolved.settings()));
-    if (!changes.isEmpty()) {
-      throw new CommandException(
-          ExitCode.CONFIGURATION,
-          "the study %s was started with another configuration: %s. Choose another --run-id, or use --config %s to continue it."
-              .formatted(run.id(), changes, file));
-    }
-    return known;
-  }
-
-  /** The settings that must not change when a study is continued. */
-  private static Map<String, String> fixed(SearchConfig config) {
-    Map<String, String> values = new HashMap<>(config.values());
-    values.keySet().removeAll(SearchConfig.PROGRAM_CONDITIONS);
-    values.remove("nas." + StartFolder.KEY);
-    return values;
-  }
-
-  /**
-   * Reads an earlier study's configuration for comparison with the current one. Copies the folder,
-   * name, seed and strategy from {@code run}, so that the comparison ignores them.
-   */
-  private static SearchConfig earlier(Path file, SearchConfig.Run run)
-      throws InvalidConfigException {
-    return new ConfigSources()
-        .run(file)
-        .option("--out", "run.directory", run.directory().toString())
-        .option("--run-id", "run.id", run.id())
-        .option("--seed", "run.seed", run.seed())
-        .option("--strategy", "run.strategy", run.strategy().label())
-        .resolve()
-        .on(Runtime.getRuntime().availableProcessors())
-        .settings();
   }
 
   /** Starts or resumes a search, unless it is complete. */

@@ -3,13 +3,15 @@ package org.actornas.deploy.command;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.FoundDevices;
+import org.actornas.search.LifeCycle;
+import org.actornas.search.SearchProgram;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
+import org.actornas.worker.engine.Workload;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +40,7 @@ final class ValidateCommand implements Callable<Integer> {
         .forEach(err::println);
     SettingNotes.of(StartFolder.record(config.sources()).resolve())
         .forEach(note -> err.println(note.text()));
-    SearchChecks.ofNew(CorpusChecks.here(resolved).settings(), ValidateCommand::requireDevices)
+    LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load)
         .warning()
         .ifPresent(warning -> err.println("warning: " + warning));
     err.flush();
@@ -54,9 +56,11 @@ final class ValidateCommand implements Callable<Integer> {
   }
 
   /** Every machine has a CPU, so only other devices are worth the seconds to load TensorFlow. */
-  private static void requireDevices(SearchConfig settings) throws SearchFailedException {
+  private static Workload load(SearchConfig settings) throws SearchFailedException {
     if (!settings.tensorFlowDevices().stream().allMatch(Device.CPU::equals)) {
-      FoundDevices.require(settings);
+      return LifeCycle.load(settings);
     }
+    SearchProgram.require(settings);
+    return settings.problem().load();
   }
 }

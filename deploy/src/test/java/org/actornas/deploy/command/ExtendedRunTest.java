@@ -11,9 +11,9 @@ import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunSnapshot;
+import org.actornas.search.LifeCycle;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.SearchParts;
-import org.actornas.search.Widening;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -112,15 +112,17 @@ class ExtendedRunTest {
     succeed("run", "--config=" + config(5, 9, ""), "--evaluations=4", "--strategy=evolution");
     List<Integer> first = tried();
     for (int min : new int[] {3, 1}) {
-      Widening.apply(
-          RunDirectory.existing(run()),
-          new ConfigSources()
-              .resuming(run().resolve("config.conf"), Optional.of(config(min, 9, "")))
-              .resolve());
+      Optional<Path> wider = Optional.of(config(min, 9, ""));
+      LifeCycle.amend(
+              RunDirectory.existing(run()),
+              file -> new ConfigSources().resuming(file, wider).assignment("budget.evaluations=5"),
+              note -> {},
+              LifeCycle::load)
+          .close();
       assertThat(tried()).isEqualTo(first);
     }
 
-    succeed("resume", run().toString());
+    succeed("resume", run().toString(), "--evaluations=4");
 
     SearchConfig config =
         new ConfigSources().run(run().resolve("config.conf")).resolve().settings();

@@ -128,10 +128,10 @@ class GivenRunTest {
 
   @Test
   void a_search_on_a_cluster_takes_no_options_of_a_local_run() {
-    Ended ended = onCluster("resume cells --epochs=9");
+    Ended ended = onCluster("resume cells --workers=9");
 
     assertThat(ended.code()).isEqualTo(ExitCode.USAGE.code());
-    assertThat(ended.err()).contains("--epochs=9 needs the name or folder of a local run");
+    assertThat(ended.err()).contains("--workers=9 needs the name or folder of a local run");
   }
 
   private static Ended onCluster(String command) {

@@ -17,7 +17,9 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.HostedSearch;
 import org.actornas.runs.RunFacts;
+import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.FolderLock;
 import org.actornas.search.SearchRequest;
@@ -128,7 +130,7 @@ class ResumeOptionTest {
 
   @Test
   void a_run_of_a_cluster_is_rejected() throws IOException {
-    Files.writeString(run.resolve("search.json"), "{}");
+    SearchBook.open(folder).save(HostedSearch.accepted("r", 0, "2026-01-01T00:00:00Z", ""));
 
     assertThat(resume()).isEqualTo(ExitCode.UNREADABLE_RUN.code());
     assertThat(console.err()).contains("a search on a cluster; only a core node can continue it");

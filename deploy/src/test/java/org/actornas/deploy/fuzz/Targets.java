@@ -311,6 +311,7 @@ final class Targets {
     return RunStorage.open(
         run,
         SEARCH,
+        (keys, checkpoint) -> {},
         RecurrentCell.space(2),
         Objectives.PERPLEXITY,
         Map.of(),

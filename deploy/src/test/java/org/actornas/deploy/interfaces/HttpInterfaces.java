@@ -52,7 +52,9 @@ final class HttpInterfaces {
 
   /** The body of each command. Its values occur nowhere else in an answer. */
   private static final String BODY =
-      JsonText.write(new CommandBody("given-run", "given-config", 987_654_321, 876_543_219));
+      JsonText.write(
+          new CommandBody(
+              "given-run", "given-config", "given-overrides", 987_654_321, 876_543_219));
 
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -63,6 +63,7 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("H2", HostProtocol.Submit.class),
           entry("H3", HostProtocol.Pause.class),
           entry("H4", HostProtocol.Continue.class),
+          entry("H14", HostProtocol.Amend.class),
           entry("H5", HostProtocol.Stop.class),
           entry("H6", HostProtocol.DrainNode.class),
           entry("H7", HostProtocol.GetOverview.class),

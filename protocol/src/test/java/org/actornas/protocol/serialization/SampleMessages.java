@@ -211,6 +211,7 @@ final class SampleMessages {
         new HostProtocol.Submit("lstm", "nas.run.seed = 3", 2, 3, ref(refs, "terminal")),
         new HostProtocol.Pause("lstm", ref(refs, "terminal")),
         new HostProtocol.Continue("lstm", ref(refs, "terminal")),
+        new HostProtocol.Amend("lstm", "a", "b", ref(refs, "terminal")),
         new HostProtocol.Stop("lstm", "enough", ref(refs, "terminal")),
         new HostProtocol.Prioritize("lstm", -1, ref(refs, "terminal")),
         new HostProtocol.Weigh("lstm", 3, ref(refs, "terminal")),

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.corpus.Utf8;
 import org.actornas.search.text.FailureText;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,7 @@ public final class ConfigSources {
   private static final String RUN_DIRECTORY = "nas.run.directory";
   private static final String RUN_ID = "nas.run.id";
   private static final String COMMAND = "nas.evaluation.command";
+  private static final String CORPUS = "nas.corpus.path";
   private static final String REPEATS = "nas.evaluation.repeats";
   private static final String DECISIONS = "nas.search-space.decisions";
 
@@ -187,9 +190,57 @@ public final class ConfigSources {
         report(path.toString(), e);
       }
       file(changes.get());
-      file = file.withoutPath(RUN_DIRECTORY).withoutPath(RUN_ID).withoutPath("nas.run.warm-start");
+      file = withoutBeginning(file);
     }
     return this;
+  }
+
+  private static Config withoutBeginning(Config file) {
+    return file.withoutPath(RUN_DIRECTORY).withoutPath(RUN_ID).withoutPath("nas.run.warm-start");
+  }
+
+  /**
+   * A user's changes to a run of a cluster, as HOCON. They stay apart because a budget on the
+   * command line replaces the epochs of a file.
+   */
+  public record Changes(String file, String commandLine) {
+    public static final Changes NONE = new Changes("", "");
+  }
+
+  /** Returns the file and the command line in a form that needs nothing of this machine. */
+  public Changes changes(Consumer<String> warnings) throws InvalidConfigException {
+    rejectNodeKeys();
+    try {
+      Config commandLine = options.withFallback(assignments);
+      Config all =
+          NodeKeys.without(
+              WorkerCount.resolve(
+                  commandLine.withFallback(file).withFallback(WorkerCount.ONE), resolving));
+      if (all.hasPath(CORPUS) && !all.getString(CORPUS).equals(ConfiguredCorpus.GLOSSES)) {
+        Path text = Path.of(all.getString(CORPUS)).toAbsolutePath().normalize();
+        all = all.withValue(CORPUS, plain(text.toString(), ResolvedConfig.MACHINE));
+      }
+      for (Map.Entry<String, ConfigValue> entry : commandLine.entrySet()) {
+        if (all.hasPath(entry.getKey())) {
+          commandLine = commandLine.withValue(entry.getKey(), all.getValue(entry.getKey()));
+        }
+      }
+      if (problems.isEmpty()) {
+        Stream.concat(notes.stream(), reader.warnings().stream()).forEach(warnings);
+        return new Changes(WrittenValue.hocon(all.root()), WrittenValue.hocon(commandLine.root()));
+      }
+    } catch (ConfigException e) {
+      report("", e);
+    }
+    throw new InvalidConfigException(problems, reader.warnings());
+  }
+
+  /** Like {@link #resuming}, but on a cluster. The rules of {@link #text} apply to the changes. */
+  public ConfigSources amending(Path path, Changes changes) {
+    resuming(path, Optional.empty());
+    assignments = text(changes.commandLine(), "the command line").file;
+    file = withoutBeginning(text(changes.file(), "the submitted changes").file);
+    return forCluster();
   }
 
   /**
@@ -335,11 +386,7 @@ public final class ConfigSources {
       throw new InvalidConfigException(problems, reader.warnings());
     }
     if (forCluster) {
-      reject(
-          options.withFallback(assignments).entrySet(),
-          NodeKeys::has,
-          "each node of a cluster sets this key for itself, in the configuration that nas node was"
-              + " started with; a submitted search can't set it");
+      rejectNodeKeys();
     }
     Config merged;
     try {
@@ -380,6 +427,14 @@ public final class ConfigSources {
     return resolved;
   }
 
+  private void rejectNodeKeys() {
+    reject(
+        options.withFallback(assignments).entrySet(),
+        NodeKeys::has,
+        "each node of a cluster sets this key for itself, in the configuration that nas node was"
+            + " started with; a submitted search can't set it");
+  }
+
   private boolean changesDecisions(Config merged) {
     return stored.isResolved()
         && stored.hasPath(DECISIONS)
@@ -404,23 +459,38 @@ public final class ConfigSources {
   }
 
   /**
-   * Merges and validates the sources, and returns every key of the search as HOCON. Unlike {@link
-   * ResolvedConfig#searchText}, the text keeps each value in the form in which it was written. The
-   * identity of a search depends on that form.
+   * Returns every key of the {@linkplain #continuing continued} run as HOCON. The submitted text
+   * supplies only the form in which it wrote a value, because the identity of a search depends on
+   * that form.
    */
   public String searchAsWritten() throws InvalidConfigException {
+    try {
+      Config submitted = WorkerCount.resolve(merged(), resolving);
+      for (Map.Entry<String, ConfigValue> entry : stored.entrySet()) {
+        String key = entry.getKey();
+        if (keepsSubmittedForm(key, submitted)) {
+          stored = stored.withValue(key, submitted.getValue(key));
+        }
+      }
+    } catch (ConfigException e) {
+      report("", e);
+    }
+    file = ConfigFactory.empty();
     var unused = resolve();
-    Config search = withProgramDefaults(WorkerCount.resolve(merged(), resolving));
-    if (stored.hasPath(DECISIONS)
-        && ValueText.of(stored.getValue(DECISIONS))
-            .equals(ValueText.of(search.getValue(DECISIONS)))) {
+    return ConfigText.of(NodeKeys.without(stored));
+  }
+
+  private boolean keepsSubmittedForm(String key, Config submitted) {
+    return switch (key) {
       // The run's own digits are those that its program has received so far.
-      search = search.withValue(DECISIONS, stored.getValue(DECISIONS));
-    }
-    if (storesItsCommand && stored.hasPath(COMMAND)) {
-      search = search.withValue(COMMAND, stored.getValue(COMMAND));
-    }
-    return ConfigText.of(NodeKeys.without(search));
+      case DECISIONS -> false;
+      case COMMAND -> !storesItsCommand;
+      // each node resolves a relative path in its own folder
+      case CORPUS ->
+          Path.of(stored.getString(key))
+              .endsWith(submitted.getString(key).replaceFirst(".*\\./", ""));
+      default -> SearchConfig.isFixed(key) || submitted.getValue(key).equals(stored.getValue(key));
+    };
   }
 
   private Config withProgramDefaults(Config merged) {

@@ -21,6 +21,8 @@ import org.actornas.tensorflow.Device;
  *     and a warning about each value that looks mistyped
  */
 public record ResolvedConfig(SearchConfig settings, Config merged, List<String> notes) {
+  /** The {@link #source} of a value that no user has set. */
+  public static final String MACHINE = "this machine";
 
   /**
    * Fills in the values that depend on this machine or the working directory. Chooses TensorFlow's
@@ -69,11 +71,12 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
     return path.toAbsolutePath().normalize().toString();
   }
 
-  private ResolvedConfig with(String key, Object value) {
+  /** Returns a copy with a valid value that this machine has chosen. */
+  public ResolvedConfig with(String key, Object value) {
     if (merged.getAnyRef(key).equals(value)) {
       return this;
     }
-    Config changed = merged.withValue(key, ConfigValueFactory.fromAnyRef(value, "this machine"));
+    Config changed = merged.withValue(key, ConfigValueFactory.fromAnyRef(value, MACHINE));
     return new ResolvedConfig(
         SearchKeys.read(changed, new ArrayList<>()).orElseThrow(), changed, notes);
   }
@@ -92,7 +95,8 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
    */
   public boolean agreesWith(ResolvedConfig other, String key) {
     return Objects.equals(settings.values().get(key), other.settings.values().get(key))
-        && (!(merged.getValue(key) instanceof ConfigList list)
+        && (!settings.hasCommand()
+            || !(merged.getValue(key) instanceof ConfigList list)
             || WrittenValue.hocon(list).equals(WrittenValue.hocon(other.merged.getValue(key))));
   }
 

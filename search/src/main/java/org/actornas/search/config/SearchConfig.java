@@ -108,6 +108,11 @@ public record SearchConfig(
       List.of(
           "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
 
+  /** Whether a key is in the identity of every search. */
+  static boolean isFixed(String key) {
+    return Key.isIn(SEARCH, key) && !key.equals(SEARCH_LIMIT) && !PROGRAM_CONDITIONS.contains(key);
+  }
+
   /** What the search looks for. */
   public Problem problem() {
     return evaluation.kind().problem(this);

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.runs.Run;
 import org.slf4j.event.Level;
 
 /**
@@ -69,6 +71,17 @@ public record RecordedLog(List<Path> files) {
             .filter(file -> file.toString().endsWith(".jsonl"))
             .filter(file -> Files.isRegularFile(file, NOFOLLOW_LINKS))
             .toList());
+  }
+
+  /**
+   * Finds the log files of a run. A search on a cluster logs to the files of the nodes, but {@code
+   * nas train} logs to the run's own folder.
+   */
+  public static RecordedLog ofRun(Path run, Path nodeLogs) throws IOException {
+    Stream<Path> own = Stream.of(RunFile.LOGS.in(run)).filter(logs -> !Files.isSymbolicLink(logs));
+    return in(
+        (Run.isSubmitted(run) ? Stream.concat(Stream.of(nodeLogs), own) : own)
+            .toArray(Path[]::new));
   }
 
   /**

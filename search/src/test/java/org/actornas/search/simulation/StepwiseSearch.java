@@ -112,6 +112,7 @@ final class StepwiseSearch implements AutoCloseable {
         RunStorage.open(
             run,
             new Identity("corpus", Map.of()),
+            (keys, checkpoint) -> {},
             RecurrentCell.space(3),
             Objectives.PERPLEXITY,
             Map.of(),

@@ -237,6 +237,7 @@ class ToySupernetTest {
     return RunStorage.open(
         run,
         new Identity("images", Map.of()),
+        (keys, checkpoint) -> {},
         SPACE,
         Objectives.PERPLEXITY,
         Map.of(),
