@@ -40,13 +40,15 @@ final class WinnerFiles {
     fence.write(
         RunFile.FINALS_RESULT.in(run),
         (JsonText.write(result.numbers()) + "\n").getBytes(StandardCharsets.UTF_8));
-    if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
-      return true;
-    }
+    return Files.exists(RunFile.TRAINING_RESULT.in(run)) || install(result.winner().state());
+  }
+
+  /** Unpacks the last state of a training into the run. Returns false if the state is lost. */
+  boolean install(String state) throws IOException {
     Path copies = Files.createDirectories(RunFile.copies(run));
     Path unpacked = Files.createTempDirectory(copies, Work.TrainFromScratch.PREFIX);
     try {
-      FolderShelf.in(copies).load(result.winner().state(), unpacked, () -> {});
+      FolderShelf.in(copies).load(state, unpacked, () -> {});
     } catch (ZipException e) {
       return false;
     }

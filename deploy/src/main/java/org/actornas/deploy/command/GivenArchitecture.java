@@ -6,18 +6,18 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.corpus.TextFile;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.runs.Run;
-import org.actornas.search.config.ConfigSources;
-import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
+import org.actornas.search.text.Printable;
 
 /**
  * An architecture that the user names on the command line.
@@ -58,6 +58,49 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     return text(given, "the text", ExitCode.USAGE);
   }
 
+  static boolean isCell(String given) {
+    try {
+      return isArchitecture(source(given));
+    } catch (CommandException e) {
+      return false;
+    }
+  }
+
+  /** Reads the choices of a search space from a run, a file or a text. */
+  static Architecture choices(String given, SearchConfig settings) throws CommandException {
+    try {
+      return settings.architecture(source(given));
+    } catch (IllegalArgumentException e) {
+      SearchSpace space = settings.space();
+      throw new CommandException(
+          ExitCode.USAGE,
+          Printable.of(
+              "%s is not an architecture of this supernet: %s. Give a run, a file, or choices such as %s"
+                  .formatted(
+                      given,
+                      e.getMessage(),
+                      space.json(space.architecture(new int[space.size()])))),
+          e);
+    }
+  }
+
+  /** Returns the text of a run's best architecture or of a file, or else the argument. */
+  static String source(String given) throws CommandException {
+    Optional<Path> file =
+        path(given)
+            .filter(Files::exists)
+            .map(path -> Files.isDirectory(path) ? RunFile.BEST_ARCHITECTURE.in(path) : path);
+    try {
+      return file.isPresent() ? TextFile.read(file.get()) : given;
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN,
+          "the architecture can't be read: %s. Let the search finish, or give the choices with --architecture"
+              .formatted(FailureText.of(e)),
+          e);
+    }
+  }
+
   /** Whether the argument looks like a path: it contains a slash but no brace or parenthesis. */
   private static boolean isPath(String given) {
     return given.indexOf('/') >= 0 && given.indexOf('{') < 0 && given.indexOf('(') < 0;
@@ -87,16 +130,11 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
 
   /** Whether the run's configuration describes a search for something other than cells. */
   private static boolean hasOtherSpace(Path run) throws CommandException {
-    Path config = RunFile.CONFIG.in(run);
-    if (Run.isTraining(run) || !Files.isRegularFile(config)) {
+    if (!GivenRun.isRun(run)) {
       return false;
     }
-    try {
-      SearchConfig settings = new ConfigSources().run(config).resolve().settings();
-      return !settings.space().equals(settings.model().cells().space());
-    } catch (InvalidConfigException e) {
-      throw new CommandException(ExitCode.UNREADABLE_RUN, e);
-    }
+    SearchConfig settings = GivenRun.settings(run);
+    return !settings.space().equals(settings.model().cells().space());
   }
 
   private static GivenArchitecture file(Path file, ExitCode wrong) throws CommandException {

@@ -13,8 +13,6 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.inference.ExportedModel;
-import org.actornas.search.config.ConfigSources;
-import org.actornas.search.config.InvalidConfigException;
 import picocli.CommandLine.Parameters;
 
 /** The trained model that a command line names. */
@@ -37,8 +35,12 @@ final class GivenModel {
     Path best = best();
     Path run = best.resolveSibling("");
     boolean isInRun = best.endsWith(RunFile.BEST.fileName()) && GivenRun.isRun(run);
-    if (isInRun && !Files.exists(best.resolve(ExportedModel.GRAPH_FILE))) {
-      SupernetRuns.reject(run);
+    if (isInRun
+        && !Files.exists(best.resolve(ExportedModel.GRAPH_FILE))
+        && SupernetTraining.hasRun(run)) {
+      throw unreadable(
+          "%s belongs to your own supernet, but this command needs a recurrent cell. The finals and nas train write best/weights.safetensors. Load it in your own program."
+              .formatted(run));
     }
     if (isInRun && !Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       throw untrained(run);
@@ -109,16 +111,7 @@ final class GivenModel {
 
   /** Returns the rules for reading in a run's config.conf; empty if the run has no text. */
   private static Optional<Reading> configuredReading(Path run) throws CommandException {
-    try {
-      return new ConfigSources()
-          .run(RunFile.CONFIG.in(run))
-          .resolve()
-          .settings()
-          .text()
-          .map(ConfiguredCorpus::reading);
-    } catch (InvalidConfigException e) {
-      throw new CommandException(ExitCode.UNREADABLE_RUN, e);
-    }
+    return GivenRun.settings(run).text().map(ConfiguredCorpus::reading);
   }
 
   private static CommandException unreadable(String message) {

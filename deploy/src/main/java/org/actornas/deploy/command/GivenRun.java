@@ -7,6 +7,9 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.Run;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.LifeCycle;
+import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
 
@@ -29,6 +32,15 @@ record GivenRun(String text) {
   /** Whether the folder has a run that no cluster manages. */
   static boolean isLocal(Path folder) {
     return isRun(folder) && !Run.isSubmitted(folder);
+  }
+
+  /** Reads the settings of a run whose results a command uses. */
+  static SearchConfig settings(Path run) throws CommandException {
+    try {
+      return LifeCycle.stored(run).settings();
+    } catch (InvalidConfigException | SearchFailedException e) {
+      throw new CommandException(ExitCode.UNREADABLE_RUN, e);
+    }
   }
 
   /** Returns the folder of the run, which may not exist. */

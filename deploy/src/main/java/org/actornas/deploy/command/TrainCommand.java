@@ -18,6 +18,7 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TrainingJson;
 import org.actornas.deploy.terminal.TrainingScreen;
 import org.actornas.deploy.terminal.TrainingSummary;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
@@ -34,7 +35,10 @@ import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.FolderLock;
 import org.actornas.search.FoundDevices;
+import org.actornas.search.LifeCycle;
+import org.actornas.search.LocalTraining;
 import org.actornas.search.RunDirectory;
+import org.actornas.search.StartFolder;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -52,7 +56,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Train one architecture from scratch, score it on the test split and export it.",
-      "With RUN, it continues the training of the finals. More --epochs extend a finished training.",
+      "With RUN, a cell continues the training of the finals. More --epochs extend a finished training.",
       "To continue a training that was stopped, repeat the command with RUN or the same --run-id."
     })
 final class TrainCommand implements Callable<Integer> {
@@ -67,7 +71,7 @@ final class TrainCommand implements Callable<Integer> {
       arity = "0..1",
       description =
           "Name or folder of a run. Takes its configuration and best cell, and writes to its"
-              + " folder best/.")
+              + " folder best/. A supernet is trained in a new folder beside it.")
   private @Nullable GivenRun argument;
 
   @Option(names = "--run", paramLabel = "RUN", description = "The same as the argument RUN.")
@@ -77,7 +81,7 @@ final class TrainCommand implements Callable<Integer> {
       names = "--architecture",
       paramLabel = "CELL",
       description =
-          "best (the best cell of RUN, the default), a file, or text such as the 23 integers. A"
+          "best (the best cell of RUN, the default), a file, or text: a cell, or JSON choices. A"
               + " file or text is trained in a folder of its own.")
   private @Nullable String architecture;
 
@@ -118,7 +122,7 @@ final class TrainCommand implements Callable<Integer> {
 
   /** An architecture to train and its output folder. */
   private record Assignment(
-      Path directory, String id, ArchitectureJson cell, SearchConfig config, Corpus corpus) {}
+      Path directory, ArchitectureJson cell, SearchConfig config, Corpus corpus) {}
 
   @Override
   public Integer call() throws Exception {
@@ -133,27 +137,76 @@ final class TrainCommand implements Callable<Integer> {
           ExitCode.USAGE, "--token-times needs --json, and --architecture with a file or text");
     }
     Path run = run();
-    if (isBest() && run != null) {
-      SupernetRuns.reject(run);
+    if (isBest() && run == null) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "nas train needs an architecture: name a run to train its best cell, or use"
+              + " --architecture");
     }
-    if (isBest() && run != null && showsEarlierResult(run)) {
+    ConfigSources sources =
+        run == null
+            ? config.sources().continuingNamedRun()
+            : config.sourcesOver(RunDirectory.config(run));
+    ResolvedConfig wanted = sources.resolve();
+    String given = String.valueOf(isBest() ? run : architecture);
+    boolean isSupernet = SupernetTraining.appliesTo(wanted.settings(), given);
+    config.requireUnit(isSupernet);
+    if (isSupernet) {
+      return trainSupernet(
+          run, run == null ? StartFolder.record(sources).resolve() : wanted, given);
+    }
+    if (isBest() && run != null && showsEarlierResult(run, wanted)) {
       return ExitCode.OK.code();
     }
-    Assignment assignment = assignment(run);
-    try (FolderLock lock = lock(assignment.directory());
+    Assignment assignment = assignment(run, CorpusChecks.here(wanted));
+    return inFolder(
+        assignment.directory(),
+        assignment.config(),
+        interruption -> {
+          ConfiguredCorpus.log(assignment.corpus());
+          train(assignment, () -> interruption.cause().isPresent());
+        });
+  }
+
+  private int trainSupernet(@Nullable Path run, ResolvedConfig wanted, String given)
+      throws Exception {
+    if (tokenTimes != null) {
+      throw new CommandException(ExitCode.USAGE, "--token-times needs a recurrent cell");
+    }
+    wanted.notes().forEach(err::println);
+    Architecture choices = GivenArchitecture.choices(given, wanted.settings());
+    LocalTraining training;
+    try {
+      training = LocalTraining.open(Optional.ofNullable(run), wanted, choices, err::println);
+    } catch (IOException e) {
+      throw new CommandException(ExitCode.UNREADABLE_RUN, FailureText.of(e), e);
+    }
+    return inFolder(
+        training.folder(),
+        training.config(),
+        interruption -> new SupernetTraining(out, err, json, quiet).train(training, interruption));
+  }
+
+  private interface Stoppable {
+    void run(Interruption interruption) throws Exception;
+  }
+
+  /** Runs a training with the lock and the log of its folder, and returns the exit code. */
+  private int inFolder(Path folder, SearchConfig settings, Stoppable training) throws Exception {
+    String id = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
+    try (FolderLock lock = lock(folder);
         Interruption interruption =
             Interruption.listen(
                 () -> err.println("stopping ... (nas train RUN continues the training)"));
         RunLogging logging =
             RunLogging.open(
-                assignment.config().log(),
-                assignment.directory(),
-                new LogOrigin("train", "local", assignment.id()),
+                settings.log(),
+                folder,
+                new LogOrigin("train", "local", id),
                 Style.PLAIN,
                 Set.of("training-epoch"),
                 this::log)) {
-      ConfiguredCorpus.log(assignment.corpus());
-      train(assignment, () -> interruption.cause().isPresent());
+      training.run(interruption);
       return interruption.exitCode();
     }
   }
@@ -177,9 +230,7 @@ final class TrainCommand implements Callable<Integer> {
    * Shows the result if the best cell of a run is already trained, and no more is asked for. This
    * needs no text and writes nothing.
    */
-  private boolean showsEarlierResult(Path folder)
-      throws InvalidConfigException, CommandException, SearchFailedException {
-    ResolvedConfig wanted = config.sourcesOver(RunDirectory.config(folder)).resolve();
+  private boolean showsEarlierResult(Path folder, ResolvedConfig wanted) throws CommandException {
     Optional<TrainingSummary> earlier = TrainingRun.summary(folder);
     if (earlier.isEmpty() || TrainingRun.goesOn(folder, earlier.get().result(), wanted)) {
       return false;
@@ -216,20 +267,9 @@ final class TrainCommand implements Callable<Integer> {
   /**
    * Decides what to train and in which folder. Checks all preconditions before creating the folder.
    */
-  private Assignment assignment(@Nullable Path run)
-      throws InvalidConfigException, CommandException, SearchFailedException {
+  private Assignment assignment(@Nullable Path run, ResolvedConfig resolved)
+      throws CommandException, SearchFailedException {
     boolean best = isBest();
-    if (best && run == null) {
-      throw new CommandException(
-          ExitCode.USAGE,
-          "nas train needs an architecture: name a run to train its best cell, or use"
-              + " --architecture");
-    }
-    ConfigSources sources =
-        run == null
-            ? config.sources().continuingNamedRun()
-            : config.sourcesOver(RunDirectory.config(run));
-    ResolvedConfig resolved = CorpusChecks.resolve(sources);
     resolved.notes().forEach(err::println);
     SearchConfig settings = resolved.settings();
     GivenArchitecture given =
@@ -247,18 +287,17 @@ final class TrainCommand implements Callable<Integer> {
     }
     FoundDevices.require(settings);
     if (best && run != null) {
-      String id = String.valueOf(run.toAbsolutePath().normalize().getFileName());
-      return new Assignment(run, id, cell, settings, corpus);
+      return new Assignment(run, cell, settings, corpus);
     }
     SearchConfig.Run named = settings.run();
     Path earlier = named.directory().resolve(named.id());
     if (!named.id().isEmpty() && isTrainingOf(cell, earlier)) {
-      return new Assignment(earlier, named.id(), cell, settings, corpus);
+      return new Assignment(earlier, cell, settings, corpus);
     }
     RunDirectory created = RunDirectory.create(resolved, "train");
     write(cell, created);
     log("run " + created.id() + " in " + created.path());
-    return new Assignment(created.path(), created.id(), cell, settings, corpus);
+    return new Assignment(created.path(), cell, settings, corpus);
   }
 
   /**
@@ -269,7 +308,7 @@ final class TrainCommand implements Callable<Integer> {
     int trained = training.settings().scratch().sizes().hidden();
     SearchConfig stored;
     try {
-      stored = new ConfigSources().run(RunDirectory.config(search)).resolve().settings();
+      stored = LifeCycle.stored(search).settings();
     } catch (InvalidConfigException e) {
       return; // the options repair or replace the stored configuration
     }

@@ -9,28 +9,46 @@ final class TrainingOptions extends SourceOptions {
   @Option(names = "--epochs", paramLabel = "N", description = "Maximum number of training epochs.")
   private @Nullable String epochs;
 
+  @Option(
+      names = "--minibatches",
+      paramLabel = "N",
+      description = "Number of training steps for a supernet (default: as many as its winner had).")
+  private @Nullable String minibatches;
+
   @Option(names = "--seed", paramLabel = "N", description = "Seed of all random numbers.")
   private @Nullable String seed;
 
   @Option(
       names = "--run-id",
       paramLabel = "NAME",
-      description = "Name of the new folder with --architecture.")
+      description = "Name of the new folder with --architecture or a supernet.")
   private @Nullable String id;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Folder of all runs, for a new folder with --architecture.")
+      description = "Folder of all runs, for a new folder with --architecture or a supernet.")
   private @Nullable String directory;
 
   @Override
   ConfigSources over(ConfigSources sources) {
     super.over(sources);
     set(sources, "--epochs", "from-scratch.epochs", epochs);
+    set(sources, "--minibatches", "finals.minibatches", minibatches);
     set(sources, "--seed", "run.seed", seed);
     set(sources, "--run-id", "run.id", id);
     set(sources, "--out", "run.directory", directory);
     return sources;
+  }
+
+  /** Rejects a length in the unit that the training does not count. */
+  void requireUnit(boolean isSupernet) throws CommandException {
+    if ((isSupernet ? epochs : minibatches) != null) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          isSupernet
+              ? "--epochs is for a recurrent cell. A supernet takes --minibatches"
+              : "--minibatches is for a supernet. A recurrent cell takes --epochs");
+    }
   }
 }

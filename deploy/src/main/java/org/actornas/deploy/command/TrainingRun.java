@@ -71,6 +71,9 @@ final class TrainingRun {
 
   /** Describes a training run, finished or not. */
   static List<String> lines(Path run, TerminalProbe probe) throws CommandException {
+    if (SupernetTraining.hasRun(run)) {
+      return SupernetTraining.lines(run);
+    }
     Optional<TrainingSummary> summary = summary(run);
     if (summary.isPresent()) {
       return summary.get().lines(probe);

@@ -123,7 +123,6 @@ class SupernetCommandsTest {
     assertThat(folder.resolve("a/best/weights.safetensors")).isNotEmptyFile();
     for (Ended refused :
         List.of(
-            SmallSearch.plain("train", run("a")),
             SmallSearch.plain("generate", run("a")),
             SmallSearch.plain("score", run("a"), run("net.py")),
             SmallSearch.plain("export", run("a"), "--format=json"))) {
@@ -164,6 +163,51 @@ class SupernetCommandsTest {
     assertThat(steps("a", Phase.CONTROLLER)).hasSize(24).containsOnly(10.0, 20.0, 30.0);
     assertThat(steps("a", Phase.FINALS)).endsWith(44.0);
     assertThat(folder.resolve("a/best-of-finals-1/weights.safetensors")).isNotEmptyFile();
+    assertThat(SmallSearch.plain("train", run("a")).out()).contains("steps 44", "a-train-");
+    assertThat(SmallSearch.plain("train", run("a")).err()).contains("already trained");
+    assertThat(SmallSearch.plain("train", run("a"), "--minibatches=9").out()).contains("steps 9");
+    assertThat(folder.resolve("a/best/result.json")).content().contains("44.0");
+  }
+
+  @Test
+  void a_training_continues_from_its_last_state_and_keeps_its_folder_to_itself()
+      throws IOException {
+    String choices = "--architecture={layers = 2, units = 10}";
+    Files.writeString(
+        folder.resolve("net.py"),
+        PROGRAM.replace("return 1.0", "return 1 / (70 - int(model['w'][0]))"));
+    Ended broken =
+        nas("train", "t", choices, "--minibatches=150", "--set=finals.minibatches-per-lease=50");
+    assertThat(broken.code()).as(broken.err()).isEqualTo(ExitCode.SEARCH_FAILED.code());
+    assertThat(SmallSearch.plain("show", run("t")).out()).contains("unfinished");
+
+    Files.writeString(folder.resolve("net.py"), PROGRAM.replace("+= 1", "+= 2"));
+    assertThat(SmallSearch.plain("resume", run("t"), "--json").out())
+        .hasLineCount(2)
+        .contains("\"minibatches\":150", "\"steps\":250.0");
+    assertThat(nas("train", "t", choices).err()).contains("a run named 't' exists");
+    assertThat(SmallSearch.plain("show", run("t")).out()).contains("size 20", "steps 250");
+  }
+
+  @Test
+  void a_training_that_diverges_starts_again_at_a_lower_rate() throws IOException {
+    Files.writeString(
+        folder.resolve("net.py"), PROGRAM.replace("+= 1", "+= np.nan if rate > 0.5 else 1"));
+    Ended ended = nas("train", "t", "--architecture={layers = 0}");
+
+    succeeds(ended);
+    assertThat(ended.err()).containsOnlyOnce("has diverged");
+  }
+
+  @Test
+  void a_training_needs_exactly_the_active_choices_and_a_length_in_minibatches() {
+    assertThat(nas("train", "t", "--architecture={layers = 1}").err())
+        .contains("no choice for units");
+    assertThat(nas("train", "t", "--architecture={layers = 3}").err()).contains("one of 0, 1, 2");
+    assertThat(nas("train", "t", "--architecture=lost.json").err()).contains("{\"layers\":0}");
+    assertThat(nas("train", "t", "--architecture={layers = 0}", "--epochs=2").err())
+        .contains("takes --minibatches");
+    assertThat(folder.resolve("t")).doesNotExist();
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -21,9 +20,6 @@ final class SupernetTrainee implements Trainee {
 
   private static final String BLOCKS = "blocks.bin";
   private static final int STEPS_PER_REQUEST = 1000;
-
-  /** The content of {@code best/result.json}. */
-  record Result(long minibatches, Map<String, Double> numbers) {}
 
   private final ProgramModel model;
   private final SupernetEngine.Settings settings;
@@ -81,9 +77,7 @@ final class SupernetTrainee implements Trainee {
 
   @Override
   public Report export(Report validated, Path folder) throws IOException {
-    Map<String, Double> numbers = validated.numbersByName();
-    Objective main = settings.objectives().main();
-    numbers.put(main.name(), main.of(validated));
+    Map<String, Double> numbers = SupernetResult.numbers(validated, settings.objectives().main());
     model
         .export(choices, Files.createDirectories(RunFile.BEST.in(folder)))
         .forEach(numbers::putIfAbsent);
@@ -92,7 +86,7 @@ final class SupernetTrainee implements Trainee {
         RunFile.TRAINING_RESULT.in(folder),
         new JsonMapper()
                 .writerWithDefaultPrettyPrinter()
-                .writeValueAsString(new Result(work.total(), numbers))
+                .writeValueAsString(new SupernetResult(work.total(), numbers))
             + "\n");
     return settings.report(numbers);
   }

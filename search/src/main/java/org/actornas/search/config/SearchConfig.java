@@ -15,6 +15,7 @@ import org.actornas.controller.search.Finals;
 import org.actornas.controller.search.StartingPoint;
 import org.actornas.programs.ProgramSettings;
 import org.actornas.programs.TrialSettings;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
@@ -125,6 +126,15 @@ public record SearchConfig(
   /** The entries of {@code start-with}, each completed to an architecture. */
   public List<StartingPoint> startingPoints() {
     return StartWith.points(this);
+  }
+
+  /**
+   * Reads an object of choices, in JSON or HOCON.
+   *
+   * @throws IllegalArgumentException if a choice is missing or outside the space
+   */
+  public Architecture architecture(String choices) {
+    return StartWith.whole(space(), choices);
   }
 
   /** The corpus; empty if the search reads none. */

@@ -1,7 +1,9 @@
 package org.actornas.search.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.actornas.controller.search.StartingPoint;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -100,6 +103,28 @@ final class StartWith {
       }
     }
     return points;
+  }
+
+  /** Reads one entry that must have every active decision. */
+  static Architecture whole(SearchSpace space, String text) {
+    StartWith start = new StartWith(space, new NamedChoices(space));
+    try {
+      new HoconReader()
+          .parse(text, "the choices", new NoIncludes("the choices"))
+          .resolve(ConfigResolveOptions.noSystem())
+          .root()
+          .forEach(start::add);
+    } catch (ConfigException | InvalidValueException e) {
+      throw new IllegalArgumentException("it is no object in JSON or HOCON", e);
+    }
+    StartingPoint point =
+        start.complete(new CounterRandom(0).at(CounterRandom.Purpose.ARCHITECTURE, 0));
+    List<String> missing = new ArrayList<>(space.choicesOf(point.architecture()).keySet());
+    missing.removeAll(point.given().keySet());
+    if (!missing.isEmpty()) {
+      throw new IllegalArgumentException("it has no choice for " + String.join(", ", missing));
+    }
+    return point.architecture();
   }
 
   private void addCell(String text) {
