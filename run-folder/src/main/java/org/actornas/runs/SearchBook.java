@@ -77,7 +77,12 @@ public final class SearchBook {
     for (Path folder : Disk.list(runs)) {
       Path file = folder.resolve(FILE);
       if (Files.isRegularFile(file)) {
-        read(file).ifPresent(searches::add);
+        Optional<HostedSearch> search = read(file);
+        if (search.isPresent() && !isIn(folder, search.get())) {
+          LogEvent.SEARCH_UNREADABLE.log(LOG, file, "it should have the name of its folder");
+        } else {
+          search.ifPresent(searches::add);
+        }
       }
     }
     searches.sort(Comparator.comparing(HostedSearch::accepted));
@@ -106,18 +111,21 @@ public final class SearchBook {
   /** The saved state of a cluster's search; empty if the run does not belong to a cluster. */
   public static Optional<HostedSearch> search(Path run) throws IOException {
     Path file = run.resolve(FILE);
-    return Files.isRegularFile(file) ? read(file) : Optional.empty();
+    return Files.isRegularFile(file)
+        ? read(file).filter(search -> isIn(run, search))
+        : Optional.empty();
+  }
+
+  private static boolean isIn(Path folder, HostedSearch search) {
+    return search.run().equals(String.valueOf(folder.getFileName()));
   }
 
   private static Optional<HostedSearch> read(Path file) throws IOException {
     try {
       HostedSearch search = JSON.readValue(Files.readString(file), HostedSearch.class);
-      if (search == null
-          || search.version() != HostedSearch.VERSION
-          || !search.run().equals(String.valueOf(file.resolveSibling("").getFileName()))) {
+      if (search == null || search.version() != HostedSearch.VERSION) {
         throw new DamagedFileException(
-            file,
-            "it should have version %d and the name of its folder".formatted(HostedSearch.VERSION));
+            file, "it should have version %d".formatted(HostedSearch.VERSION));
       }
       return Optional.of(search);
     } catch (JsonProcessingException e) {

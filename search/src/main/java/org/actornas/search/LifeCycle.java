@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -275,7 +276,11 @@ public final class LifeCycle {
     }
     fixed.removeIf(key -> key.startsWith(Finals.SETTING) || stored.agreesWith(now, key));
     if (!fixed.isEmpty()) {
-      throw fixedSetting(String.join(", ", fixed) + " cannot change", run);
+      List<String> keys = List.copyOf(fixed);
+      String values =
+          Identity.changes(stored.settings().settings(keys), now.settings().settings(keys));
+      String problem = String.join(", ", keys) + " cannot change";
+      throw fixedSetting(values.isEmpty() ? problem : values + ", but " + problem, run);
     }
     return now;
   }
