@@ -352,7 +352,7 @@ final class SubmittedRuns {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "the search runs the program %s, which this node does not allow: set nas.cluster.allow-programs = true in its configuration, and start it again"
-              .formatted(search.evaluation().program().command()));
+              .formatted(search.command()));
     }
     SearchProgram.require(search);
     StartFolder start = new StartFolder(search);

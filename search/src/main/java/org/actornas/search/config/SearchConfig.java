@@ -154,7 +154,11 @@ public record SearchConfig(
 
   /** Whether the user's own program evaluates the architectures. */
   public boolean hasCommand() {
-    return !evaluation.program().command().isEmpty();
+    return !command().isEmpty();
+  }
+
+  public List<String> command() {
+    return evaluation.program().command();
   }
 
   public Plan plan() {

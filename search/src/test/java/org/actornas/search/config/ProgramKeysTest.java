@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The budget, the starting points and the defaults of a search by program. */
 class ProgramKeysTest {
@@ -46,7 +45,7 @@ class ProgramKeysTest {
   void the_defaults_are_the_same_wherever_the_run_is_read(String line, String option, int epochs)
       throws Exception {
     for (SearchConfig each : Configs.everywhere(folder, config(line, option))) {
-      assertThat(each.search().mostEpochs()).isEqualTo(epochs);
+      assertThat(each.problem().schedule().mostEpochs()).isEqualTo(epochs);
       assertThat(each.run().strategy()).isEqualTo(StrategyName.PREDICTOR);
     }
   }
@@ -100,9 +99,16 @@ class ProgramKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"budget.time=1h", "start-with=[{}]"})
-  void shared_weights_take_neither(String assignment) {
-    assertThatThrownBy(new ConfigSources().assignment(assignment)::resolve)
-        .hasMessageContaining("with shared weights");
+  @CsvSource({
+    "budget.time=1h, 15, 100",
+    "budget.time=1m, 15, 20",
+    "budget.evaluations=401, 3, 100",
+    "start-with=[{}], 15, 100"
+  })
+  void shared_weights_take_both(String assignment, int epochs, int samples) throws Exception {
+    SearchConfig config = new ConfigSources().assignment(assignment).resolve().settings();
+
+    assertThat(config.search().epochs()).isEqualTo(epochs);
+    assertThat(config.search().candidates().count()).isEqualTo(samples);
   }
 }
