@@ -82,10 +82,13 @@
          ./mvnw verify -Dtest.groups=slow -Dtest.excluded-groups= -->
     <test.groups/>
     <test.excluded-groups>slow</test.excluded-groups>
-    <!-- as in bin/nas: the optimizing compiler takes one of two cores, so it gets only the hottest code -->
-    <test.jvm-arguments>-Xmx2g -XX:+ExitOnOutOfMemoryError -XX:+UseSerialGC
-      -XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000
-      -XX:Tier4BackEdgeThreshold=1600000
+    <!-- most tests end before the optimizing compiler would pay -->
+    <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
+    <!-- without maxPhysicalBytes=0, JavaCPP reads the size of the process at each allocation -->
+    <test.jvm-arguments>-Xmx2g -Xmn256m -XX:MetaspaceSize=512m -XX:+ExitOnOutOfMemoryError -XX:+UseSerialGC
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler}
+      -Dorg.bytedeco.javacpp.maxPhysicalBytes=0
       --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm-arguments>
     <!-- the smallest share of lines that the tests of a module must cover -->
     <coverage.floor>0.88</coverage.floor>

@@ -12,6 +12,11 @@
   <artifactId>analysis</artifactId>
   <description>What runs show: measures, figures, the report</description>
 
+  <properties>
+    <!-- later modules wait for this one, so its tests use both cores -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.actornas</groupId>

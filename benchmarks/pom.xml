@@ -13,8 +13,8 @@
   <description>Speed and memory, each beside a reference</description>
 
   <properties>
-    <!-- 0, because most of the code runs in separate processes, where JaCoCo does not measure it -->
-    <coverage.floor>0</coverage.floor>
+    <!-- low, because most of the code runs in separate processes, where JaCoCo does not measure it -->
+    <coverage.floor>0.05</coverage.floor>
   </properties>
 
   <!-- only libraries that the distribution contains, because benchmarks/run uses its jars -->

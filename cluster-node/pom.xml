@@ -13,9 +13,14 @@
   <description>The nodes of a cluster, its queue, HTTP commands and their client, certificates and metrics</description>
 
   <properties>
-    <!-- most tests of this module run the nas command, so deploy checks the coverage -->
-    <coverage.floor>0</coverage.floor>
+    <coverage.floor>0.70</coverage.floor>
     <fixtures.phase>package</fixtures.phase>
+    <!-- later modules wait for this one, so its tests use both cores -->
+    <forkCount>2</forkCount>
+    <!-- RSA keys are generated several times as fast with the optimizing compiler, which gets little else -->
+    <test.compiler>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000
+      -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000
+      -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,java.math.BigInteger::*,0.01</test.compiler>
   </properties>
 
   <dependencies>

@@ -13,7 +13,9 @@
   <description>What a person starts: the nas command, the Java API and the distribution</description>
 
   <properties>
-    <coverage.floor>0.80</coverage.floor>
+    <coverage.floor>0.70</coverage.floor>
+    <!-- the floors for the tests of all modules together -->
+    <coverage.joint-floor>0.80</coverage.joint-floor>
     <coverage.recurrent-floor>0.88</coverage.recurrent-floor>
     <!-- no other module builds beside this one, so its tests run in two JVMs -->
     <forkCount>2</forkCount>
@@ -192,7 +194,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- The tests that run the nas command are here, so the coverage of the upper modules is checked here. -->
+      <!-- Whole searches cover more of the upper modules than their own tests do, so this adds higher floors. -->
       <id>coverage-floor</id>
       <activation>
         <property>
@@ -201,16 +203,6 @@
       </activation>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>floor</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <dependencies>
@@ -247,7 +239,7 @@
                       <csv destfile="${project.build.directory}/coverage.csv"/>
                       <check>
                         <rule>
-                          <limit counter="LINE" minimum="${coverage.floor}"/>
+                          <limit counter="LINE" minimum="${coverage.joint-floor}"/>
                         </rule>
                       </check>
                     </report>

@@ -13,8 +13,9 @@
   <description>The paper's problem: text, the cell's graph, its training, drawings and exports</description>
 
   <properties>
-    <!-- some tests of this module run the nas command, so deploy checks the coverage -->
-    <coverage.floor>0</coverage.floor>
+    <coverage.floor>0.78</coverage.floor>
+    <!-- later modules wait for this one, so its tests use both cores -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

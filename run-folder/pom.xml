@@ -13,8 +13,7 @@
   <description>The formats of a run's results, and the reader of its folder</description>
 
   <properties>
-    <!-- most tests of this module run the nas command, so deploy checks the coverage -->
-    <coverage.floor>0</coverage.floor>
+    <coverage.floor>0.25</coverage.floor>
   </properties>
 
   <dependencies>

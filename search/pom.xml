@@ -15,9 +15,10 @@
   <properties>
     <!-- stays empty if the build does not run in a git repository -->
     <git.commit.id.describe/>
-    <!-- most tests of this module run the nas command, so deploy checks the coverage -->
-    <coverage.floor>0</coverage.floor>
+    <coverage.floor>0.70</coverage.floor>
     <fixtures.phase>package</fixtures.phase>
+    <!-- later modules wait for this one, so its tests use both cores -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -13,9 +13,10 @@
   <description>The page that shows runs</description>
 
   <properties>
-    <!-- most tests of this module run the nas command, so deploy checks the coverage -->
-    <coverage.floor>0</coverage.floor>
+    <coverage.floor>0.75</coverage.floor>
     <fixtures.phase>package</fixtures.phase>
+    <!-- later modules wait for this one, so its tests use both cores -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -18,7 +18,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,16 +35,21 @@ class RotatedCertificatesTest {
       ConfigFactory.parseString(
           "akka.remote.artery.ssl.rotating-keys-engine.ssl-context-cache-ttl = 100 ms");
 
+  @TempDir private static Path made;
   @TempDir private Path folder;
 
   @RegisterExtension final RemoteNodes nodes = new RemoteNodes();
   private Certificates certificates;
   private RemoteNode core;
 
+  @BeforeAll
+  static void generateKeys() throws Exception {
+    Certificates.make(made.resolve("certs"), "ours", "core-1", "core-1-new", "worker-1");
+  }
+
   @BeforeEach
   void start() throws Exception {
-    certificates =
-        Certificates.make(folder.resolve("certs"), "ours", "core-1", "core-1-new", "worker-1");
+    certificates = new Certificates(SmallRuns.copy(made.resolve("certs"), folder.resolve("certs")));
     core = node("core-1");
   }
 

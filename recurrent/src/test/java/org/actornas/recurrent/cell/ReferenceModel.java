@@ -3,7 +3,6 @@ package org.actornas.recurrent.cell;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.NodeForm;
@@ -164,34 +163,59 @@ final class ReferenceModel {
   /** A row times a matrix. */
   private static double[] times(double[] row, double[] matrix) {
     double[] product = new double[matrix.length / row.length];
-    for (int i = 0; i < matrix.length; i++) {
-      product[i % product.length] += row[i / product.length] * matrix[i];
+    for (int i = 0; i < row.length; i++) {
+      for (int j = 0; j < product.length; j++) {
+        product[j] += row[i] * matrix[i * product.length + j];
+      }
     }
     return product;
   }
 
   private static double[] sum(double[] a, double[] b) {
-    return IntStream.range(0, a.length).mapToDouble(i -> a[i] + b[i]).toArray();
+    double[] result = new double[a.length];
+    for (int i = 0; i < result.length; i++) {
+      result[i] = a[i] + b[i];
+    }
+    return result;
   }
 
   private static double[] scaled(double[] values, double factor) {
-    return Arrays.stream(values).map(value -> value * factor).toArray();
+    double[] result = new double[values.length];
+    for (int i = 0; i < result.length; i++) {
+      result[i] = values[i] * factor;
+    }
+    return result;
   }
 
   /** Multiplies values by a row of a mask, if there is a mask. */
   private static double[] masked(double[] values, float[] mask, int row) {
-    return mask.length == 0
-        ? values
-        : IntStream.range(0, values.length)
-            .mapToDouble(i -> values[i] * mask[row * values.length + i])
-            .toArray();
+    if (mask.length == 0) {
+      return values;
+    }
+    double[] result = new double[values.length];
+    for (int i = 0; i < result.length; i++) {
+      result[i] = values[i] * mask[row * values.length + i];
+    }
+    return result;
   }
 
   private static double squares(double[] values) {
-    return Arrays.stream(values).map(value -> value * value).sum();
+    double sum = 0;
+    double error = 0; // Kahan's summation, because finite differences magnify rounding
+    for (double value : values) {
+      double term = value * value - error;
+      double next = sum + term;
+      error = (next - sum) - term;
+      sum = next;
+    }
+    return sum;
   }
 
   static double[] doubles(float[] values) {
-    return IntStream.range(0, values.length).mapToDouble(i -> values[i]).toArray();
+    double[] result = new double[values.length];
+    for (int i = 0; i < result.length; i++) {
+      result[i] = values[i];
+    }
+    return result;
   }
 }

@@ -15,7 +15,6 @@ import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
-import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.UnreadableRunException;
@@ -38,7 +37,7 @@ class EvidenceReaderTest {
 
   @BeforeAll
   static void search() throws IOException {
-    whole = SmallSearch.run(shared, "enas-memory");
+    whole = SmallRuns.run(shared, "enas-memory");
     byProgram = SmallRuns.runByProgram(shared);
   }
 
