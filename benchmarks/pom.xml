@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>deploy</artifactId>
+      <artifactId>cluster-node</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

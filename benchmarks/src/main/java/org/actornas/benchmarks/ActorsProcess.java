@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.actornas.benchmarks.Rounds.Timed;
-import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
 import org.actornas.search.LocalSearch;
@@ -18,6 +17,7 @@ import org.actornas.search.SearchRequest;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
+import org.actornas.search.text.Style;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +60,7 @@ final class ActorsProcess {
                 config.log(),
                 folder.path(),
                 new LogOrigin("local", "local", "benchmark"),
-                TerminalProbe.ofThisProcess().style(),
+                Style.PLAIN,
                 Set.of(),
                 line -> {})) {
       LOG.debug("logs to {}", logging.file());

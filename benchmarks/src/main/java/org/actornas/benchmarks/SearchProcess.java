@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.actornas.deploy.command.Nas;
 import org.hipparchus.stat.regression.SimpleRegression;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +87,7 @@ final class SearchProcess {
    *
    * @param arguments the file for memory samples, then the arguments of nas
    */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws Exception {
     Path file = Path.of(arguments[0]);
     Thread watch =
         new Thread(
@@ -102,7 +101,10 @@ final class SearchProcess {
     watch.setDaemon(true);
     watch.start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> sample(file)));
-    Nas.main(Arrays.copyOfRange(arguments, 1, arguments.length));
+    // by name, so that this module builds beside deploy
+    Class.forName("org.actornas.deploy.command.Nas")
+        .getMethod("main", String[].class)
+        .invoke(null, (Object) Arrays.copyOfRange(arguments, 1, arguments.length));
   }
 
   private static void sleep() {

@@ -104,9 +104,11 @@ class KillAndResumeTest {
           assertThat(++misses).as("kills that missed the writing of a checkpoint").isLessThan(30);
         }
         isComplete = Files.exists(run.resolve("run.json")); // a search writes this file last
-        process = isComplete ? process : resume(run);
+        process = isComplete || remaining.isEmpty() ? process : resume(run);
       }
-      if (!isComplete) {
+      if (!isComplete && remaining.isEmpty()) {
+        finish(run);
+      } else if (!isComplete) {
         assertThatItEnds(process);
       }
       assertThatItIsAsTheWholeOne(run);
@@ -202,7 +204,7 @@ class KillAndResumeTest {
     assertThat(manifests).hasSizeGreaterThan(1);
     Files.writeString(manifests.get(manifests.size() - 1), "{}");
 
-    assertThatItEnds(resume(damaged));
+    finish(damaged);
 
     assertThat(logged(damaged, "checkpoint-damaged")).isEqualTo(1);
     assertThat(logged(damaged, "search-resumed")).isEqualTo(1);
@@ -247,10 +249,16 @@ class KillAndResumeTest {
     assertThat(process.waitFor()).as(output()).isEqualTo(143);
     assertThat(RunFacts.read(stopped).complete()).isFalse();
 
-    assertThatItEnds(resume(stopped));
+    finish(stopped);
 
     assertThat(RunFacts.read(stopped).complete()).isTrue();
     assertThatItIsAsTheWholeOne(stopped);
+  }
+
+  /** Resumes a run in this process, which is faster if no further kill follows. */
+  private static void finish(Path run) {
+    SmallSearch.Ended ended = SmallSearch.plain("run", "--resume", run.toString());
+    assertThat(ended.code()).as(ended.err()).isZero();
   }
 
   private static void assertThatItEnds(Process process) throws Exception {
@@ -272,7 +280,7 @@ class KillAndResumeTest {
       if (logged(run, kind) >= lines) {
         return true;
       }
-      Thread.sleep(5); // the file may not exist yet
+      Thread.sleep(25); // the file may not exist yet
     }
     return false;
   }

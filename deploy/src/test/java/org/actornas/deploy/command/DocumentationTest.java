@@ -281,8 +281,8 @@ class DocumentationTest {
     environment.put(
         "NAS_JAVA_OPTS",
         // the JVM finds the small presets first
-        "-Xbootclasspath/a:%s -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
-            .formatted(folder.resolve("conf")));
+        "-Xbootclasspath/a:%s -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s"
+            .formatted(folder.resolve("conf"), String.join(" ", ChildJvm.OPTIONS)));
     environment.put("NAS_HOME", folder.toString());
     if (!PYTORCH.isEmpty()) {
       environment.put("PATH", Path.of(PYTORCH).getParent() + ":" + environment.get("PATH"));

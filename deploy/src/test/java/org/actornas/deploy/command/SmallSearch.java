@@ -2,11 +2,14 @@ package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.actornas.search.LocalSearch;
 import org.actornas.search.SmallRuns;
 
@@ -75,17 +78,23 @@ public final class SmallSearch {
 
   /** The command of nas, with text to append to its class path. */
   public static List<String> program(String morePath) {
-    return List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ChildJvm.OPTIONS);
+    Collections.addAll(
+        command,
         // keeps the JVM small, because several processes share the machine
         "-Xmx256m",
+        "-Dorg.bytedeco.javacpp.maxPhysicalBytes=0",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "--enable-native-access=ALL-UNNAMED",
         "-Dsun.misc.unsafe.memory.access=allow",
         "-cp",
-        System.getProperty("java.class.path") + morePath,
+        ChildJvm.libraries().map(Path::toString).collect(Collectors.joining(File.pathSeparator))
+            + morePath,
         Nas.class.getName());
+    return command;
   }
 
   /** Runs a command without further options. */

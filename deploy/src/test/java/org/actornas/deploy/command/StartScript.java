@@ -5,12 +5,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs the start script of the distribution with the classes of this build instead of its jars. */
 public final class StartScript {
@@ -24,22 +24,23 @@ public final class StartScript {
   public static StartScript in(Path folder) throws IOException {
     Path script = Files.createDirectories(folder.resolve("bin")).resolve("nas");
     Files.copy(Path.of("src", "main", "sh", "nas"), script);
-    Path lib = Files.createDirectories(folder.resolve("lib"));
+    link(folder.resolve("lib"), ChildJvm.libraries());
+    link(folder.resolve("lib/certs"), ChildJvm.certsLibraries());
+    return new StartScript(script);
+  }
+
+  /** Writes a jar whose manifest refers to the libraries. */
+  private static void link(Path lib, Stream<Path> libraries) throws IOException {
+    Files.createDirectories(lib);
+    String classPath =
+        libraries.map(part -> part.toUri().toString()).collect(Collectors.joining(" "));
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath());
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
     try (OutputStream file = Files.newOutputStream(lib.resolve("all.jar"));
         JarOutputStream jar = new JarOutputStream(file, manifest)) {
       jar.finish();
     }
-    return new StartScript(script);
-  }
-
-  private static String classPath() {
-    return Arrays.stream(System.getProperty("java.class.path").split(":", -1))
-        .filter(part -> !part.isEmpty())
-        .map(part -> Path.of(part).toUri().toString())
-        .collect(Collectors.joining(" "));
   }
 
   /**
@@ -56,7 +57,9 @@ public final class StartScript {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().put("NAS_JAVA_OPTS", javaOptions);
+    builder
+        .environment()
+        .put("NAS_JAVA_OPTS", String.join(" ", ChildJvm.OPTIONS) + " " + javaOptions);
     return builder.start();
   }
 }

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.actornas.checkpoint.Identity;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.scratch.SmallTraining.Notes;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,43 +56,6 @@ class ScratchTrainerTest {
     }
 
     assertThat(trained.get(1)).isEqualTo(trained.get(0));
-  }
-
-  /** Stops during the first epoch, at its last step, and during weight averaging. */
-  @ParameterizedTest
-  @ValueSource(ints = {3, 34, 40, 75, 130, 180})
-  void a_training_that_was_stopped_and_resumed_agrees_to_the_bit(int stopAfter, @TempDir Path dir)
-      throws IOException {
-    // the learning rate is too high for any improvement, so averaging starts
-    ScratchSettings settings = SmallTraining.settings(6, 60, 1);
-    Notes whole = new Notes();
-    Checkpoint expected;
-    try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
-      trainer.train(whole, null, () -> false);
-      expected = trainer.checkpoint();
-    }
-    assertThat(whole.epochs).extracting(TrainingListener.Epoch::averaging).contains(true);
-    TrainingCheckpoints folder = new TrainingCheckpoints(dir, new Identity("text", Map.of()));
-    Notes notes = new Notes();
-
-    try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
-      assertThat(
-              trainer.train(notes, folder, () -> trainer.progress().steps().taken() >= stopAfter))
-          .isEqualTo(EndReason.STOPPED);
-    }
-    Checkpoint found;
-    try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
-      trainer.resume(folder.load().orElseThrow().value());
-      assertThat(trainer.progress().steps().taken()).isEqualTo(stopAfter);
-      trainer.train(notes, folder, () -> false);
-      found = trainer.checkpoint();
-    }
-
-    assertThat(notes.validPerplexities()).isEqualTo(whole.validPerplexities());
-    assertThat(found.weights()).isEqualTo(expected.weights());
-    assertThat(found.averages()).isEqualTo(expected.averages());
-    assertThat(found.best()).isEqualTo(expected.best());
-    assertThat(found.progress().spent(0)).isEqualTo(expected.progress().spent(0));
   }
 
   @Test
@@ -164,6 +130,52 @@ class ScratchTrainerTest {
       assertThat(trainer.progress().steps().taken() % SmallTraining.stepsOfEpoch(settings))
           .isPositive();
       assertThat(trainer.finish().scores().valid().perplexity()).isFinite();
+    }
+  }
+
+  @Nested
+  @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+  class BesideAWholeTraining {
+    // the learning rate is too high for any improvement, so averaging starts
+    private final ScratchSettings settings = SmallTraining.settings(6, 60, 1);
+    private final Notes whole = new Notes();
+    private Checkpoint expected;
+
+    @BeforeAll
+    void train() throws IOException {
+      try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
+        trainer.train(whole, null, () -> false);
+        expected = trainer.checkpoint();
+      }
+      assertThat(whole.epochs).extracting(TrainingListener.Epoch::averaging).contains(true);
+    }
+
+    /** Stops during the first epoch, at its last step, and during weight averaging. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 34, 40, 75, 130, 180})
+    void a_training_that_was_stopped_and_resumed_agrees_to_the_bit(int stopAfter, @TempDir Path dir)
+        throws IOException {
+      TrainingCheckpoints folder = new TrainingCheckpoints(dir, new Identity("text", Map.of()));
+      Notes notes = new Notes();
+
+      try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
+        assertThat(
+                trainer.train(notes, folder, () -> trainer.progress().steps().taken() >= stopAfter))
+            .isEqualTo(EndReason.STOPPED);
+      }
+      Checkpoint found;
+      try (ScratchTrainer trainer = SmallTraining.trainer(settings)) {
+        trainer.resume(folder.load().orElseThrow().value());
+        assertThat(trainer.progress().steps().taken()).isEqualTo(stopAfter);
+        trainer.train(notes, folder, () -> false);
+        found = trainer.checkpoint();
+      }
+
+      assertThat(notes.validPerplexities()).isEqualTo(whole.validPerplexities());
+      assertThat(found.weights()).isEqualTo(expected.weights());
+      assertThat(found.averages()).isEqualTo(expected.averages());
+      assertThat(found.best()).isEqualTo(expected.best());
+      assertThat(found.progress().spent(0)).isEqualTo(expected.progress().spent(0));
     }
   }
 }

@@ -2,16 +2,11 @@ package org.actornas.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.plan.BudgetUse;
-import org.actornas.search.Progress;
-import org.actornas.search.SearchParts;
-import org.actornas.search.config.ConfigSources;
-import org.actornas.search.config.SearchConfig;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -33,18 +28,6 @@ class RemainingTimeTest {
 
     epochEnded(40, 140);
     assertThat(estimate(3, "shared", 0, 10, 140)).isEqualTo(Duration.ofMinutes(2));
-  }
-
-  @Test
-  void a_search_that_trains_each_cell_from_scratch_ends_with_its_last_epoch() throws Exception {
-    SearchConfig config =
-        new ConfigSources().assignment("evaluation.kind=scratch").resolve().settings();
-    RemainingTime scratch =
-        new SearchParts(config, Path.of(""), config.problem().load()).remainingTime();
-    scratch.epochEnded(Duration.ofSeconds(100), Duration.ofSeconds(400));
-
-    assertThat(scratch.estimate(standing(EPOCHS, "controller", 0, 10), Duration.ofSeconds(400), 0))
-        .isEqualTo(Duration.ofSeconds(100));
   }
 
   @Test
@@ -145,6 +128,5 @@ class RemainingTimeTest {
 
     assertThat(new RemainingTime(0, 0).estimate(now, Duration.ofSeconds(1), 0))
         .isEqualTo(Duration.ofSeconds(30));
-    assertThat(new Progress(now, Duration.ZERO, null, 1, 1, 0).fraction()).isEqualTo(0.25);
   }
 }

@@ -1,12 +1,12 @@
 package org.actornas.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.actornas.search.config.Runs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +17,8 @@ class RunsFolderTest {
       Files.createFile(Files.createDirectories(root.resolve(run)).resolve("history.jsonl"));
     }
     Files.createSymbolicLink(root.resolve("runs/link"), root.resolve("other"));
-    RunsFolder folder = Runs.below(root.resolve("runs"));
+    RunsFolder folder =
+        new RunsFolder(root.resolve("runs"), config -> fail("a list needs no configuration"));
 
     assertThat(folder.runs())
         .allSatisfy(run -> assertThat(folder.run(run.name())).containsSame(run))
