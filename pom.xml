@@ -499,6 +499,23 @@
               </manifest>
             </archive>
           </configuration>
+          <executions>
+            <execution>
+              <id>fixtures</id>
+              <phase>${fixtures.phase}</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <!-- with -Dmaven.test.skip, later modules still ask for the jar, which is then empty -->
+                <skip>false</skip>
+                <excludes>
+                  <exclude>**/*Test.class</exclude>
+                  <exclude>**/*Test$*.class</exclude>
+                </excludes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -709,26 +726,6 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
-          </plugin>
-          <plugin>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>fixtures</id>
-                <phase>${fixtures.phase}</phase>
-                <goals>
-                  <goal>test-jar</goal>
-                </goals>
-                <configuration>
-                  <!-- with -Dmaven.test.skip, later modules still ask for the jar, which is then empty -->
-                  <skip>false</skip>
-                  <excludes>
-                    <exclude>**/*Test.class</exclude>
-                    <exclude>**/*Test$*.class</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -87,7 +87,7 @@ final class SearchProcess {
    *
    * @param arguments the file for memory samples, then the arguments of nas
    */
-  public static void main(String[] arguments) throws Exception {
+  public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
     Path file = Path.of(arguments[0]);
     Thread watch =
         new Thread(

@@ -92,8 +92,11 @@ class FinalsRunTest {
     assertThat(flat(nas("show", run.toString()).out()))
         .contains(best, "its perplexity " + valid, COMPARISON);
     assertThat(nas("ls", shared.toString()).out()).contains(valid);
-    assertThat(Files.readString(folder.resolve("report.html")))
-        .containsSubsequence(COMPARISON, "id=\"verdict\"");
+    // containsSubsequence would take many seconds on a text of this size
+    String report = Files.readString(folder.resolve("report.html"));
+    assertThat(report.indexOf(COMPARISON))
+        .isNotNegative()
+        .isLessThan(report.indexOf("id=\"verdict\""));
     assertThat(RunFile.EVALUATIONS.in(run)).doesNotExist();
   }
 

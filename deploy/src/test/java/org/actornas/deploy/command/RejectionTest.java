@@ -111,9 +111,9 @@ class RejectionTest {
     assertThat(contents(run)).isEqualTo(before);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"back\\slash", "100%d %i%%", "a:b", "naïve 日本", "-x 'y' \"z\" $HOME"})
-  void a_run_can_be_in_a_folder_of_any_name(String name) throws IOException {
+  @Test
+  void a_run_can_be_in_a_folder_of_any_name() throws IOException {
+    String name = "-x 'y' \"z\" $HOME back\\slash 100%d %i%% a:b naïve 日本";
     Path run = SmallSearch.run(Files.createDirectory(folder.resolve(name)), "random");
 
     Ended again = SmallSearch.plain("run", "--resume", run.toString());
