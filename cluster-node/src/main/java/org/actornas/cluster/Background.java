@@ -41,7 +41,7 @@ final class Background<C> {
         () -> {
           try {
             done.complete(call.call());
-          } catch (Exception | StackOverflowError | AssertionError e) {
+          } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             done.completeExceptionally(e);
           }
         });

@@ -223,11 +223,14 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public String sentence(Summary summary, Trial best) {
-    return CellResult.of(summary).sentence(best)
+    String result = CellResult.of(summary).sentence(best);
+    return result
         + summary
             .result()
             .finals()
-            .map(finals -> ". " + new LstmComparison(finals).sentence())
+            .map(
+                finals ->
+                    (result.endsWith(".") ? " " : ". ") + new LstmComparison(finals).sentence())
             .orElse(summary.run().complete() ? "" : "; there is no trained model yet");
   }
 

@@ -264,7 +264,7 @@ public final class FinishedRun {
     StringBuilder text =
         new StringBuilder(
             """
-            # How this run divided its time. nas run --config plan.conf repeats it at any speed.
+            # How this run divided its time. nas run --config plan.conf repeats it, unless it was extended.
             include "config.conf"
             nas.budget.time = 0
             nas.search.epochs = %d

@@ -193,7 +193,7 @@ public final class LifeCycle {
       ResolvedConfig stored = stored(run.path());
       ResolvedConfig wanted = change.of(stored);
       ResolvedConfig config = here(wanted);
-      run.requireResumable(config.settings());
+      run.requireResumable(stored.settings(), config.settings());
       long started = System.nanoTime();
       Workload workload = loader.load(config.settings());
       boolean isPending = differs(stored, wanted);
@@ -238,7 +238,7 @@ public final class LifeCycle {
     ResolvedConfig wanted =
         new ConfigSources().amending(RunFile.CONFIG.in(run.path()), changes).resolve();
     SearchConfig settings = onNode.apply(allowed(run, stored, wanted, OF_A_NEW_RUN).settings());
-    run.requireResumable(settings);
+    run.requireResumable(stored.settings(), settings);
     if (differs(stored, wanted)) {
       replace(
           run,

@@ -21,6 +21,8 @@ import java.util.function.Predicate;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.SearchBook;
@@ -30,6 +32,7 @@ import org.actornas.runs.ShownPhase;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -235,32 +238,19 @@ public record RunDirectory(String id, Path path) {
    * Also checks that a complete search has not reached its budget. Released Python packages match
    * "the run in ... is complete", so these words must stay.
    */
-  void requireResumable(SearchConfig config) throws SearchFailedException {
-    Budget budget = config.search().budget();
+  void requireResumable(SearchConfig stored, SearchConfig config) throws SearchFailedException {
+    SearchSettings schedule = config.problem().schedule();
+    Budget budget = schedule.budget();
     if (!budget.parts().isEmpty() && isComplete(path)) {
-      Optional<Budget.Part> reached = reached(config);
-      if (reached.isPresent()) {
-        String name = reached.get().label();
-        throw new SearchFailedException(
-            Reason.COMPLETE,
-            "the run in %s is complete: it has reached budget.%s = %s. To continue it, add --%s with a %s."
-                .formatted(
-                    path,
-                    name,
-                    budget.text(reached.get()),
-                    name,
-                    reached.get() == Budget.Part.TARGET
-                        ? "better value"
-                        : reached.get() == Budget.Part.TIME
-                                && config.problem().schedule().shared().minibatches() > 0
-                            ? "total of at least twice that"
-                            : "larger total"));
-      }
+      requireBudget(config, schedule);
     }
-    requireUnfinished(config.problem().schedule().mostEpochs());
+    // the epochs may have ended a search that has time left
+    boolean isSame = budget.equals(stored.search().budget()) && !budget.replacesEpochs();
+    requireUnfinished(isSame ? schedule.epochs() : schedule.mostEpochs());
   }
 
-  private Optional<Budget.Part> reached(SearchConfig config) throws SearchFailedException {
+  private void requireBudget(SearchConfig config, SearchSettings schedule)
+      throws SearchFailedException {
     double seconds =
         facts(path).seconds().entrySet().stream()
             .filter(phase -> !phase.getKey().equals(ShownPhase.PREPARING.key()))
@@ -268,14 +258,35 @@ public record RunDirectory(String id, Path path) {
             .sum();
     try {
       RunSnapshot run = Runs.at(path).read();
-      return config
-          .problem()
-          .schedule()
-          .reachedAtEnd(
+      Optional<Trial> best =
+          run.ranksAllTrials()
+              ? run.best()
+              : run.history().stream()
+                  .filter(
+                      one -> one.stage() == Phase.CONTROLLER && one.epoch() == run.epochs().size())
+                  .min(run.objectives().bestFirst());
+      Optional<Budget.Part> reached =
+          schedule.reachedAtEnd(
               BudgetUse.trialsIn(run.history(), config.evaluation().repeats()),
               Duration.ofMillis(Math.round(1000 * seconds)),
-              run.best(),
+              best,
               run.objectives());
+      if (reached.isEmpty()) {
+        return;
+      }
+      Budget.Part part = reached.get();
+      throw new SearchFailedException(
+          Reason.COMPLETE,
+          part == Budget.Part.TIME && !run.ranksAllTrials()
+              ? "the run in %s is complete: budget.time = %s leaves too little for new finals. To continue it, add --time with a total of at least %ds."
+                  .formatted(path, schedule.budget().text(part), Math.round(2 * seconds) + 1)
+              : "the run in %s is complete: it has reached budget.%s = %s. To continue it, add --%s with a %s."
+                  .formatted(
+                      path,
+                      part.label(),
+                      schedule.budget().text(part),
+                      part.label(),
+                      part == Budget.Part.TARGET ? "better value" : "larger total"));
     } catch (UnreadableRunException e) {
       throw new SearchFailedException(Reason.FILES, String.valueOf(e.getMessage()), e);
     }

@@ -116,6 +116,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
                         .allowsAnotherEpoch(
                             parts.problem().schedule(), parts.problem().objectives()))) {
           KeptModel.setAside(run, "the search goes on");
+          storage.fence().delete(RunFile.PLAN.in(run));
         }
         if (parts.corpusFacts().isPresent()) {
           parts.corpusFacts().get().write(storage.fence());

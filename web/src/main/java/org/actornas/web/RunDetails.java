@@ -116,8 +116,8 @@ record RunDetails(
       int planned = record.cellsToRetrain();
       int scored = (int) record.candidates().count();
       if (record.finalsDone().isPresent() && record.retrained() >= planned) {
-        return new Progress(
-            Phase.FINALS.label(), (int) (100 * record.finalsDone().get()), 100, fraction);
+        double done = search.budget().has(Budget.Part.TIME) ? fraction : record.finalsDone().get();
+        return new Progress(Phase.FINALS.label(), (int) (100 * done), 100, fraction);
       }
       if (planned > 0 && scored == search.candidates().count()) {
         return new Progress(Phase.RETRAINING.label(), record.retrained(), planned, fraction);

@@ -101,7 +101,9 @@ public record SearchSnapshot(
   public boolean allowsAnotherEpoch(SearchSettings settings, Objectives objectives) {
     Budget budget = settings.budget();
     boolean waits =
-        (budget.has(Budget.Part.TIME) || budget.has(Budget.Part.TARGET))
+        (budget.has(Budget.Part.TIME)
+                || budget.has(Budget.Part.TARGET)
+                || phases.finals().filter(timed -> timed.plan().plannedAt() > 0).isPresent())
             && point.phase() != Phase.DONE;
     return point.epoch() < settings.mostEpochs()
         && (!settings.usesSharedWeights()

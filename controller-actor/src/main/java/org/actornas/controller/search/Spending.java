@@ -21,7 +21,10 @@ final class Spending {
   private Optional<Budget.Part> reached = Optional.empty();
 
   Spending(SearchSettings settings, boolean hasFinals) {
-    this.percent = !settings.usesSharedWeights() ? 100 : hasFinals ? 25 : 85;
+    this.percent =
+        !settings.usesSharedWeights()
+            ? 100
+            : hasFinals || settings.candidates().retrained() > 0 ? 25 : 85;
     this.settings = settings;
   }
 

@@ -143,7 +143,7 @@ final class ShowCommand implements Callable<Integer> {
       String span = record.state() == RunState.FINISHED ? time : left;
       facts.add(List.of("trials", record.trials() + (budget.replacesEpochs() ? span : "")));
     }
-    if (!budget.replacesEpochs()) {
+    if (!record.ranksAllTrials() || !budget.replacesEpochs()) {
       facts.add(List.of("epochs", record.epochs().size() + " of " + record.epochsPlanned() + time));
     }
     if (!budget.parts().isEmpty()) {
@@ -184,7 +184,8 @@ final class ShowCommand implements Callable<Integer> {
       columns = new ArrayList<>(columns);
       columns.removeAll(List.of(Metric.RECONSTRUCTION_LOSS, Metric.BUFFER_SIZE));
     }
-    boolean countsTrials = record.problem().schedule().budget().replacesEpochs();
+    boolean countsTrials =
+        record.ranksAllTrials() && record.problem().schedule().budget().replacesEpochs();
     Map<Integer, List<Trial>> byEpoch =
         record.history().stream().collect(Collectors.groupingBy(Trial::epoch));
     long trials = 0;

@@ -237,7 +237,15 @@ class FinalsRunTest {
         .anyMatch(line -> line.contains("\"finals\"") && line.contains("[3,0,3,1,3]"));
     assertThat(folder.resolve("again/best/weights.npz"))
         .hasSameBinaryContentAs(run.resolve("best/weights.npz"));
-    assertThat(SmallSearch.plain("resume", run.toString()).err())
-        .contains("has reached budget.time");
+    assertThat(SmallSearch.plain("resume", run.toString()).err()).contains("is complete");
+  }
+
+  @Test
+  void a_search_that_its_epochs_have_ended_goes_on_only_with_more_time() throws IOException {
+    String run = folder.resolve("run").toString();
+    nas(search(folder, "--time=1h", "--set=finals.budget=0").toArray(String[]::new));
+
+    assertThat(SmallSearch.plain("resume", run).err()).contains("is complete");
+    assertThat(nas("resume", run, "--time=2h").out()).contains("3 epochs");
   }
 }
