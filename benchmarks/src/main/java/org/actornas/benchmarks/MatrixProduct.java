@@ -2,17 +2,14 @@ package org.actornas.benchmarks;
 
 import java.util.List;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
-import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.VarHandleOp;
 import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt32;
-import org.tensorflow.types.family.TType;
 
 /**
  * Multiplies two large square matrices of float32 with TensorFlow. The measured FLOP rate is an
@@ -30,23 +27,14 @@ final class MatrixProduct implements AutoCloseable {
 
   MatrixProduct(SessionSettings settings) {
     Ops tf = Ops.create(graph);
-    Variable left = Variable.create(tf, "left");
-    Variable right = Variable.create(tf, "right");
-    product = tf.linalg.matMul(left.read(), right.read());
+    Shape shape = Shape.of(ROWS, ROWS);
+    Variable left = Variable.create(tf, "left", shape);
+    Variable right = Variable.create(tf, "right", shape);
+    product = tf.linalg.matMul(left.value(), right.value());
     session = settings.open(graph);
     for (Variable variable : List.of(left, right)) {
-      session.runner().addTarget(variable.fill()).run().close();
-    }
-  }
-
-  private record Variable(Operand<TFloat32> read, Op fill) {
-    static Variable create(Ops tf, String name) {
-      VarHandleOp handle =
-          tf.varHandleOp(TFloat32.class, Shape.of(ROWS, ROWS), VarHandleOp.sharedName(name));
-      Operand<TInt32> shape = tf.constant(new int[] {ROWS, ROWS});
-      Operand<? extends TType> value = tf.random.randomUniform(shape, TFloat32.class);
-      return new Variable(
-          tf.readVariableOp(handle, TFloat32.class), tf.assignVariableOp(handle, value));
+      Operand<TFloat32> random = tf.random.randomUniform(tf.constant(shape), TFloat32.class);
+      session.runner().addTarget(tf.assignVariableOp(variable.handle(), random)).run().close();
     }
   }
 

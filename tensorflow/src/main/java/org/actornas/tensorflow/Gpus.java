@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Graph;
@@ -45,6 +46,17 @@ public final class Gpus {
   public static Graph newGraph() {
     var unused = loadTensorFlow();
     return new Graph();
+  }
+
+  /** Creates the owner of a new graph. Closes the graph if that fails. */
+  public static <T> T onNewGraph(Function<Graph, T> owner) {
+    Graph graph = newGraph();
+    try {
+      return owner.apply(graph);
+    } catch (RuntimeException e) {
+      graph.close();
+      throw e;
+    }
   }
 
   /** Sets the precision of all GPUs. TensorFlow reads it only once. */

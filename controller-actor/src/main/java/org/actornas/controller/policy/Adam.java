@@ -3,10 +3,9 @@ package org.actornas.controller.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.actornas.controller.policy.Variables.Variable;
+import org.actornas.tensorflow.Feeds;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
-import org.tensorflow.Session;
-import org.tensorflow.Tensor;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
@@ -85,20 +84,15 @@ final class Adam {
   }
 
   /**
-   * Configures the runner to apply one Adam update.
+   * Configures a run to apply one Adam update.
    *
    * @param step the step number, starting at 1
-   * @param fed a list to which this method adds its input tensors. The caller closes them after the
-   *     run
    */
-  void addTo(Session.Runner runner, long step, float rate, List<Tensor> fed) {
-    PolicyBatch.feed(runner, learningRate, TFloat32.scalarOf(rate), fed);
+  void addTo(Feeds run, long step, float rate) {
+    run.scalar(learningRate, rate);
     // StrictMath gives the same bits on every JVM
-    TFloat32 power1 = TFloat32.scalarOf((float) StrictMath.pow(BETA_1, (double) step));
-    fed.add(power1);
-    TFloat32 power2 = TFloat32.scalarOf((float) StrictMath.pow(BETA_2, (double) step));
-    fed.add(power2);
-    runner.feed(beta1Power, power1).feed(beta2Power, power2);
-    steps.forEach(runner::addTarget);
+    run.scalar(beta1Power, (float) StrictMath.pow(BETA_1, (double) step));
+    run.scalar(beta2Power, (float) StrictMath.pow(BETA_2, (double) step));
+    steps.forEach(run::target);
   }
 }

@@ -2,7 +2,7 @@ package org.actornas.controller.policy;
 
 import java.util.Collections;
 import java.util.List;
-import org.actornas.controller.policy.Variables.Variable;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;

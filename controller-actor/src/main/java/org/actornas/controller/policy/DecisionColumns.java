@@ -2,6 +2,8 @@ package org.actornas.controller.policy;
 
 import java.util.Arrays;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.tensorflow.Feeds;
+import org.tensorflow.Result;
 
 /**
  * The output of the policy for R architectures, as row-major arrays.
@@ -21,6 +23,17 @@ record DecisionColumns(
     float[] entropies,
     float[] argmaxProbabilities,
     float[] finalHidden) {
+
+  /** Copies the arrays from the first four tensors of a result. */
+  static DecisionColumns read(int steps, int hidden, Result result) {
+    return new DecisionColumns(
+        steps,
+        hidden,
+        Feeds.array(result, 0),
+        Feeds.array(result, 1),
+        Feeds.array(result, 2),
+        Feeds.array(result, 3));
+  }
 
   /** Returns the output for one architecture. */
   SampledArchitecture of(int index, Architecture architecture) {

@@ -6,17 +6,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
-import org.tensorflow.Tensor;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
@@ -151,13 +151,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
    */
   public static EmbeddingNetwork open(
       SearchSpace space, CounterRandom random, SessionSettings settings) {
-    Graph graph = Gpus.newGraph();
-    try {
-      return new EmbeddingNetwork(graph, space, random, settings);
-    } catch (RuntimeException e) {
-      graph.close();
-      throw e;
-    }
+    return Gpus.onNewGraph(graph -> new EmbeddingNetwork(graph, space, random, settings));
   }
 
   /**
@@ -169,21 +163,14 @@ public final class EmbeddingNetwork implements AutoCloseable {
    */
   public void train(List<Architecture> architectures, double[] scores) {
     variables.write(session, initial);
-    try (TFloat32 encoded = oneHot(architectures);
-        TFloat32 targets =
-            TFloat32.tensorOf(
-                Shape.of(scores.length),
-                tensor ->
-                    tensor
-                        .scalars()
-                        .forEachIndexed(
-                            (at, score) -> score.setFloat((float) scores[(int) at[0]])))) {
-      for (int step = 1; step <= TRAINING_STEPS; step++) {
-        Session.Runner runner = session.runner().feed(choices, encoded).feed(this.scores, targets);
-        List<Tensor> fed = new ArrayList<>();
-        adam.addTo(runner, step, LEARNING_RATE, fed);
-        runner.run().close();
-        fed.forEach(Tensor::close);
+    float[] targets = new float[scores.length];
+    for (int i = 0; i < targets.length; i++) {
+      targets[i] = (float) scores[i];
+    }
+    for (int step = 1; step <= TRAINING_STEPS; step++) {
+      try (Feeds run = runOn(architectures)) {
+        adam.addTo(run, step, LEARNING_RATE);
+        run.array(this.scores, Shape.of(targets.length), targets).run().close();
       }
     }
   }
@@ -196,9 +183,9 @@ public final class EmbeddingNetwork implements AutoCloseable {
    *     that architecture is returned once
    */
   public List<Architecture> improve(List<Architecture> architectures) {
-    try (TFloat32 encoded = oneHot(architectures);
-        Result result = session.runner().feed(choices, encoded).fetch(decoded).run()) {
-      int[] values = Tensors.ints(result.get(0));
+    try (Feeds run = runOn(architectures);
+        Result result = run.fetch(decoded).run()) {
+      int[] values = Feeds.ints(result, 0);
       List<Architecture> found = new ArrayList<>();
       for (int row = 0; row < architectures.size(); row++) {
         Set<Architecture> way = new LinkedHashSet<>();
@@ -213,10 +200,10 @@ public final class EmbeddingNetwork implements AutoCloseable {
   }
 
   /**
-   * Encodes architectures as one-hot rows, [R, D * C]. An inactive decision is encoded as all
-   * zeros.
+   * Begins a run on architectures, as one-hot rows, [R, D * C]. An inactive decision is encoded as
+   * all zeros.
    */
-  private TFloat32 oneHot(List<Architecture> architectures) {
+  private Feeds runOn(List<Architecture> architectures) {
     int row = layout.decisions() * layout.width();
     float[] values = new float[architectures.size() * row];
     for (int i = 0; i < architectures.size(); i++) {
@@ -226,7 +213,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
         values[i * row + step * layout.width() + decisions[step]] = active[step] ? 1 : 0;
       }
     }
-    return Tensors.of(Shape.of(architectures.size(), row), values);
+    return new Feeds(session).array(choices, Shape.of(architectures.size(), row), values);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package org.actornas.controller.policy;
 
 import java.util.List;
-import org.actornas.controller.policy.Variables.Variable;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;

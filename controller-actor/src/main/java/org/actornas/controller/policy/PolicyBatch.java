@@ -1,15 +1,9 @@
 package org.actornas.controller.policy;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.actornas.protocol.architecture.Architecture;
-import org.tensorflow.Operand;
-import org.tensorflow.Result;
-import org.tensorflow.Session;
-import org.tensorflow.Tensor;
+import org.actornas.tensorflow.Feeds;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
@@ -41,45 +35,16 @@ record PolicyBatch(
         tf.placeholder(TFloat32.class, vector));
   }
 
-  /**
-   * Runs the graph on some architectures.
-   *
-   * @param request a callback that sets the runner's inputs and outputs. It must add its input
-   *     tensors to the given list, so that this method can close them
-   * @param read a function that copies values from the result, which is closed afterwards
-   */
-  <T> T run(
-      Session session,
-      List<Architecture> architectures,
-      BiConsumer<Session.Runner, List<Tensor>> request,
-      Function<Result, T> read) {
-    List<Tensor> fed = new ArrayList<>();
-    try {
-      Session.Runner runner = session.runner();
-      feed(runner, architectures, fed);
-      request.accept(runner, fed);
-      try (Result result = runner.run()) {
-        return read.apply(result);
-      }
-    } finally {
-      fed.forEach(Tensor::close);
-    }
-  }
-
-  private void feed(Session.Runner runner, List<Architecture> architectures, List<Tensor> fed) {
+  /** Feeds some architectures to a run. */
+  void feed(Feeds run, List<Architecture> architectures) {
     int count = architectures.size();
     int[] decisionsOf = layout.decisionsOf(architectures);
     float[] shares = new float[count];
     Arrays.fill(shares, 1f / count);
 
     Shape matrix = Shape.of(layout.decisions(), count);
-    feed(runner, inputs, Tensors.of(matrix, layout.inputsOf(decisionsOf, count)), fed);
-    feed(runner, decisions, Tensors.of(matrix, decisionsOf), fed);
-    feed(runner, weights, Tensors.of(Shape.of(count), shares), fed);
-  }
-
-  static void feed(Session.Runner runner, Operand<?> placeholder, Tensor tensor, List<Tensor> fed) {
-    fed.add(tensor);
-    runner.feed(placeholder, tensor);
+    run.array(inputs, matrix, layout.inputsOf(decisionsOf, count))
+        .array(decisions, matrix, decisionsOf)
+        .array(weights, Shape.of(count), shares);
   }
 }

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.policy.PolicyTrainingGraph.Experience;
 import org.actornas.controller.policy.ReconstructionGraph.Reconstruction;
-import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -15,6 +14,7 @@ import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
@@ -75,28 +75,15 @@ public final class PolicyNetwork implements AutoCloseable {
       CounterRandom random,
       SessionSettings sessionSettings,
       AuxiliaryTask auxiliary) {
-    PolicyNetwork network = build(settings, space, random, sessionSettings, auxiliary);
+    PolicyNetwork network =
+        Gpus.onNewGraph(
+            graph -> new PolicyNetwork(graph, settings, space, random, sessionSettings, auxiliary));
     try {
       network.variables.write(
           network.session, network.variables.initial(random, settings.initialRange()));
       return network;
     } catch (RuntimeException e) {
       network.close();
-      throw e;
-    }
-  }
-
-  private static PolicyNetwork build(
-      PolicySettings settings,
-      SearchSpace space,
-      CounterRandom random,
-      SessionSettings sessionSettings,
-      AuxiliaryTask auxiliary) {
-    Graph graph = Gpus.newGraph();
-    try {
-      return new PolicyNetwork(graph, settings, space, random, sessionSettings, auxiliary);
-    } catch (RuntimeException e) {
-      graph.close();
       throw e;
     }
   }

@@ -9,16 +9,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.policy.ReconstructionGraph.Reconstruction;
-import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.plan.AuxiliaryTask;
 import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.runs.results.PolicyUpdate.Outcome;
+import org.actornas.tensorflow.Feeds;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
+import org.tensorflow.Result;
 import org.tensorflow.Session;
-import org.tensorflow.Tensor;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
@@ -148,73 +149,57 @@ final class PolicyTrainingGraph {
       float rateFactor,
       Experience experience,
       Optional<Reconstruction> reconstruction) {
-    return batch.run(
-        session,
-        experience.architectures(),
-        (runner, fed) -> {
-          feed(runner, experience, reconstruction, fed);
-          adam.addTo(runner, step, rateFactor * settings.learningRate(), fed);
-          runner.fetch(policyGradientLoss).fetch(meanEntropy);
-          runner.fetch(adam.gradientNorm()).fetch(adam.taken());
-        },
-        result ->
-            new PolicyUpdate(
-                ((TBool) result.get(3)).getBoolean() ? Outcome.APPLIED : Outcome.DROPPED_NOT_FINITE,
-                Tensors.scalar(result.get(0)),
-                reconstruction
-                    .map(Reconstruction::loss)
-                    .map(OptionalDouble::of)
-                    .orElse(OptionalDouble.empty()),
-                Tensors.scalar(result.get(1)),
-                Tensors.scalar(result.get(2))));
+    try (Feeds run = new Feeds(session)) {
+      feed(run, experience, reconstruction);
+      adam.addTo(run, step, rateFactor * settings.learningRate());
+      run.fetch(policyGradientLoss).fetch(meanEntropy);
+      run.fetch(adam.gradientNorm()).fetch(adam.taken());
+      try (Result result = run.run()) {
+        return new PolicyUpdate(
+            ((TBool) result.get(3)).getBoolean() ? Outcome.APPLIED : Outcome.DROPPED_NOT_FINITE,
+            Feeds.scalar(result, 0),
+            reconstruction
+                .map(Reconstruction::loss)
+                .map(OptionalDouble::of)
+                .orElse(OptionalDouble.empty()),
+            Feeds.scalar(result, 1),
+            Feeds.scalar(result, 2));
+      }
+    }
   }
 
-  private void feed(
-      Session.Runner runner,
-      Experience experience,
-      Optional<Reconstruction> reconstruction,
-      List<Tensor> fed) {
+  private void feed(Feeds run, Experience experience, Optional<Reconstruction> reconstruction) {
+    batch.feed(run, experience.architectures());
     float[] divided = experience.advantages().clone();
     for (int row = 0; row < divided.length; row++) {
       divided[row] /= divided.length;
     }
-    PolicyBatch.feed(runner, advantages, Tensors.of(Shape.of(divided.length), divided), fed);
+    run.array(advantages, Shape.of(divided.length), divided);
     if (reconstruction.isPresent()) {
       Map<String, float[]> values = reconstruction.get().gradients();
       reconstructionGradients.forEach(
           (variable, input) -> {
             float[] gradient = Objects.requireNonNull(values.get(variable.name()));
-            PolicyBatch.feed(runner, input, Tensors.of(variable.shape(), gradient), fed);
+            run.array(input, variable.shape(), gradient);
           });
     }
   }
 
   /** Computes the policy's distributions for given architectures. */
   List<SampledArchitecture> trace(Session session, List<Architecture> architectures) {
-    return batch.run(
-        session,
-        architectures,
-        (runner, fed) ->
-            runner
-                .fetch(logProbabilities)
-                .fetch(entropies)
-                .fetch(argmaxProbabilities)
-                .fetch(finalHidden),
-        result -> {
-          DecisionColumns columns =
-              new DecisionColumns(
-                  layout.decisions(),
-                  settings.hidden(),
-                  Tensors.floats(result.get(0)),
-                  Tensors.floats(result.get(1)),
-                  Tensors.floats(result.get(2)),
-                  Tensors.floats(result.get(3)));
-          List<SampledArchitecture> traces = new ArrayList<>();
-          for (int row = 0; row < architectures.size(); row++) {
-            traces.add(columns.of(row, architectures.get(row)));
-          }
-          return List.copyOf(traces);
-        });
+    try (Feeds run = new Feeds(session)) {
+      batch.feed(run, architectures);
+      run.fetch(logProbabilities).fetch(entropies).fetch(argmaxProbabilities).fetch(finalHidden);
+      try (Result result = run.run()) {
+        DecisionColumns columns =
+            DecisionColumns.read(layout.decisions(), settings.hidden(), result);
+        List<SampledArchitecture> traces = new ArrayList<>();
+        for (int row = 0; row < architectures.size(); row++) {
+          traces.add(columns.of(row, architectures.get(row)));
+        }
+        return List.copyOf(traces);
+      }
+    }
   }
 
   /**
@@ -223,13 +208,12 @@ final class PolicyTrainingGraph {
    */
   Map<String, float[]> gradients(
       Session session, Experience experience, Optional<Reconstruction> reconstruction) {
-    return batch.run(
-        session,
-        experience.architectures(),
-        (runner, fed) -> {
-          feed(runner, experience, reconstruction, fed);
-          gradients.values().forEach(runner::fetch);
-        },
-        result -> Variables.arrays(gradients.keySet(), result));
+    try (Feeds run = new Feeds(session)) {
+      feed(run, experience, reconstruction);
+      gradients.values().forEach(run::fetch);
+      try (Result result = run.run()) {
+        return Variables.arrays(gradients.keySet(), result);
+      }
+    }
   }
 }

@@ -3,7 +3,7 @@ package org.actornas.controller.policy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.policy.Variables.Variable;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;

@@ -2,10 +2,12 @@ package org.actornas.controller.policy;
 
 import java.util.List;
 import java.util.Map;
-import org.actornas.controller.policy.Variables.Variable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.plan.PolicySettings;
+import org.actornas.tensorflow.Feeds;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
+import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -89,18 +91,13 @@ final class ReconstructionGraph {
 
   /** Computes L_Sup and its gradient. The policy does not change. */
   Reconstruction reconstruct(Session session, List<Architecture> remembered) {
-    return forcing
-        .batch()
-        .run(
-            session,
-            remembered,
-            (runner, fed) -> {
-              gradients.values().forEach(runner::fetch);
-              runner.fetch(loss);
-            },
-            result ->
-                new Reconstruction(
-                    Tensors.scalar(result.get(gradients.size())),
-                    Variables.arrays(variables(), result)));
+    try (Feeds run = new Feeds(session)) {
+      forcing.batch().feed(run, remembered);
+      gradients.values().forEach(run::fetch);
+      try (Result result = run.fetch(loss).run()) {
+        return new Reconstruction(
+            Feeds.scalar(result, gradients.size()), Variables.arrays(variables(), result));
+      }
+    }
   }
 }

@@ -1,6 +1,6 @@
 package org.actornas.controller.policy;
 
-import org.actornas.controller.policy.Variables.Variable;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;

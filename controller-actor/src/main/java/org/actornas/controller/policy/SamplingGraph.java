@@ -8,6 +8,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.runs.plan.PolicySettings;
+import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.Result;
@@ -119,28 +120,15 @@ final class SamplingGraph {
 
   private void addBlock(
       Session session, long counter, int row, int rows, List<SampledArchitecture> sampled) {
-    Session.Runner runner = session.runner();
-    try (TFloat32 u = Tensors.of(uniforms.shape(), uniforms(counter, row, rows));
-        Result result =
-            runner
-                .feed(uniforms, u)
-                .fetch(decisions)
-                .fetch(logProbabilities)
-                .fetch(entropies)
-                .fetch(argmaxProbabilities)
-                .fetch(finalHidden)
-                .run()) {
-      int[] picked = Tensors.ints(result.get(0));
-      DecisionColumns columns =
-          new DecisionColumns(
-              layout.decisions(),
-              hidden,
-              Tensors.floats(result.get(1)),
-              Tensors.floats(result.get(2)),
-              Tensors.floats(result.get(3)),
-              Tensors.floats(result.get(4)));
-      for (int i = row; i < row + rows; i++) {
-        sampled.add(columns.of(i, architecture(picked, i)));
+    try (Feeds run = new Feeds(session)) {
+      run.array(uniforms, uniforms.shape(), uniforms(counter, row, rows));
+      run.fetch(logProbabilities).fetch(entropies).fetch(argmaxProbabilities).fetch(finalHidden);
+      try (Result result = run.fetch(decisions).run()) {
+        DecisionColumns columns = DecisionColumns.read(layout.decisions(), hidden, result);
+        int[] picked = Feeds.ints(result, 4);
+        for (int i = row; i < row + rows; i++) {
+          sampled.add(columns.of(i, architecture(picked, i)));
+        }
       }
     }
   }

@@ -10,6 +10,8 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.tensorflow.Feeds;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Graph;
 import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
@@ -17,29 +19,11 @@ import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.AssignVariableOp;
 import org.tensorflow.op.core.Gradients;
-import org.tensorflow.op.core.Placeholder;
-import org.tensorflow.op.core.VarHandleOp;
 import org.tensorflow.types.TFloat32;
 
 /** The variables of a graph, read and written as row-major arrays. */
 final class Variables {
-
-  /**
-   * One variable of a graph.
-   *
-   * @param name a name that is unique within the graph
-   * @param handle the resource handle, used by operations that update the variable
-   * @param value the operation that reads the variable in each run of the graph
-   */
-  record Variable(
-      String name,
-      Shape shape,
-      VarHandleOp handle,
-      Operand<TFloat32> value,
-      Placeholder<TFloat32> newValue,
-      AssignVariableOp assignment) {}
 
   /** The gradient of a loss with respect to an input of an operation. */
   record Flow(Operand<TFloat32> input, Operand<TFloat32> gradient) {}
@@ -57,16 +41,7 @@ final class Variables {
 
   /** Adds a variable to the graph. {@link #write} gives it its first value. */
   Variable add(String name, Shape shape) {
-    VarHandleOp handle = tf.varHandleOp(TFloat32.class, shape, VarHandleOp.sharedName(name));
-    Placeholder<TFloat32> newValue = tf.placeholder(TFloat32.class, Placeholder.shape(shape));
-    Variable variable =
-        new Variable(
-            name,
-            shape,
-            handle,
-            tf.readVariableOp(handle, TFloat32.class),
-            newValue,
-            tf.assignVariableOp(handle, newValue));
+    Variable variable = Variable.create(tf, name, shape);
     if (variables.putIfAbsent(name, variable) != null) {
       throw new IllegalArgumentException("there is a variable '" + name + "' already");
     }
@@ -153,7 +128,7 @@ final class Variables {
     Map<String, float[]> values = new LinkedHashMap<>();
     int i = 0;
     for (Variable variable : variables) {
-      values.put(variable.name(), Tensors.floats(result.get(i++)));
+      values.put(variable.name(), Feeds.array(result, i++));
     }
     return values;
   }
@@ -166,17 +141,12 @@ final class Variables {
    */
   void write(Session session, Map<String, float[]> values) {
     rejectUnknown(values);
-    List<TFloat32> tensors = new ArrayList<>();
-    try {
-      Session.Runner runner = session.runner();
+    try (Feeds run = new Feeds(session)) {
       for (Variable variable : variables.values()) {
-        TFloat32 tensor = Tensors.of(variable.shape(), valueOf(variable, values));
-        tensors.add(tensor);
-        runner.feed(variable.newValue(), tensor).addTarget(variable.assignment());
+        run.array(variable.input(), variable.shape(), valueOf(variable, values));
+        run.target(variable.assignment());
       }
-      runner.run().close();
-    } finally {
-      tensors.forEach(TFloat32::close);
+      run.run().close();
     }
   }
 

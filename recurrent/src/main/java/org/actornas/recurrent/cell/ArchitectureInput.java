@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Operation;
 import org.tensorflow.ndarray.Shape;

@@ -6,6 +6,7 @@ import java.util.List;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.types.TFloat32;

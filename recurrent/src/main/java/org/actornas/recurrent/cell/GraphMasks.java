@@ -6,6 +6,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;

@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;

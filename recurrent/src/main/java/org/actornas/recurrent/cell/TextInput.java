@@ -2,6 +2,7 @@ package org.actornas.recurrent.cell;
 
 import java.util.List;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;

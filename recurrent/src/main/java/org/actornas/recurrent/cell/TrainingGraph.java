@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.tensorflow.Feeds;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;

@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;

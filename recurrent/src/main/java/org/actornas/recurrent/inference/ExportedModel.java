@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.recurrent.corpus.Lexicon;
+import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.Signature;
-import org.tensorflow.Tensor;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.buffer.DataBuffers;
@@ -135,14 +135,8 @@ public final class ExportedModel implements AutoCloseable {
                 .fetch(signature.getOutputsOrThrow(LOG_PROBABILITIES).getName())
                 .fetch(signature.getOutputsOrThrow(NEXT_STATE).getName())
                 .run()) {
-      return new Outputs(floats(result.get(0)), floats(result.get(1)));
+      return new Outputs(Feeds.array(result, 0), Feeds.array(result, 1));
     }
-  }
-
-  private static float[] floats(Tensor tensor) {
-    float[] values = new float[Math.toIntExact(tensor.size())];
-    tensor.asRawTensor().data().asFloats().read(values);
-    return values;
   }
 
   @Override

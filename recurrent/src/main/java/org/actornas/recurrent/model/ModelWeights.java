@@ -9,10 +9,10 @@ import org.actornas.recurrent.cell.ArchitectureInput;
 import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
-import org.actornas.recurrent.cell.Feeds;
 import org.actornas.recurrent.cell.Sgd;
-import org.actornas.recurrent.cell.Variable;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.tensorflow.Feeds;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
@@ -66,6 +66,7 @@ final class ModelWeights {
     Placeholder<TFloat32> input = tf.placeholder(TFloat32.class);
     edge =
         new Variable(
+            prefix + "edges",
             edges,
             Shape.of(1, shape.hidden(), shape.cellColumns()),
             tf.resourceGather(edges, edgeId, TFloat32.class),

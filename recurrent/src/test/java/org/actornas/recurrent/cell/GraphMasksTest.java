@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

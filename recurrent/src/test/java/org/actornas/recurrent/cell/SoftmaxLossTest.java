@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

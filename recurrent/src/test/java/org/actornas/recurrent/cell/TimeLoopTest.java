@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
+import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
-import org.actornas.recurrent.cell.Feeds;
 import org.actornas.recurrent.cell.Sgd;
-import org.actornas.recurrent.cell.Variable;
 import org.actornas.recurrent.cell.Wiring;
+import org.actornas.tensorflow.Feeds;
+import org.actornas.tensorflow.Variable;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
 

@@ -1,4 +1,4 @@
-package org.actornas.recurrent.cell;
+package org.actornas.tensorflow;
 
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
@@ -20,6 +20,7 @@ import org.tensorflow.types.family.TType;
  * @param assignment the operation that stores the new weights
  */
 public record Variable(
+    String name,
     Operand<? extends TType> handle,
     Shape shape,
     Operand<TFloat32> value,
@@ -36,6 +37,7 @@ public record Variable(
     VarHandleOp handle = tf.varHandleOp(TFloat32.class, shape, VarHandleOp.sharedName(name));
     Placeholder<TFloat32> input = tf.placeholder(TFloat32.class, Placeholder.shape(shape));
     return new Variable(
+        name,
         handle,
         shape,
         tf.readVariableOp(handle, TFloat32.class),

@@ -1,4 +1,4 @@
-package org.actornas.recurrent.cell;
+package org.actornas.tensorflow;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +42,11 @@ public final class Feeds implements AutoCloseable {
     return feed(placeholder, TFloat32.tensorOf(shape, DataBuffers.of(values, true, false)));
   }
 
+  /** Feeds a copy of the values, in row-major order. */
+  public Feeds array(Operand<TInt32> placeholder, Shape shape, int[] values) {
+    return feed(placeholder, TInt32.tensorOf(shape, DataBuffers.of(values, true, false)));
+  }
+
   private Feeds feed(Operand<?> placeholder, Tensor tensor) {
     opened.add(tensor);
     runner.feed(placeholder, tensor);
@@ -62,7 +67,7 @@ public final class Feeds implements AutoCloseable {
    * Runs the operations one at a time on the calling thread. TensorFlow ignores this for a graph
    * that uses a GPU.
    */
-  void useCallingThread() {
+  public void useCallingThread() {
     runner.setOptions(options.setInterOpThreadPool(-1).build());
   }
 
@@ -102,6 +107,14 @@ public final class Feeds implements AutoCloseable {
     Tensor tensor = result.get(index);
     float[] values = new float[Math.toIntExact(tensor.size())];
     tensor.asRawTensor().data().asFloats().read(values);
+    return values;
+  }
+
+  /** Returns a row-major copy of a fetched tensor of integers. */
+  public static int[] ints(Result result, int index) {
+    Tensor tensor = result.get(index);
+    int[] values = new int[Math.toIntExact(tensor.size())];
+    tensor.asRawTensor().data().asInts().read(values);
     return values;
   }
 }
