@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class Benchmarks implements Callable<Integer> {
-  private final PrintStream out;
-  private final PrintStream err;
+  private final PrintStream out = System.out;
+  private final PrintStream err = System.err;
 
   @Option(
       names = "--only",
@@ -110,15 +110,12 @@ public final class Benchmarks implements Callable<Integer> {
       description = "Folder for results.json, results.md, pictures and the run of the search.")
   private Path directory = Path.of("benchmarks", "results");
 
-  private Benchmarks(PrintStream out, PrintStream err) {
-    this.out = out;
-    this.err = err;
-  }
+  private Benchmarks() {}
 
   public static void main(String[] arguments) {
     NativeCache.choose();
     System.exit(
-        new CommandLine(new Benchmarks(System.out, System.err))
+        new CommandLine(new Benchmarks())
             .setCaseInsensitiveEnumValuesAllowed(true)
             .execute(arguments));
   }

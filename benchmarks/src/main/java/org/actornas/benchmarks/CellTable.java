@@ -12,9 +12,8 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.search.SearchParts;
@@ -56,7 +55,8 @@ final class CellTable {
     if (Files.exists(file)) {
       Files.readAllLines(file).forEach(line -> done.add(line.substring(0, line.lastIndexOf(','))));
     }
-    List<Architecture> cells = all(search.config().space());
+    List<Architecture> cells =
+        new ArrayList<>(new Untried(search.config().space()).stream().toList());
     Collections.shuffle(cells, new Random(1));
     try (Engine engine = search.engine(Device.CPU, new AtomicLong())) {
       for (int i = part; i < Integer.parseInt(arguments[2]); i += parts) {
@@ -68,25 +68,6 @@ final class CellTable {
         }
       }
     }
-  }
-
-  /** All architectures of a search space that has no conditional decisions. */
-  static List<Architecture> all(SearchSpace space) {
-    List<int[]> all = new ArrayList<>(List.of(new int[0]));
-    for (int step = 0; step < space.size(); step++) {
-      int choices = space.choices(step);
-      all =
-          all.stream()
-              .flatMap(
-                  start ->
-                      IntStream.range(0, choices)
-                          .mapToObj(
-                              choice ->
-                                  IntStream.concat(IntStream.of(start), IntStream.of(choice))
-                                      .toArray()))
-              .toList();
-    }
-    return new ArrayList<>(all.stream().map(Architecture::of).toList());
   }
 
   private static double train(SearchParts search, Engine engine, Architecture cell) {

@@ -1,14 +1,14 @@
 package org.actornas.benchmarks;
 
-import akka.actor.typed.ActorRef;
+import static org.actornas.benchmarks.TransferProcess.ask;
+import static org.actornas.benchmarks.TransferProcess.pull;
+import static org.actornas.benchmarks.TransferProcess.push;
+
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
-import akka.japi.function.Function;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +18,12 @@ import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.WeightsProtocol;
-import org.actornas.protocol.WeightsProtocol.Answer;
-import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
-import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.TakeSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.WeightsSnapshot;
-import org.actornas.protocol.work.Outcome;
-import org.actornas.protocol.work.StreamCursor;
 import org.actornas.search.SearchCore;
 import org.actornas.search.SearchParts;
 import org.actornas.search.config.SearchConfig;
@@ -112,10 +107,9 @@ final class CheckpointProcess {
     results.addAll(
         Rounds.compare(
             rounds,
+            new Timed("an empty pull", () -> Rounds.seconds(() -> pull(store, Map.of()))),
             new Timed(
-                "an empty pull",
-                () -> Rounds.seconds(() -> this.<Answer>ask(to -> new Pull(1, Map.of(), to)))),
-            new Timed("snapshot of " + size, () -> Rounds.seconds(() -> ask(TakeSnapshot::new)))));
+                "snapshot of " + size, () -> Rounds.seconds(() -> ask(store, TakeSnapshot::new)))));
     return results;
   }
 
@@ -145,7 +139,7 @@ final class CheckpointProcess {
   /** Changes all weights and measures how long it takes to save a checkpoint. */
   private double save() throws Exception {
     pushAll();
-    WeightsSnapshot weights = ask(TakeSnapshot::new);
+    WeightsSnapshot weights = ask(store, TakeSnapshot::new);
     return Rounds.seconds(
         () ->
             resources
@@ -162,27 +156,11 @@ final class CheckpointProcess {
     Map<BlockName, Long> unknown =
         parts.supernet().orElseThrow().blocks().keySet().stream()
             .collect(Collectors.toMap(name -> name, name -> -1L));
-    Pulled pulled = (Pulled) this.<Answer>ask(to -> new Pull(1, unknown, to));
+    Pulled pulled = (Pulled) pull(store, unknown);
     List<BlockDelta> deltas =
         pulled.changed().stream()
             .map(block -> new BlockDelta(block.name(), block.version(), block.values()))
             .toList();
-    Outcome.Trained outcome = new Outcome.Trained(1, 1, 0, new StreamCursor(0, 35, new float[0]));
-    pushes++;
-    this.<Answer>ask(
-        to ->
-            new Push(
-                1,
-                new WeightsProtocol.Source(pushes, "worker", false),
-                deltas,
-                List.of(),
-                outcome,
-                to));
-  }
-
-  private <T> T ask(Function<ActorRef<T>, WeightsProtocol> request) {
-    return AskPattern.ask(store, request, Duration.ofMinutes(1), store.scheduler())
-        .toCompletableFuture()
-        .join();
+    push(store, ++pushes, deltas);
   }
 }

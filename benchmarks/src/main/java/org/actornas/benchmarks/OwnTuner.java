@@ -66,7 +66,7 @@ final class OwnTuner implements Tuner {
     List<Architecture> done = List.of(Objects.requireNonNull(running.remove(trial)));
     var unused =
         strategy.learn(
-            new Results(done, List.of(report), List.of(0.0), Optional.empty(), List.of()),
+            new Results(done, List.of(report), List.of(0.0), Optional.empty(), List.of(), 1),
             List.of());
   }
 }

@@ -125,14 +125,7 @@ enum Part {
         String[] words = variant.split(" ");
         yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));
       }
-      case SEARCH,
-          OPTUNA,
-          RELEASE,
-          SUPERNET_OVERHEAD,
-          SUPERNET_MEMORY,
-          SUPERNET_NODES,
-          SUPERNET_OPTUNA ->
-          throw new IllegalArgumentException(this + " has no variants");
+      default -> throw new IllegalArgumentException(this + " has no variants");
     };
   }
 

@@ -62,10 +62,7 @@ final class ReleaseProcess {
 
   private static Result row(String subject, Path run, double seconds, double share)
       throws IOException {
-    List<JsonNode> history =
-        JSON.readerFor(JsonNode.class)
-            .<JsonNode>readValues(RunFile.HISTORY.in(run).toFile())
-            .readAll();
+    List<JsonNode> history = SupernetJobs.read(RunFile.HISTORY.in(run));
     double[] candidates =
         history.stream()
             .filter(line -> line.path("stage").asText().equals("derivation"))

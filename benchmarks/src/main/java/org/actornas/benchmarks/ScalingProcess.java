@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.status.Limit;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.SearchParts;
 import org.actornas.search.config.SearchConfig;
@@ -66,6 +67,7 @@ final class ScalingProcess {
             StrategyName.RANDOM,
             config.policy(),
             config.space(),
+            Objectives.REWARD,
             parts.random(),
             config.session(Device.CPU))) {
       VirtualTime time = new VirtualTime();

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Minibatch;
@@ -134,7 +135,13 @@ final class StepProcess implements AutoCloseable {
             session,
             random);
     this.architectures =
-        SearchStrategy.open(StrategyName.RANDOM, config.policy(), config.space(), random, session);
+        SearchStrategy.open(
+            StrategyName.RANDOM,
+            config.policy(),
+            config.space(),
+            Objectives.REWARD,
+            random,
+            session);
     this.minibatch = size.randomText();
     this.carry = new float[size.batch() * size.hidden()];
     new InitialWeights(random, config.model().initialRange())

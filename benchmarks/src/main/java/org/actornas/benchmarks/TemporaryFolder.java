@@ -3,9 +3,7 @@ package org.actornas.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
+import org.actornas.checkpoint.Disk;
 
 /** A folder that {@link #close} deletes with its content. */
 record TemporaryFolder(Path path) implements AutoCloseable {
@@ -16,12 +14,6 @@ record TemporaryFolder(Path path) implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    List<Path> all;
-    try (Stream<Path> files = Files.walk(path)) {
-      all = files.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path file : all) {
-      Files.delete(file);
-    }
+    Disk.deleteAll(path);
   }
 }

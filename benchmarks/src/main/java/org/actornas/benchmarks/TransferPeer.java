@@ -75,7 +75,7 @@ final class TransferPeer {
 
   static TransferSettings settings(Optional<TlsContexts> tls) {
     Duration patience = Duration.ofMinutes(1);
-    return new TransferSettings(1L << 30, patience, patience, Duration.ofSeconds(1), tls);
+    return new TransferSettings(1L << 30, 1L << 30, patience, patience, Duration.ofSeconds(1), tls);
   }
 
   /** Blocks of random numbers. */

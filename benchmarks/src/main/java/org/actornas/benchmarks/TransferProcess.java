@@ -25,6 +25,7 @@ import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.transfer.RemoteStore;
 import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -96,30 +97,25 @@ final class TransferProcess {
       return Rounds.compare(
           rounds,
           Timed.warmed("two bare sockets", WARM_UPS, bare::send),
-          Timed.warmed(
-              "pull of " + by, WARM_UPS, () -> ask(store, to -> new Pull(1, Map.of(), to))),
-          Timed.warmed(
-              "push of " + by,
-              WARM_UPS,
-              () ->
-                  ask(
-                      store,
-                      to ->
-                          new Push(
-                              1,
-                              new WeightsProtocol.Source(1, "w", false),
-                              deltas,
-                              List.of(),
-                              OUTCOME,
-                              to))));
+          Timed.warmed("pull of " + by, WARM_UPS, () -> pull(store, Map.of())),
+          Timed.warmed("push of " + by, WARM_UPS, () -> push(store, 1, deltas)));
     } finally {
       store.terminate();
     }
   }
 
-  private static void ask(
-      ActorSystem<WeightsProtocol> store, Function<ActorRef<Answer>, WeightsProtocol> request) {
-    AskPattern.ask(store, request, Duration.ofMinutes(1), store.scheduler())
+  static Answer pull(ActorSystem<WeightsProtocol> store, Map<BlockName, Long> known) {
+    return ask(store, to -> new Pull(1, known, to));
+  }
+
+  static Answer push(ActorSystem<WeightsProtocol> store, long task, List<BlockDelta> deltas) {
+    WeightsProtocol.Source source = new WeightsProtocol.Source(task, "worker", false);
+    return ask(store, to -> new Push(1, source, deltas, List.of(), OUTCOME, to));
+  }
+
+  static <T> T ask(
+      ActorSystem<WeightsProtocol> store, Function<ActorRef<T>, WeightsProtocol> request) {
+    return AskPattern.ask(store, request, Duration.ofMinutes(1), store.scheduler())
         .toCompletableFuture()
         .join();
   }

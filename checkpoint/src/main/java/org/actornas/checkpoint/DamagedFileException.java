@@ -4,8 +4,6 @@ import java.nio.file.Path;
 
 /** Thrown if the content of a file has changed since it was written. */
 public final class DamagedFileException extends UnfitFilesException {
-  private static final long serialVersionUID = 1;
-
   public DamagedFileException(Path file, String problem) {
     super(file + " is damaged: " + problem);
   }

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
  * run's files.
  */
 public final class FencedOffException extends UnfitFilesException {
-  private static final long serialVersionUID = 1;
-
   FencedOffException(String problem, @Nullable Throwable cause) {
     super(problem, cause);
   }

@@ -109,7 +109,6 @@ public record Identity(
 
   /** Thrown if settings differ from the saved ones. */
   public static final class ChangedException extends UnfitFilesException {
-    private static final long serialVersionUID = 1;
     private final String changes;
 
     private ChangedException(String changes) {

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
  * Thrown if the files of a run cannot be used, because they are damaged or do not belong together.
  */
 public class UnfitFilesException extends IOException {
-  private static final long serialVersionUID = 1;
-
   /**
    * @param problem a message that names the offending file or setting and says what was expected
    */

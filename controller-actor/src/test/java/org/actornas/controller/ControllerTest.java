@@ -35,6 +35,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Metric;
 import org.actornas.tensorflow.NativeCalls;
@@ -126,7 +127,7 @@ class ControllerTest {
 
     Lease again = worker.expectMessageClass(WorkerProtocol.LeaseGranted.class).lease();
     assertThat(again.taskId()).isEqualTo(lost.taskId());
-    assertThat(again.attempt()).isEqualTo(2);
+    assertThat(again.id().attempt()).isEqualTo(2);
   }
 
   @Test
@@ -241,7 +242,11 @@ class ControllerTest {
                 new ControllerSettings.Subject(
                     Objectives.PERPLEXITY,
                     id -> new StreamCursor(id, 0, new float[0]),
-                    OptionalDouble.of(2000)),
+                    OptionalDouble.of(2000),
+                    Optional.empty(),
+                    List.of(),
+                    false,
+                    new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
                 new LeaseDesk.Rules(
                     "corpus-1", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),

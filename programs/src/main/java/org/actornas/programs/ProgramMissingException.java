@@ -5,8 +5,6 @@ package org.actornas.programs;
  * can be evaluated. The message names the program and the remedy.
  */
 public final class ProgramMissingException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   ProgramMissingException(String message) {
     super(message);
   }

@@ -51,7 +51,7 @@ class PortableProgramTest {
   void listen() throws IOException {
     Duration patience = Duration.ofSeconds(20);
     TransferSettings settings =
-        new TransferSettings(1 << 20, patience, patience, patience, Optional.empty());
+        new TransferSettings(1 << 20, 1 << 20, patience, patience, patience, Optional.empty());
     leader =
         WeightsServer.listen(
             kit.system(),

@@ -2,8 +2,6 @@ package org.actornas.runs;
 
 /** A search could not begin or has failed. The message is for the user. */
 public final class SearchFailedException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   /** The source of the failure. */
   public enum Reason {
     /** A configuration error, such as a nonexistent device. */

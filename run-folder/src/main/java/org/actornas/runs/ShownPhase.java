@@ -42,11 +42,6 @@ public enum ShownPhase {
     };
   }
 
-  /** The name on the console. */
-  public String label() {
-    return label;
-  }
-
   /**
    * The name in a search. Without shared weights, the search's own steps all belong to its trials.
    */

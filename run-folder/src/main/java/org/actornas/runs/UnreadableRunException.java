@@ -4,8 +4,6 @@ import java.nio.file.Path;
 
 /** A run cannot be analysed. The message names its folder and the reason. */
 public final class UnreadableRunException extends Exception {
-  private static final long serialVersionUID = 1;
-
   public UnreadableRunException(Path directory, String problem) {
     super(directory + ": " + problem);
   }

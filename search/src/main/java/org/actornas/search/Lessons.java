@@ -50,7 +50,8 @@ final class Lessons {
                       .map(i -> hasPolicy ? merits.get(i).rankAmong(merits) : 0.0)
                       .toList(),
                   Optional.empty(),
-                  List.of()),
+                  List.of(),
+                  1),
               List.of());
     }
   }

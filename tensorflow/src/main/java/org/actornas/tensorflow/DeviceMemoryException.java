@@ -2,8 +2,6 @@ package org.actornas.tensorflow;
 
 /** Thrown if the GPU does not have enough free memory for a call. A later call may succeed. */
 public final class DeviceMemoryException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   DeviceMemoryException(Device device, Throwable cause) {
     super(
         "%s has not enough free memory, which other workers and programs on it take as well: %s"

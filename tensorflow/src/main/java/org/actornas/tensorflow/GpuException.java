@@ -2,8 +2,6 @@ package org.actornas.tensorflow;
 
 /** TensorFlow cannot use a GPU. The message names the cause and the remedy. */
 public final class GpuException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final boolean isTemporary;
 
   GpuException(String message, boolean isTemporary) {

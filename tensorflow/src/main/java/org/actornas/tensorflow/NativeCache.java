@@ -20,8 +20,6 @@ public final class NativeCache {
 
   /** Reports that the cache has no usable folder. The message has the remedy. */
   public static final class UnusableCacheException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     UnusableCacheException(String reason) {
       super(
           "TensorFlow cannot be unpacked: %s. Set NAS_CACHE to the absolute path of a writable folder with %d GB free"

@@ -32,8 +32,6 @@ final class Requests extends AllDirectives {
 
   /** A run or a file does not exist. */
   static final class MissingException extends Exception {
-    private static final long serialVersionUID = 1;
-
     MissingException(String message) {
       super(message);
     }

@@ -9,8 +9,6 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -26,6 +24,7 @@ import org.actornas.analysis.report.Section.Paragraph;
 import org.actornas.analysis.report.Section.Part;
 import org.actornas.analysis.report.Section.Table;
 import org.actornas.analysis.report.figure.Figure;
+import org.actornas.checkpoint.Sha256;
 
 /**
  * Writes the report as one HTML page. Each figure loads as a static picture. The page's script
@@ -288,12 +287,7 @@ final class Page {
   }
 
   private static String hash(String script) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
-      return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Java lacks SHA-256", e);
-    }
+    byte[] digest = Sha256.digest().digest(script.getBytes(StandardCharsets.UTF_8));
+    return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
   }
 }

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A file with a key or a certificate can't be used. The message names the file. */
 public final class UnusableCertificateException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final TlsFile part;
 
   UnusableCertificateException(Path file, TlsFile part, String problem, @Nullable Throwable cause) {

@@ -112,14 +112,14 @@ public final class PolicyFile {
     return variables;
   }
 
-  private static ByteString bytes(float[] values) {
+  static ByteString bytes(float[] values) {
     ByteBuffer bytes =
         ByteBuffer.allocate(values.length * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     bytes.asFloatBuffer().put(values);
     return ByteString.copyFrom(bytes);
   }
 
-  private static float[] floats(ByteString bytes) {
+  static float[] floats(ByteString bytes) {
     float[] values = new float[bytes.size() / Float.BYTES];
     bytes.asReadOnlyByteBuffer().order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(values);
     return values;

@@ -10,9 +10,8 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -226,20 +225,14 @@ final class SavedSearchFormat {
     @Override
     public void serialize(float[] values, JsonGenerator json, SerializerProvider provider)
         throws IOException {
-      ByteBuffer bytes =
-          ByteBuffer.allocate(values.length * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-      bytes.asFloatBuffer().put(values);
-      json.writeBinary(bytes.array());
+      json.writeBinary(PolicyFile.bytes(values).toByteArray());
     }
   }
 
   private static final class FloatsFromBase64 extends JsonDeserializer<float[]> {
     @Override
     public float[] deserialize(JsonParser json, DeserializationContext context) throws IOException {
-      ByteBuffer bytes = ByteBuffer.wrap(json.getBinaryValue()).order(ByteOrder.LITTLE_ENDIAN);
-      float[] values = new float[bytes.remaining() / Float.BYTES];
-      bytes.asFloatBuffer().get(values);
-      return values;
+      return PolicyFile.floats(ByteString.copyFrom(json.getBinaryValue()));
     }
   }
 }

@@ -59,39 +59,7 @@ public record ControllerSettings(
       Optional<FinalsPlan> finals,
       List<StartingPoint> startWith,
       boolean hasUsersModel,
-      FinalsPlan.Limits limits) {
-    /** A problem without a user's model. */
-    public Subject(
-        Objectives objectives,
-        IntFunction<StreamCursor> starts,
-        OptionalDouble guessing,
-        Optional<FinalsPlan> finals,
-        List<StartingPoint> startWith) {
-      this(
-          objectives,
-          starts,
-          guessing,
-          finals,
-          startWith,
-          false,
-          new FinalsPlan.Limits(1, 0.2f, 8, 1000));
-    }
-
-    /** A problem without settings that run first. */
-    public Subject(
-        Objectives objectives,
-        IntFunction<StreamCursor> starts,
-        OptionalDouble guessing,
-        Optional<FinalsPlan> finals) {
-      this(objectives, starts, guessing, finals, List.of());
-    }
-
-    /** A problem without finals. */
-    public Subject(
-        Objectives objectives, IntFunction<StreamCursor> starts, OptionalDouble guessing) {
-      this(objectives, starts, guessing, Optional.empty());
-    }
-  }
+      FinalsPlan.Limits limits) {}
 
   /**
    * When a search is saved.

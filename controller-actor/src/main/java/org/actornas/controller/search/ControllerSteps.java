@@ -49,9 +49,6 @@ final class ControllerSteps {
    *     then ranked among the latest ones that the policy has learned from
    */
   record Rewards(Objectives objectives, float entropyWeight, int repeats, boolean drift) {
-    Rewards(Objectives objectives, float entropyWeight, int repeats) {
-      this(objectives, entropyWeight, repeats, false);
-    }
 
     /** Whether a reward is replaced with its rank. */
     boolean areRanked() {
@@ -219,7 +216,8 @@ final class ControllerSteps {
             reports,
             advantages,
             offPolicy,
-            firsts.stream().map(outcome::gradients).toList()),
+            firsts.stream().map(outcome::gradients).toList(),
+            1),
         staleness,
         updated);
   }

@@ -49,16 +49,6 @@ public record Results(
     reports = List.copyOf(reports);
   }
 
-  /** The results of one controller step. */
-  public Results(
-      List<Architecture> architectures,
-      List<Report> reports,
-      List<Double> advantages,
-      Optional<OffPolicy> offPolicy,
-      List<List<Double>> gradients) {
-    this(architectures, reports, advantages, offPolicy, gradients, 1);
-  }
-
   /** Joins the results of several steps. Either all of them are off-policy, or none is. */
   public static Results joined(List<Results> steps) {
     return new Results(
@@ -101,6 +91,7 @@ public record Results(
         rewards.stream().map(reward -> Report.of(reward, List.of())).toList(),
         advantages,
         offPolicy,
-        List.of());
+        List.of(),
+        1);
   }
 }

@@ -31,16 +31,6 @@ public interface SearchStrategy extends AutoCloseable {
       StrategyName name,
       PolicySettings settings,
       SearchSpace space,
-      CounterRandom random,
-      SessionSettings session) {
-    return open(name, settings, space, Objectives.REWARD, random, session);
-  }
-
-  /** Opens an untrained strategy for other objectives than the highest reward. */
-  static SearchStrategy open(
-      StrategyName name,
-      PolicySettings settings,
-      SearchSpace space,
       Objectives objectives,
       CounterRandom random,
       SessionSettings session) {

@@ -25,6 +25,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
@@ -146,7 +147,7 @@ class ControllerCoreTest {
 
     Lease again = waiting.lease();
     assertThat(again.taskId()).isEqualTo(lost.taskId());
-    assertThat(again.attempt()).isEqualTo(2);
+    assertThat(again.id().attempt()).isEqualTo(2);
     assertThat(again.work())
         .usingRecursiveComparison()
         .ignoringFields("inRound")
@@ -172,7 +173,7 @@ class ControllerCoreTest {
 
     Lease again = waiting.lease();
     assertThat(again.taskId()).isEqualTo(lost.taskId());
-    assertThat(again.attempt()).isEqualTo(2);
+    assertThat(again.id().attempt()).isEqualTo(2);
     renewing.expectNothing();
     hanging.renew(lost);
     assertThat(hanging.next()).isEqualTo(new WorkerProtocol.LeaseRevoked(lost.id()));
@@ -199,7 +200,7 @@ class ControllerCoreTest {
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       worker.ask();
       Lease lease = worker.lease();
-      assertThat(lease.attempt()).isEqualTo(attempt);
+      assertThat(lease.id().attempt()).isEqualTo(attempt);
       worker.fail(lease, "device lost");
     }
 
@@ -301,7 +302,7 @@ class ControllerCoreTest {
 
     Lease again = young.lease();
     assertThat(again.taskId()).isEqualTo(lost.taskId());
-    assertThat(again.attempt()).isEqualTo(2);
+    assertThat(again.id().attempt()).isEqualTo(2);
     assertThat(core.status().workers()).hasSize(1);
 
     // the end of the old actor does not affect the lease of the new one
@@ -329,7 +330,7 @@ class ControllerCoreTest {
 
     Lease again = worker.lease();
     assertThat(again.taskId()).isEqualTo(unheard.taskId());
-    assertThat(again.attempt()).isEqualTo(2);
+    assertThat(again.id().attempt()).isEqualTo(2);
     assertThat(again.work()).isEqualTo(unheard.work());
   }
 
@@ -390,7 +391,7 @@ class ControllerCoreTest {
     second.ask();
     second.expectNothing(); // while another worker could still take the task
     first.answer(lease);
-    assertThat(second.lease().attempt()).isEqualTo(2);
+    assertThat(second.lease().id().attempt()).isEqualTo(2);
     first.withdraw();
     assertThat(first.next()).isEqualTo(new WorkerProtocol.Dismissed());
     idle.expectNothing();
@@ -821,7 +822,11 @@ class ControllerCoreTest {
             new ControllerSettings.Subject(
                 Objectives.PERPLEXITY,
                 id -> new StreamCursor(id, 0, new float[0]),
-                OptionalDouble.of(2000)),
+                OptionalDouble.of(2000),
+                Optional.empty(),
+                List.of(),
+                false,
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
             new LeaseDesk.Rules(
                 "corpus-1", TIMEOUT, new Team(0, 0, false, 1000), MAX_ATTEMPTS, STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),

@@ -18,6 +18,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.EntropyUse;
@@ -56,6 +57,7 @@ class DistinctSearchTest {
             new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
             new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0)),
         SPACE,
+        Objectives.REWARD,
         new CounterRandom(1),
         SessionSettings.singleThreaded());
   }

@@ -15,6 +15,7 @@ import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.results.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,7 +108,11 @@ class PolicyScheduleTest {
                     new ControllerSettings.Subject(
                         Objectives.PERPLEXITY,
                         id -> new StreamCursor(id, 0, new float[0]),
-                        OptionalDouble.empty()),
+                        OptionalDouble.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        false,
+                        new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
                     Optional.empty()),
                 1)
             .play();

@@ -23,6 +23,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
@@ -71,7 +72,11 @@ class ProgramSearchTest {
             new ControllerSettings.Subject(
                 Objectives.REWARD,
                 id -> new StreamCursor(id, 0, new float[0]),
-                OptionalDouble.empty()),
+                OptionalDouble.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
             new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
             Optional.empty()),

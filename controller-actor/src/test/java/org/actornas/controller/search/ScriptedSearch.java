@@ -92,7 +92,10 @@ public final class ScriptedSearch {
             Objectives.PERPLEXITY,
             id -> new StreamCursor(id, 0, new float[0]),
             OptionalDouble.empty(),
-            finals),
+            finals,
+            List.of(),
+            false,
+            new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
         Optional.empty());
   }
 

@@ -24,6 +24,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochSummary;
 import org.slf4j.helpers.NOPLogger;
@@ -121,7 +122,9 @@ final class TableSearch {
             id -> new StreamCursor(id, 0, new float[0]),
             OptionalDouble.empty(),
             Optional.empty(),
-            startWith),
+            startWith,
+            false,
+            new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
         new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)

@@ -109,7 +109,10 @@ final class TimedTeam {
                     id -> new StreamCursor(id, 0, new float[0]),
                     OptionalDouble.empty(),
                     Optional.of(new FinalsPlan(2, 50, 200, 100))
-                        .filter(any -> !budget.equals(Budget.NONE))),
+                        .filter(any -> !budget.equals(Budget.NONE)),
+                    List.of(),
+                    false,
+                    new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
                 new LeaseDesk.Rules("", Duration.ofHours(1), team, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofHours(1), Duration.ofHours(2)),
                 Optional.empty()),

@@ -107,7 +107,8 @@ class RangeSearchTest {
                 List.of(report),
                 List.of(report.reward() + 0.15),
                 Optional.empty(),
-                List.of()),
+                List.of(),
+                1),
             List.of(one));
     return Trial.of(untried.tried(), one, report);
   }

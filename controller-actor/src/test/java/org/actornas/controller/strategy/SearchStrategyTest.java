@@ -19,6 +19,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.PolicySettings;
@@ -185,7 +186,12 @@ class SearchStrategyTest {
             new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
             new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0.1f));
     return SearchStrategy.open(
-        name, settings, space, new CounterRandom(seed), SessionSettings.singleThreaded());
+        name,
+        settings,
+        space,
+        Objectives.REWARD,
+        new CounterRandom(seed),
+        SessionSettings.singleThreaded());
   }
 
   /** A search that evaluates one architecture at a time. */
@@ -246,7 +252,8 @@ class SearchStrategyTest {
                 List.of(Report.of(earned, List.of())),
                 List.of(baseline.advantage(earned)),
                 Optional.empty(),
-                List.of(gradients(proposed.get(0)))),
+                List.of(gradients(proposed.get(0))),
+                1),
             all.subList(Math.max(0, all.size() - 20), all.size()));
         all.addAll(proposed);
       }

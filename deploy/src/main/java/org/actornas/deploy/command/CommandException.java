@@ -2,8 +2,6 @@ package org.actornas.deploy.command;
 
 /** Ends a command with a message for the user and an exit code. */
 final class CommandException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final ExitCode exitCode;
 
   CommandException(ExitCode exitCode, String message) {

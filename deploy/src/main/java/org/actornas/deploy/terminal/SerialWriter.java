@@ -4,6 +4,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.actornas.protocol.transfer.DaemonThreads;
 
 /**
  * Writes to a screen on a dedicated thread, in call order, so that a slow pipe or terminal does not
@@ -13,12 +14,7 @@ final class SerialWriter {
   private static final int CLOSING_SECONDS = 5;
 
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread writer = new Thread(task, "nas-screen");
-            writer.setDaemon(true);
-            return writer;
-          });
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("nas-screen"));
 
   /**
    * Runs a task. After {@link #close} the task runs in the caller's thread, so that late output is

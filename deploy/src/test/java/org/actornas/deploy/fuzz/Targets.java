@@ -63,6 +63,7 @@ import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochStatistics;
@@ -253,7 +254,11 @@ final class Targets {
             new ControllerSettings.Subject(
                 Objectives.PERPLEXITY,
                 id -> new StreamCursor(id, 0, new float[0]),
-                OptionalDouble.empty()),
+                OptionalDouble.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
             Optional.empty());
     var unused = search.apply(new SearchEvent.TrainingSampled(CELLS, 1));
     Path manifest;

@@ -35,8 +35,6 @@ final class ProgramModel {
 
   /** The program has sent weights that are not finite. */
   static final class DivergedException extends ExplainedFailureException {
-    private static final long serialVersionUID = 1L;
-
     DivergedException(ExplainedFailureException failure) {
       super(String.valueOf(failure.getMessage()));
     }

@@ -2,8 +2,6 @@ package org.actornas.protocol.architecture;
 
 /** Thrown if a text, file or list of decisions is not an architecture. The message says why. */
 public final class InvalidArchitectureException extends IllegalArgumentException {
-  private static final long serialVersionUID = 1L;
-
   public InvalidArchitectureException(String message) {
     super(message);
   }

@@ -5,8 +5,6 @@ package org.actornas.protocol.architecture;
  * forms.
  */
 public final class UnrepresentableArchitectureException extends IllegalArgumentException {
-  private static final long serialVersionUID = 1L;
-
   public UnrepresentableArchitectureException(String message) {
     super(message);
   }

@@ -24,15 +24,4 @@ public record TransferSettings(
     Duration pieceTimeout,
     Duration giveUp,
     Duration retryDelay,
-    Optional<TlsContexts> tls) {
-
-  /** Limits with which each message must fit into the memory for pushes. */
-  public TransferSettings(
-      long memoryBytes,
-      Duration pieceTimeout,
-      Duration giveUp,
-      Duration retryDelay,
-      Optional<TlsContexts> tls) {
-    this(memoryBytes, memoryBytes, pieceTimeout, giveUp, retryDelay, tls);
-  }
-}
+    Optional<TlsContexts> tls) {}

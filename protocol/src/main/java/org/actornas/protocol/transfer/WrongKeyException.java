@@ -4,8 +4,6 @@ import java.net.ProtocolException;
 
 /** Thrown if a worker presents the key of another store, or no key. */
 final class WrongKeyException extends ProtocolException {
-  private static final long serialVersionUID = 1L;
-
   WrongKeyException() {
     super("the peer presents a wrong key; a worker of a former leader does so for some seconds");
   }

@@ -25,10 +25,6 @@ public record Lease(
     return id.taskId();
   }
 
-  public int attempt() {
-    return id.attempt();
-  }
-
   /**
    * Identifies a lease.
    *

@@ -38,7 +38,7 @@ class FolderCopierTest {
   void listen() throws IOException {
     Duration patience = Duration.ofSeconds(20);
     TransferSettings settings =
-        new TransferSettings(1 << 20, patience, patience, patience, Optional.empty());
+        new TransferSettings(1 << 20, 1 << 20, patience, patience, patience, Optional.empty());
     server =
         WeightsServer.listen(
             kit.system(),

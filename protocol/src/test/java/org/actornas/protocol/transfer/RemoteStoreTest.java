@@ -46,7 +46,8 @@ class RemoteStoreTest {
     return KIT.spawn(
         RemoteStore.create(
             node.address(),
-            new TransferSettings(1 << 26, patience, giveUp, Duration.ofMillis(1), Optional.empty()),
+            new TransferSettings(
+                1 << 26, 1 << 26, patience, giveUp, Duration.ofMillis(1), Optional.empty()),
             System::nanoTime));
   }
 

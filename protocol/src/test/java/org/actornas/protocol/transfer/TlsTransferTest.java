@@ -70,7 +70,8 @@ class TlsTransferTest {
   }
 
   private static TransferSettings settings(TlsContexts tls, Duration giveUp) {
-    return new TransferSettings(1 << 26, PATIENCE, giveUp, Duration.ofMillis(1), Optional.of(tls));
+    return new TransferSettings(
+        1 << 26, 1 << 26, PATIENCE, giveUp, Duration.ofMillis(1), Optional.of(tls));
   }
 
   private FrameChannel connect(Optional<TlsContexts> tls) throws IOException {

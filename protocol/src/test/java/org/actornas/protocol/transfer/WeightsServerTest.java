@@ -51,7 +51,7 @@ class WeightsServerTest {
 
   private static TransferSettings settings(long memory, Duration pieceTimeout) {
     return new TransferSettings(
-        memory, pieceTimeout, PATIENCE, Duration.ofMillis(1), Optional.empty());
+        memory, memory, pieceTimeout, PATIENCE, Duration.ofMillis(1), Optional.empty());
   }
 
   private WeightsAddress listen(long memory, Duration pieceTimeout) throws IOException {

@@ -3,13 +3,13 @@ package org.actornas.recurrent.corpus;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.actornas.checkpoint.Sha256;
 import org.actornas.protocol.status.UnknownWords;
 
 /** A text as token ids: a vocabulary and three splits. Immutable. */
@@ -192,12 +192,7 @@ public final class Corpus {
   }
 
   private static String hash(Vocabulary vocabulary, List<Part> parts) {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Sha256.digest();
     ByteBuffer buffer = ByteBuffer.allocate(INTEGERS * Integer.BYTES);
     buffer.putInt(vocabulary.size());
     for (String word : vocabulary.words()) {

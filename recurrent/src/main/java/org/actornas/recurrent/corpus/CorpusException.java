@@ -7,8 +7,6 @@ import java.util.Optional;
  * is one, and the remedy.
  */
 public final class CorpusException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public CorpusException(String message) {
     super(message);
   }

@@ -16,11 +16,6 @@ import java.util.Objects;
 public final class CorpusFolder {
   private CorpusFolder() {}
 
-  /** Reads a corpus by the {@linkplain Reading#words default rules}. */
-  public static Corpus load(Path path, int maxVocabulary) {
-    return load(path, Reading.words(maxVocabulary));
-  }
-
   /**
    * Reads a corpus. The vocabulary is made from the training split. Words outside the vocabulary
    * become {@code <unk>}.

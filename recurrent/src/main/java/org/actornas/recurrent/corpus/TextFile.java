@@ -31,8 +31,6 @@ public final class TextFile {
 
   /** Thrown for bytes that are no text. The message names the file and the cause. */
   static final class UndecodableException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     UndecodableException(Path file, String fault, IOException cause) {
       super(file + " " + fault, cause);
     }

@@ -136,7 +136,7 @@ class CorpusFolderTest {
 
     CorpusFolder.write(copy, corpus);
 
-    Corpus read = CorpusFolder.load(copy, 0);
+    Corpus read = CorpusFolder.load(copy, Reading.words(0));
     assertThat(read.hash()).isEqualTo(corpus.hash());
     assertThat(copy.resolve("valid.txt")).hasContent("<unk> a\n");
     assertThatThrownBy(() -> CorpusFolder.write(copy, corpus))
@@ -147,7 +147,7 @@ class CorpusFolderTest {
   void a_missing_folder_is_named() {
     Path nowhere = folder.resolve("nowhere");
 
-    assertThatThrownBy(() -> CorpusFolder.load(nowhere, 0))
+    assertThatThrownBy(() -> CorpusFolder.load(nowhere, Reading.words(0)))
         .isInstanceOf(CorpusException.class)
         .hasMessage(
             nowhere
@@ -270,7 +270,7 @@ class CorpusFolderTest {
   }
 
   private Corpus load(int maxVocabulary) {
-    return CorpusFolder.load(folder, maxVocabulary);
+    return CorpusFolder.load(folder, Reading.words(maxVocabulary));
   }
 
   private void assertRejected(String message) {

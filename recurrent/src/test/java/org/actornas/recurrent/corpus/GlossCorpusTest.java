@@ -39,7 +39,7 @@ class GlossCorpusTest {
     copy(text.valid(), folder.resolve("valid.txt"));
     copy(text.test(), folder.resolve("test.txt"));
 
-    Corpus corpus = CorpusFolder.load(folder, 2_000);
+    Corpus corpus = CorpusFolder.load(folder, Reading.words(2_000));
 
     assertThat(corpus.hash()).isEqualTo(GLOSSES.hash());
   }

@@ -24,7 +24,7 @@ class PennTreebankTest {
   void has_its_published_size_and_unigram_perplexity() {
     assumeTrue(Files.isDirectory(FOLDER), () -> "no Penn Treebank in " + FOLDER);
 
-    Corpus corpus = CorpusFolder.load(FOLDER, 0);
+    Corpus corpus = CorpusFolder.load(FOLDER, Reading.words(0));
 
     assertThat(corpus.vocabulary().size()).isEqualTo(10_000);
     assertThat(corpus.tokens(Split.TRAIN).length).isEqualTo(929_589);

@@ -146,7 +146,8 @@ class SavedTextsTest {
 
     assertThat(train(corpus))
         .isEqualTo("\u65E5 \uD83D\uDE42 <space> \u00E9 <space> <unk> <eos> b <eos>");
-    assertThat(CorpusFolder.load(folder.resolve("copy"), 0).hash()).isEqualTo(corpus.hash());
+    assertThat(CorpusFolder.load(folder.resolve("copy"), Reading.words(0)).hash())
+        .isEqualTo(corpus.hash());
   }
 
   @ParameterizedTest

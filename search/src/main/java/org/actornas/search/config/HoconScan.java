@@ -45,8 +45,6 @@ final class HoconScan {
 
   /** Reports that the nesting exceeds {@link ConfigLimits#NESTING}. */
   static final class TooDeepException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     final int line;
 
     TooDeepException(int line) {

@@ -5,8 +5,6 @@ import java.util.stream.Collectors;
 
 /** Reports all mistakes of a configuration. */
 public final class InvalidConfigException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final transient List<ConfigProblem> problems;
 
   public InvalidConfigException(List<ConfigProblem> problems) {

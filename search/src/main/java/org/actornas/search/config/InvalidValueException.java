@@ -2,8 +2,6 @@ package org.actornas.search.config;
 
 /** Reports an invalid value with a more specific message than the key's default one. */
 final class InvalidValueException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   InvalidValueException(String mistake) {
     super(mistake);
   }

@@ -6,10 +6,8 @@ import ch.qos.logback.core.AppenderBase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.slf4j.event.KeyValuePair;
 
 /**
  * Prints application events at or above a given level, and errors from libraries. Akka's warnings
@@ -66,10 +64,6 @@ final class ConsoleAppender extends AppenderBase<ILoggingEvent> {
   }
 
   private static String value(ILoggingEvent event, String key) {
-    return Objects.requireNonNullElse(event.getKeyValuePairs(), List.<KeyValuePair>of()).stream()
-        .filter(pair -> pair.key.equals(key))
-        .map(pair -> String.valueOf(pair.value))
-        .findFirst()
-        .orElse("");
+    return RunLogging.values(event, key).findFirst().orElse("");
   }
 }

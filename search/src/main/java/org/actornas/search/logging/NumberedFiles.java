@@ -1,9 +1,7 @@
 package org.actornas.search.logging;
 
-import ch.qos.logback.core.FileAppender;
-import ch.qos.logback.core.rolling.RollingPolicy;
+import ch.qos.logback.core.rolling.RollingPolicyBase;
 import ch.qos.logback.core.rolling.RolloverFailure;
-import ch.qos.logback.core.rolling.helper.CompressionMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +12,9 @@ import java.nio.file.StandardCopyOption;
  * core-1.1.jsonl} becomes {@code core-1.2.jsonl}. Logback's own policies are not used, because they
  * take the path as a pattern, in which a backslash or a percent sign has a special meaning.
  */
-final class NumberedFiles implements RollingPolicy {
+final class NumberedFiles extends RollingPolicyBase {
   private final Path file;
   private final int most;
-  private boolean started;
 
   /**
    * @param file the log, which ends with {@code .jsonl}
@@ -50,30 +47,5 @@ final class NumberedFiles implements RollingPolicy {
   @Override
   public String getActiveFileName() {
     return file.toString();
-  }
-
-  @Override
-  public CompressionMode getCompressionMode() {
-    return CompressionMode.NONE;
-  }
-
-  @Override
-  public void setParent(FileAppender<?> appender) {
-    // not needed, because the constructor gets the file
-  }
-
-  @Override
-  public void start() {
-    started = true;
-  }
-
-  @Override
-  public void stop() {
-    started = false;
-  }
-
-  @Override
-  public boolean isStarted() {
-    return started;
   }
 }

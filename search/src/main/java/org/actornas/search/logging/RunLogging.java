@@ -168,24 +168,24 @@ public final class RunLogging implements AutoCloseable {
     return isOwn(event)
         && ofProcess(event).isEmpty()
         && !runOf(event).isEmpty()
-        && searches(event).findAny().isEmpty();
+        && values(event, SEARCH).findAny().isEmpty();
   }
 
   private static String ofProcess(ILoggingEvent event) {
     return event.getLoggerContextVO().getPropertyMap().getOrDefault(RUN, "");
   }
 
-  /** Returns the search name from the event's key-value pairs, if present. */
-  private static Stream<String> searches(ILoggingEvent event) {
+  /** Returns the value of a key from the event's key-value pairs, if present. */
+  static Stream<String> values(ILoggingEvent event, String key) {
     return Objects.requireNonNullElse(event.getKeyValuePairs(), List.<KeyValuePair>of()).stream()
-        .filter(pair -> pair.key.equals(SEARCH))
+        .filter(pair -> pair.key.equals(key))
         .map(pair -> String.valueOf(pair.value));
   }
 
   /** Returns the name of the event's run, or an empty string. */
   public static String runOf(ILoggingEvent event) {
     Map<String, String> context = event.getMDCPropertyMap();
-    return searches(event)
+    return values(event, SEARCH)
         .findFirst()
         .orElse(context.getOrDefault(RUN, context.getOrDefault(AKKA_TAGS, ofProcess(event))));
   }

@@ -24,6 +24,7 @@ import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 
@@ -61,7 +62,13 @@ record SearchPlan(ControllerSettings settings) {
             true,
             0,
             new ControllerSettings.Subject(
-                Objectives.PERPLEXITY, supernet(2)::start, OptionalDouble.of(2000)),
+                Objectives.PERPLEXITY,
+                supernet(2)::start,
+                OptionalDouble.of(2000),
+                Optional.empty(),
+                List.of(),
+                false,
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
             new LeaseDesk.Rules(
                 CORPUS,
                 Duration.ofNanos(World.TIMEOUT),

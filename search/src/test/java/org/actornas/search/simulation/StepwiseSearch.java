@@ -50,6 +50,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.PolicyUpdate;
@@ -80,7 +81,13 @@ final class StepwiseSearch implements AutoCloseable {
           true,
           0,
           new ControllerSettings.Subject(
-              Objectives.PERPLEXITY, SUPERNET::start, OptionalDouble.of(2000)),
+              Objectives.PERPLEXITY,
+              SUPERNET::start,
+              OptionalDouble.of(2000),
+              Optional.empty(),
+              List.of(),
+              false,
+              new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
           new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), new Team(2, 2, true, 1000), 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
           Optional.empty());

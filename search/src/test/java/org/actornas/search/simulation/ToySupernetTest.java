@@ -53,6 +53,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.weights.WeightsStore;
@@ -179,6 +180,7 @@ class ToySupernetTest {
       TransferSettings transfer =
           new TransferSettings(
               TOY.bytes() + TOY.cursorBytes(),
+              TOY.bytes() + TOY.cursorBytes(),
               PATIENCE,
               PATIENCE,
               Duration.ofMillis(1),
@@ -258,7 +260,14 @@ class ToySupernetTest {
             new SearchSettings.Candidates(1, 1, 0)),
         false,
         0,
-        new ControllerSettings.Subject(Objectives.PERPLEXITY, TOY::start, OptionalDouble.empty()),
+        new ControllerSettings.Subject(
+            Objectives.PERPLEXITY,
+            TOY::start,
+            OptionalDouble.empty(),
+            Optional.empty(),
+            List.of(),
+            false,
+            new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
         Optional.empty());
   }
 

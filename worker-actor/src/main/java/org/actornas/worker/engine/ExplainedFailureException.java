@@ -5,8 +5,6 @@ package org.actornas.worker.engine;
  */
 public class ExplainedFailureException extends RuntimeException {
 
-  private static final long serialVersionUID = 1L;
-
   public ExplainedFailureException(String message) {
     super(message);
   }

@@ -23,6 +23,7 @@ import org.actornas.recurrent.cell.Penalties;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusFolder;
+import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.CellOutput;
@@ -67,7 +68,7 @@ class BestCellFolderTest {
       }
       Files.write(dir.resolve(name + ".txt"), lines);
     }
-    return CorpusFolder.load(dir, 0);
+    return CorpusFolder.load(dir, Reading.words(0));
   }
 
   private static TrainedCell trained(
