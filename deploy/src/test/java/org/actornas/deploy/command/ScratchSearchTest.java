@@ -51,6 +51,18 @@ class ScratchSearchTest {
     return Files.readString(output);
   }
 
+  /** Runs a command that starts no training, and so needs no process of its own. */
+  private static String refusal(ExitCode expected, List<String> arguments) {
+    System.setProperty("nas.bin", folder.resolve("distribution/bin").toString());
+    try {
+      SmallSearch.Ended ended = SmallSearch.plain(arguments.toArray(String[]::new));
+      assertThat(ended.code()).as(ended.err()).isEqualTo(expected.code());
+      return ended.err();
+    } finally {
+      System.clearProperty("nas.bin");
+    }
+  }
+
   /** Copies the run and replaces a string in the copy's configuration. Returns the copy's path. */
   private static String changed(Path parent, String before, String after) throws IOException {
     Path copy = SmallRuns.copy(run, parent.resolve("copy"));
@@ -93,7 +105,7 @@ class ScratchSearchTest {
     Files.writeString(text.resolve("train.txt"), "a b\n", StandardOpenOption.APPEND);
     String copy = changed(other, folder.resolve("text").toString(), text.toString());
 
-    assertThat(output(ExitCode.UNREADABLE_RUN, List.of("run", "--resume", copy, "--epochs=2")))
+    assertThat(refusal(ExitCode.UNREADABLE_RUN, List.of("run", "--resume", copy, "--epochs=2")))
         .contains("the text of nas.corpus.path");
   }
 
@@ -108,7 +120,7 @@ class ScratchSearchTest {
   @Test
   void a_search_that_trains_longer_cannot_learn_from_its_rewards() throws Exception {
     assertThat(
-            output(
+            refusal(
                 ExitCode.CONFIGURATION,
                 arguments("--warm-start=" + run, "--set=from-scratch.epochs=4")))
         .contains("nas.from-scratch.epochs was 3 in that search, but is 4");

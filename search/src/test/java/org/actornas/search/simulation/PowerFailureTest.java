@@ -9,15 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.actornas.checkpoint.Disk;
 import org.actornas.controller.recorder.SavedSearch;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.runs.results.Effort;
+import org.actornas.search.InMemory;
 import org.actornas.search.simulation.FailingDisk.PowerFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PowerFailureTest {
-  @TempDir private Path dir;
+  @TempDir(factory = InMemory.class)
+  private Path dir;
 
   /** The files of a finished search, excluding timings. */
   private record Result(
@@ -49,7 +52,9 @@ class PowerFailureTest {
     while (true) {
       FailingDisk disk = new FailingDisk(left, random.nextLong());
       try {
-        return run(run, disk, saves);
+        Result result = run(run, disk, saves);
+        Disk.deleteAll(run);
+        return result;
       } catch (PowerFailure e) {
         disk.restart();
         left = random.nextBoolean() ? random.nextInt(50) : Long.MAX_VALUE;
