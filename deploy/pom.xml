@@ -15,7 +15,7 @@
   <properties>
     <coverage.floor>0.70</coverage.floor>
     <!-- the floors for the tests of all modules together -->
-    <coverage.joint-floor>0.80</coverage.joint-floor>
+    <coverage.joint-floor>0.88</coverage.joint-floor>
     <coverage.recurrent-floor>0.88</coverage.recurrent-floor>
     <!-- no other module builds beside this one, so its tests run in two JVMs -->
     <forkCount>2</forkCount>

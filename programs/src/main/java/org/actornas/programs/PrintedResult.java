@@ -41,7 +41,7 @@ final class PrintedResult {
   private static final Pattern DIVERGED =
       Pattern.compile(
           "(?i)(?<![\\w/.-])loss[\"']?+ *+(?:is|became|[=:]) *+(?:[-+]?(?:nan|inf(?:inity)?)\\b|\\[[^\\[\\]]*+(?<=nan|inf)])"
-              + "|\\b(?:nan|non-finite) loss\\b");
+              + "|(?<!\\b(?:no|without|0|0 batches with|0 steps with) )\\b(?:nan|non-finite) loss\\b");
 
   /** Matches a result in a list of pairs, which cannot be read. */
   private static final Pattern PAIR = Pattern.compile("(?i)\\('(loss|reward)', [-\\dn]");
@@ -180,7 +180,10 @@ final class PrintedResult {
     boolean isValue = !isList && (isAlone || NUMBER.matcher(value).find());
     if (scoring.named()) {
       // The program may not be written for nas, so an object only replaces another one.
-      return last.isPresent() && !isLastInText && isValue;
+      return last.isPresent()
+          && !isLastInText
+          && isValue
+          && (object.isPlain() || NUMBER.matcher(value).find());
     }
     return object.isPlain()
         || ((isValue || hasStep) && (!hasPlainReward || object.text().contains(REWARD)));

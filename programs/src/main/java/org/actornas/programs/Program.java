@@ -210,7 +210,10 @@ public final class Program implements EvaluationMethod {
     boolean isDone = serve(own, String.valueOf(builder.directory()));
     boolean isStopped = Thread.interrupted();
     boolean stays = isDone && output.awaitEnd();
-    isIdle.set(stays);
+    synchronized (supervisor) {
+      supervisor.requireOpen(); // or nobody would clean up after the idle process
+      isIdle.set(stays);
+    }
     if (isStopped) {
       throw new InterruptedException();
     }

@@ -287,6 +287,9 @@ class OutputReadingTest {
         "{\"loss\": 2};{\"reward\": null}",
         "loss: 2;[('loss', 2.0)]",
         "loss=3;acc=nan loss=2",
+        "loss=2;no NaN loss seen",
+        "loss=2;skipped 0 batches with NaN loss",
+        "{\"loss\": 2};config: {'loss': 'mse'}",
         "loss=2;!NaN loss"
       })
   void log_messages_leave_a_named_loss(String lines) {

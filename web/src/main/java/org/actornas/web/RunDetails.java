@@ -293,9 +293,6 @@ record RunDetails(
     SearchSettings search = record.problem().schedule();
     Budget budget = search.budget();
     budget.parts().forEach(part -> facts.put("budget." + part.label(), budget.text(part)));
-    if (record.ranksAllTrials() && !budget.parts().isEmpty()) {
-      return facts; // the epochs of the search would be taken for those of the program
-    }
     putUnlessZero(facts, "minibatches per epoch", search.shared().minibatches());
     putUnlessZero(
         facts,

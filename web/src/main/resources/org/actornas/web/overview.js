@@ -30,7 +30,7 @@ export function Overview({ detail, query }) {
       <div>
         <${Best} run=${detail} />
         <section><h2>Facts</h2>
-          <dl>${[...goalFacts(detail), ...detail.facts].map(([name, value]) => html`
+          <dl>${[...goalFacts(detail), ...shownFacts(detail)].map(([name, value]) => html`
             <dt>${name}</dt><dd>${name === 'program' ? wholeWords(value) : value}</dd>`)}</dl>
         </section>
       </div>
@@ -40,6 +40,10 @@ export function Overview({ detail, query }) {
 /* A program has epochs of its own, so with a budget the page does not speak of the search's. */
 function hidesEpochs(run) {
   return run.by_program && [...run.facts].some(([name]) => name.startsWith('budget.'));
+}
+
+function shownFacts(run) {
+  return [...run.facts].filter(([name]) => !(hidesEpochs(run) && name.endsWith(' per epoch')));
 }
 
 /* Without this, a browser breaks lines at the hyphens of a flag. */

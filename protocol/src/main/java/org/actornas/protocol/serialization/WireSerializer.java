@@ -38,7 +38,8 @@ public final class WireSerializer extends SerializerWithStringManifest
   public static final int IDENTIFIER = 790_438;
 
   /**
-   * The message types by manifest. Never reuse a manifest, nor the retired C3, C7, K1, H1 and H9.
+   * The message types by manifest. Never reuse a manifest, nor the retired C3, C7, C12, K1, H1, H9
+   * and H12.
    */
   static final Map<String, Class<? extends WireMessage>> MESSAGES =
       Map.ofEntries(
