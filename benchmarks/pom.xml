@@ -14,7 +14,7 @@
 
   <properties>
     <!-- low, because most of the code runs in separate processes, where JaCoCo does not measure it -->
-    <coverage.floor>0.05</coverage.floor>
+    <coverage.floor>0.09</coverage.floor>
   </properties>
 
   <!-- only libraries that the distribution contains, because benchmarks/run uses its jars -->

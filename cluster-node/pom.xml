@@ -13,7 +13,7 @@
   <description>The nodes of a cluster, its queue, HTTP commands and their client, certificates and metrics</description>
 
   <properties>
-    <coverage.floor>0.70</coverage.floor>
+    <coverage.floor>0.80</coverage.floor>
     <fixtures.phase>package</fixtures.phase>
     <!-- later modules wait for this one, so its tests use both cores -->
     <forkCount>2</forkCount>

@@ -13,7 +13,7 @@
   <description>What a person starts: the nas command, the Java API and the distribution</description>
 
   <properties>
-    <coverage.floor>0.70</coverage.floor>
+    <coverage.floor>0.83</coverage.floor>
     <!-- the floors for the tests of all modules together -->
     <coverage.joint-floor>0.88</coverage.joint-floor>
     <coverage.recurrent-floor>0.88</coverage.recurrent-floor>
@@ -149,6 +149,11 @@
                   <include>org.actornas.api</include>
                 </includes>
                 <accessModifier>protected</accessModifier>
+                <!-- A package-private class in api.jar implements this internal interface, which is
+                     in another package today. -->
+                <ignoreMissingClassesByRegularExpressions>
+                  <ignoreMissingClassesByRegularExpression>org\.actornas\.worker\.program\..*</ignoreMissingClassesByRegularExpression>
+                </ignoreMissingClassesByRegularExpressions>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

@@ -13,7 +13,7 @@
   <description>The paper's problem: text, the cell's graph, its training, drawings and exports</description>
 
   <properties>
-    <coverage.floor>0.78</coverage.floor>
+    <coverage.floor>0.81</coverage.floor>
     <!-- later modules wait for this one, so its tests use both cores -->
     <forkCount>2</forkCount>
   </properties>

@@ -13,7 +13,7 @@
   <description>The formats of a run's results, and the reader of its folder</description>
 
   <properties>
-    <coverage.floor>0.25</coverage.floor>
+    <coverage.floor>0.33</coverage.floor>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
   <properties>
     <!-- stays empty if the build does not run in a git repository -->
     <git.commit.id.describe/>
-    <coverage.floor>0.70</coverage.floor>
+    <coverage.floor>0.77</coverage.floor>
     <fixtures.phase>package</fixtures.phase>
     <!-- later modules wait for this one, so its tests use both cores -->
     <forkCount>2</forkCount>

@@ -187,7 +187,7 @@ class ClusterResultTest {
     assertThat(nas("fetch", "first", "--out=" + folder.resolve("late")).code()).isZero();
     assertThat(folder.resolve("late/architecture.json"))
         .hasSameBinaryContentAs(run.resolve("best/architecture.json"));
-    assertThat(nas("resume", "first").err()).contains("search first has finished");
+    assertThat(nas("resume", "first").err()).contains("is complete", "--epochs with more than 3");
   }
 
   private Future<Integer> submitAndWait(String run) {

@@ -34,6 +34,7 @@ class StartScriptTest {
             folder.resolve("tune.conf"),
             """
             nas.search-space.decisions = [{ name = x, choices = [1, 2] }]
+            nas.objectives = [{ name = loss, goal = min }]
             nas.evaluation { kind = command, command = "echo loss={x}" }
             """);
 

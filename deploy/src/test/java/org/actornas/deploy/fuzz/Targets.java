@@ -288,7 +288,8 @@ final class Targets {
     return new Target(
         "a search's checkpoint",
         samples,
-        Set.of(DamagedFileException.class, UnfitFilesException.class),
+        Set.of(
+            DamagedFileException.class, UnfitFilesException.class, Identity.ChangedException.class),
         (kind, bytes) -> {
           String hash = hash(bytes);
           Path part = checkpoints.resolve(hash + ".bin");

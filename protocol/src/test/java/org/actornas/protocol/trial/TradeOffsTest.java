@@ -64,4 +64,24 @@ class TradeOffsTest {
                 .map(other -> modest.beats(BOTH.merit(other))))
         .containsExactly(true, true, true, false);
   }
+
+  @Test
+  void the_winner_decides_until_a_further_epoch_outdates_it() {
+    List<Trial> history =
+        Stream.of(Phase.CONTROLLER, Phase.DERIVATION, Phase.FINALS)
+            .map(
+                stage ->
+                    new Trial(
+                        new Trial.Position(stage, 1, 0),
+                        Architecture.of(0),
+                        Objective.PERPLEXITY.report(50, 0),
+                        new Trial.Origin(1, "w", 0, 0)))
+            .toList();
+
+    assertThat(Objectives.PERPLEXITY.groups(history)).hasSize(3);
+    assertThat(Objectives.PERPLEXITY.deciding(history.subList(0, 2), 1))
+        .containsExactly(history.get(1));
+    assertThat(Objectives.PERPLEXITY.deciding(history, 1)).containsExactly(history.get(2));
+    assertThat(Objectives.PERPLEXITY.deciding(history, 2)).isEqualTo(history);
+  }
 }
