@@ -53,7 +53,8 @@ class OutputReadingTest {
               }
             });
     for (String line : lines) {
-      (line.startsWith("!") ? reading.stderr() : reading.stdout()).readLine(line);
+      (line.startsWith("!") ? reading.stderr() : reading.stdout())
+          .readLine(line.replaceFirst("^!", ""));
     }
     return reading.result();
   }
