@@ -48,7 +48,7 @@ class DocumentationTest {
   private static final Path README = ROOT.resolve("README.md");
   private static final int PATIENCE = 300;
   private static final Pattern NAS = Pattern.compile("(?:^|[ /])nas (.*)");
-  private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
+  private static final Pattern WORD = Pattern.compile("([\"'])(.*?)\\1|\\S+");
 
   /** Matches a dotted name at the beginning of inline code, or after {@code --set}. */
   private static final Pattern DOTTED_NAME =
@@ -140,7 +140,7 @@ class DocumentationTest {
         String[] words =
             WORD.matcher(nas.group(1))
                 .results()
-                .map(word -> word.group(1) == null ? word.group(2) : word.group(1))
+                .map(word -> word.group(1) == null ? word.group() : word.group(2))
                 .toArray(String[]::new);
         // throws if an option is unknown
         ParseResult command = Nas.commandLine().parseArgs(words).subcommand();
