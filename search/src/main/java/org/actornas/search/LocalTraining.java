@@ -80,9 +80,12 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
   /** The minibatches that are asked for, or those of the winner, or those of shared training. */
   private static long length(Optional<Path> run, ResolvedConfig config) throws IOException {
     SearchConfig settings = config.settings();
-    // a search by time has ignored its own finals.minibatches
+    // a search by time has ignored its own finals.minibatches, but a training stores its length
+    // there
     boolean isTimed =
-        !settings.search().budget().time().isZero() || !settings.finals().rounds().isEmpty();
+        run.filter(Run::isTraining).isEmpty()
+            && (!settings.search().budget().time().isZero()
+                || !settings.finals().rounds().isEmpty());
     if (settings.finals().minibatches().isPresent()
         && (!isTimed || config.source("nas.finals.minibatches").startsWith("--"))) {
       return settings.finals().minibatches().getAsInt();

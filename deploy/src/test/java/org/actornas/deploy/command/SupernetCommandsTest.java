@@ -169,15 +169,22 @@ class SupernetCommandsTest {
     assertThat(folder.resolve("a/best/result.json")).content().contains("44.0");
   }
 
-  @Test
-  void a_training_continues_from_its_last_state_and_keeps_its_folder_to_itself()
+  @ParameterizedTest
+  @ValueSource(strings = {"budget.time=0", "budget.time=1m", "finals.rounds=[{goal=9,total=9}]"})
+  void a_training_continues_from_its_last_state_and_keeps_its_folder_to_itself(String ofSearch)
       throws IOException {
     String choices = "--architecture={layers = 2, units = 10}";
     Files.writeString(
         folder.resolve("net.py"),
         PROGRAM.replace("return 1.0", "return 1 / (70 - int(model['w'][0]))"));
     Ended broken =
-        nas("train", "t", choices, "--minibatches=150", "--set=finals.minibatches-per-lease=50");
+        nas(
+            "train",
+            "t",
+            choices,
+            "--minibatches=150",
+            "--set=finals.minibatches-per-lease=50",
+            "--set=" + ofSearch);
     assertThat(broken.code()).as(broken.err()).isEqualTo(ExitCode.SEARCH_FAILED.code());
     assertThat(SmallSearch.plain("show", run("t")).out()).contains("unfinished");
 
