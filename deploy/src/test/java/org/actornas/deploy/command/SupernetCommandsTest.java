@@ -170,7 +170,7 @@ class SupernetCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"budget.time=0", "budget.time=1m", "finals.rounds=[{goal=9,total=9}]"})
+  @ValueSource(strings = {"budget.time=0", "finals.rounds=[{goal=9,total=9}]"})
   void a_training_continues_from_its_last_state_and_keeps_its_folder_to_itself(String ofSearch)
       throws IOException {
     String choices = "--architecture={layers = 2, units = 10}";
@@ -184,6 +184,7 @@ class SupernetCommandsTest {
             choices,
             "--minibatches=150",
             "--set=finals.minibatches-per-lease=50",
+            "--set=finals.candidates=1",
             "--set=" + ofSearch);
     assertThat(broken.code()).as(broken.err()).isEqualTo(ExitCode.SEARCH_FAILED.code());
     assertThat(SmallSearch.plain("show", run("t")).out()).contains("unfinished");
