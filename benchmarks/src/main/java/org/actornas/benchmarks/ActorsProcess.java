@@ -8,6 +8,7 @@ import java.util.Set;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
+import org.actornas.search.LifeCycle;
 import org.actornas.search.LocalSearch;
 import org.actornas.search.Progress;
 import org.actornas.search.ProgressListener;
@@ -70,7 +71,7 @@ final class ActorsProcess {
                   new SearchRequest(
                       new RunDirectory("benchmark", folder.path()),
                       config,
-                      config.problem().load(),
+                      LifeCycle.load(config),
                       System.nanoTime(),
                       ConfigFactory.empty(),
                       new Unwatched()))

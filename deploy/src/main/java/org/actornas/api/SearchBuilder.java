@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.search.FoundDevices;
 import org.actornas.search.LifeCycle;
 import org.actornas.search.LocalRun;
 import org.actornas.search.LocalSearch;
@@ -196,7 +197,8 @@ public final class SearchBuilder {
     }
   }
 
-  private Workload workload(SearchConfig config) {
+  private Workload workload(SearchConfig config) throws SearchFailedException {
+    FoundDevices.require(config);
     return new ProgramWorkload(
         config,
         seat ->

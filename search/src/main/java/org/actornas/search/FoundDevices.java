@@ -33,7 +33,6 @@ public final class FoundDevices {
     if (config.needsTensorFlow()) {
       open(config);
     }
-    log(config);
   }
 
   /**
@@ -61,7 +60,7 @@ public final class FoundDevices {
     Devices.firstRun(config.session(Device.CPU));
   }
 
-  private static void log(SearchConfig config) {
+  static void log(SearchConfig config) {
     LogEvent.DEVICES_FOUND.log(
         LOG,
         Gpus.andCpu(),

@@ -42,7 +42,7 @@ public final class LocalSearch implements SearchRunner {
 
   private static RunningSearch begin(SearchRequest request) throws SearchFailedException {
     SearchConfig config = request.settings();
-    FoundDevices.require(config);
+    FoundDevices.log(config);
     request.workload().log();
     SearchParts parts =
         new SearchParts(

@@ -61,7 +61,8 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
         config = StartFolder.follow(run.get(), wanted.settings(), config, notes);
       }
       config = config.on(Runtime.getRuntime().availableProcessors());
-      var unused = LifeCycle.load(config.settings());
+      SearchProgram.require(config.settings());
+      var unused = config.settings().problem().load();
     }
     if (!exists) {
       RunDirectory.create(

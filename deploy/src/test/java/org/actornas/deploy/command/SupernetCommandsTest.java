@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.api.Decision;
 import org.actornas.api.Evaluation;
@@ -192,9 +193,29 @@ class SupernetCommandsTest {
     Files.writeString(folder.resolve("net.py"), PROGRAM.replace("+= 1", "+= 2"));
     assertThat(SmallSearch.plain("resume", run("t"), "--json").out())
         .hasLineCount(2)
-        .contains("\"minibatches\":150", "\"steps\":250.0");
+        .contains("{\"minibatches\":150,\"numbers\":{", "\"steps\":250.0");
     assertThat(nas("train", "t", choices).err()).contains("a run named 't' exists");
     assertThat(SmallSearch.plain("show", run("t")).out()).contains("size 20", "steps 250");
+  }
+
+  @Test
+  void a_training_unpacks_no_tensorflow_for_the_strategy_of_its_search() throws Exception {
+    Path cache = folder.resolve("cache");
+    Path output = folder.resolve("output.txt");
+    Process training =
+        SmallSearch.process(
+            output,
+            List.of(),
+            List.of(
+                "train",
+                "--config=net.conf",
+                "--architecture={layers = 0}",
+                "--set=run.strategy=enas"),
+            folder,
+            Map.of("JAVA_TOOL_OPTIONS", "-Dorg.bytedeco.javacpp.cachedir=" + cache));
+
+    assertThat(training.waitFor()).as(Files.readString(output)).isZero();
+    assertThat(cache).doesNotExist();
   }
 
   @Test
