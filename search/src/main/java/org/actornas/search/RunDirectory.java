@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,8 +22,11 @@ import java.util.function.Predicate;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.SearchBook;
@@ -33,6 +37,7 @@ import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -243,6 +248,8 @@ public record RunDirectory(String id, Path path) {
     Budget budget = schedule.budget();
     if (!budget.parts().isEmpty() && isComplete(path)) {
       requireBudget(config, schedule);
+    } else if (!budget.parts().isEmpty() && !schedule.usesSharedWeights()) {
+      requireBudgetAfterFailures(stored, budget);
     }
     // the epochs may have ended a search that has time left
     boolean isSame = budget.equals(stored.search().budget()) && !budget.replacesEpochs();
@@ -289,6 +296,43 @@ public record RunDirectory(String id, Path path) {
                       part == Budget.Part.TARGET ? "better value" : "larger total"));
     } catch (UnreadableRunException e) {
       throw new SearchFailedException(Reason.FILES, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** The checkpoint decides, because a resume repeats the trials that have failed after it. */
+  private void requireBudgetAfterFailures(SearchConfig stored, Budget budget)
+      throws SearchFailedException {
+    Path file = RunFile.HISTORY.in(path);
+    if (!Files.isRegularFile(file)) {
+      return;
+    }
+    Objectives objectives = stored.problem().objectives();
+    List<Budget.Part> spent = new ArrayList<>();
+    try {
+      // not through Run, whose look at the lock file would release the lock of this process
+      List<Trial> history = HistoryFile.read(file, stored.space()).lines();
+      if (history.stream().anyMatch(objectives::succeeded)) {
+        return;
+      }
+      RunStorage.inspect(
+          path,
+          stored
+              .searchOf(CorpusFacts.read(path).map(CorpusFacts::hash).orElse(""))
+              .changing(Widening.KEY),
+          (settings, saved) ->
+              saved
+                  .search()
+                  .spentOnFailures(budget, history, stored.evaluation().repeats(), objectives)
+                  .ifPresent(spent::add));
+    } catch (IOException e) {
+      return; // opening the run repairs its files, or says what is wrong with them
+    }
+    if (!spent.isEmpty()) {
+      Budget.Part part = spent.get(0);
+      throw new SearchFailedException(
+          Reason.SEARCH,
+          "the run in %s has reached budget.%s = %s, and the program failed for every architecture. Correct the program, and add --%s with a larger total."
+              .formatted(path, part.label(), budget.text(part), part.label()));
     }
   }
 

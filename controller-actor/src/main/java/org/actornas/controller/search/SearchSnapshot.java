@@ -10,6 +10,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
@@ -111,6 +112,22 @@ public record SearchSnapshot(
                 && settings
                     .reachedAtEnd(trials(settings), effort.time(), best, objectives)
                     .isEmpty()));
+  }
+
+  /**
+   * The part of the budget that a search by program has spent without one successful trial. Empty
+   * if a resume would start or repeat a trial.
+   *
+   * @param history the lines that were recorded up to this snapshot, or later
+   */
+  public Optional<Budget.Part> spentOnFailures(
+      Budget budget, List<Trial> history, int repeats, Objectives objectives) {
+    List<Trial> saved = history.stream().filter(trial -> isEvaluated(trial.step())).toList();
+    return saved.stream().anyMatch(objectives::succeeded)
+            || phases.policy().steps().steps().stream().anyMatch(step -> step.outcome().isEmpty())
+        ? Optional.empty()
+        : budget.reached(
+            BudgetUse.trialsIn(saved, repeats), effort.time(), Optional.empty(), objectives);
   }
 
   /** Whether finals have begun and not ended. */

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line, the Java API and a cluster continue a search alike, or reject it alike. */
 @Timeout(180)
@@ -134,10 +135,22 @@ class LifeCycleContractTest {
   }
 
   @Test
-  void a_failed_search_goes_on_after_its_program_is_corrected() throws Exception {
-    Outcome outcome = everywhere("failed", "broken", Map.of("budget.evaluations", "12"), Map.of());
+  void a_search_whose_failures_have_spent_its_budget_is_rejected() throws Exception {
+    Outcome outcome = everywhere("spent", "broken", Map.of("budget.evaluations", "1"), Map.of());
 
-    assertThat(outcome.trials()).hasSize(12).last().matches(trial -> !trial.failed());
+    assertThat(outcome.refusal()).contains("budget.evaluations = 1", "add --evaluations");
+    assertThat(outcome.trials()).hasSize(1);
+  }
+
+  /** The search gives up after ten trials, and its checkpoint lacks the last of them. */
+  @ParameterizedTest
+  @ValueSource(ints = {10, 12})
+  void a_failed_search_goes_on_after_its_program_is_corrected(int budget) throws Exception {
+    Outcome outcome =
+        everywhere(
+            "failed" + budget, "broken", Map.of("budget.evaluations", "" + budget), Map.of());
+
+    assertThat(outcome.trials()).hasSize(budget).last().matches(trial -> !trial.failed());
   }
 
   @ParameterizedTest
@@ -209,7 +222,9 @@ class LifeCycleContractTest {
       if (!refusal.isEmpty()) {
         assertThat(RunFile.CONFIG.in(run)).hasContent(before);
       }
-      assertThat(RunDirectory.isComplete(run)).as("%s: %s", door, refusal).isTrue();
+      assertThat(RunDirectory.isComplete(run))
+          .as("%s: %s", door, refusal)
+          .isEqualTo(refusal.isEmpty() || program.equals("good"));
       outcomes.put(door, new Outcome(trials(run), refusal.replace(run.toString(), "RUN")));
     }
     assertThat(Set.copyOf(outcomes.values())).as("%s", outcomes).hasSize(1);
