@@ -764,6 +764,7 @@ components:
         - trained
         - notes
         - facts
+        - epoch_facts
         - decisions
         - texts
         - numbers
@@ -833,6 +834,10 @@ components:
         facts:
           type: array
           items: {type: array, items: {type: string}, minItems: 2, maxItems: 2}
+        epoch_facts:
+          type: array
+          description: the names of the facts that describe an epoch
+          items: {type: string}
         decisions:
           type: array
           description: of the search space, in order

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param trained its result after training from scratch; null if it has not been trained
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
+ * @param epochFacts the names of the facts that describe an epoch
  * @param texts the words for each of the {@code decisions}
  * @param hasRepeats whether the mean of an architecture has several evaluations behind it
  * @param hasCandidates whether the search ends with final candidates
@@ -66,6 +67,7 @@ record RunDetails(
     @Nullable Object trained,
     List<Note> notes,
     List<List<String>> facts,
+    List<String> epochFacts,
     List<SearchSpace.Decision> decisions,
     List<Texts> texts,
     List<String> numbers,
@@ -235,6 +237,7 @@ record RunDetails(
         trained(run, presentation),
         Note.about(record),
         Terms.pairs(facts(record)),
+        List.copyOf(epochFacts(record).keySet()),
         space.decisions(),
         IntStream.range(0, space.size()).mapToObj(i -> Texts.of(space, i, presentation)).toList(),
         record.history().stream()
@@ -293,12 +296,19 @@ record RunDetails(
     SearchSettings search = record.problem().schedule();
     Budget budget = search.budget();
     budget.parts().forEach(part -> facts.put("budget." + part.label(), budget.text(part)));
+    facts.putAll(epochFacts(record));
+    putUnlessZero(facts, "candidates at the end", search.candidates().count());
+    return facts;
+  }
+
+  private static Map<String, String> epochFacts(RunSnapshot record) {
+    Map<String, String> facts = new LinkedHashMap<>();
+    SearchSettings search = record.problem().schedule();
     putUnlessZero(facts, "minibatches per epoch", search.shared().minibatches());
     putUnlessZero(
         facts,
         record.plan().strategy().hasPolicy() ? "controller steps per epoch" : "steps per epoch",
         search.controller().steps());
-    putUnlessZero(facts, "candidates at the end", search.candidates().count());
     return facts;
   }
 

@@ -43,7 +43,7 @@ function hidesEpochs(run) {
 }
 
 function shownFacts(run) {
-  return [...run.facts].filter(([name]) => !(hidesEpochs(run) && name.endsWith(' per epoch')));
+  return [...run.facts].filter(([name]) => !(hidesEpochs(run) && run.epoch_facts.includes(name)));
 }
 
 /* Without this, a browser breaks lines at the hyphens of a flag. */

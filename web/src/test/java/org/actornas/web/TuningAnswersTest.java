@@ -174,6 +174,12 @@ class TuningAnswersTest {
   }
 
   @Test
+  void the_facts_about_epochs_are_named() throws Exception {
+    assertThat(get("run?run=goals", 200))
+        .containsPattern("\\[(\"[a-z ]+ per epoch\"),.*\"epoch_facts\":\\[\\1]");
+  }
+
+  @Test
   void the_csv_has_a_row_for_each_trial() throws Exception {
     assertThat(get("csv?run=goals", 200)).hasLineCount(7).contains("latency", "0.005");
   }
