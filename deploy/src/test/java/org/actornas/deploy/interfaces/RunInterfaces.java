@@ -9,14 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch;
+import org.actornas.programs.supernet.SupernetResult;
+import org.actornas.runs.json.JsonText;
 import org.actornas.search.SmallRuns;
 
-/**
- * Runs two small searches and a training, and finds what they print, write and pass to programs.
- */
+/** Runs small searches and trainings, and finds what they print, write and pass to programs. */
 final class RunInterfaces {
   /** The name of the run that searches recurrent cells. Its best cell is trained. */
   static final String CELLS = "cells";
@@ -75,6 +76,12 @@ final class RunInterfaces {
         "json nas show",
         SmallSearch.plain("show", "--json", folder.resolve(PROGRAM).toString()));
     addResume(inventory, Files.createDirectories(folder.resolveSibling("resumed")));
+    addPlan(inventory, Files.createDirectories(folder.resolveSibling("timed")));
+    // a real supernet needs NumPy, so SupernetCommandsTest checks that its training prints this
+    // record
+    inventory.addKeys(
+        "json nas train supernet",
+        JSON.readTree(JsonText.write(new SupernetResult(1, Map.of("my_loss", 0.5)))));
     addLines(inventory, "json nas validate", SmallSearch.plain("validate", "--json"));
     // the exit code depends on the machine
     inventory.addKeys(
@@ -85,6 +92,17 @@ final class RunInterfaces {
     }
     addKeysOfEveryEvent(inventory, folder.resolve(PROGRAM).resolve("logs"));
     addVariables(inventory, folder.resolve("environment"));
+  }
+
+  /** Adds the files of settings, of which a search by time has one more. */
+  private static void addPlan(Inventory inventory, Path folder) throws IOException {
+    SmallSearch.Ended ended =
+        SmallSearch.nas(folder, "run", "--time=1s", "--strategy=random", "--run-id=" + CELLS);
+    assertThat(ended.code()).as(ended.err()).isZero();
+    list(folder.resolve(CELLS)).stream()
+        .map(file -> file.getFileName().toString())
+        .filter(name -> name.endsWith(".conf"))
+        .forEach(name -> inventory.add("file", CELLS, name));
   }
 
   private static void addResume(Inventory inventory, Path folder) throws IOException {
