@@ -2,14 +2,12 @@ package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.actornas.search.LocalSearch;
 import org.actornas.search.SmallRuns;
 
@@ -78,9 +76,14 @@ public final class SmallSearch {
 
   /** The command of nas, with text to append to its class path. */
   public static List<String> program(String morePath) {
+    return program(ClassArchive.options(), ClassArchive.jar() + morePath);
+  }
+
+  static List<String> program(List<String> options, String classPath) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ChildJvm.OPTIONS);
+    command.addAll(options);
     Collections.addAll(
         command,
         // keeps the JVM small, because several processes share the machine
@@ -91,8 +94,7 @@ public final class SmallSearch {
         "--enable-native-access=ALL-UNNAMED",
         "-Dsun.misc.unsafe.memory.access=allow",
         "-cp",
-        ChildJvm.libraries().map(Path::toString).collect(Collectors.joining(File.pathSeparator))
-            + morePath,
+        classPath,
         Nas.class.getName());
     return command;
   }

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs the start script of the distribution with the classes of this build instead of its jars. */
 public final class StartScript {
@@ -24,20 +22,21 @@ public final class StartScript {
   public static StartScript in(Path folder) throws IOException {
     Path script = Files.createDirectories(folder.resolve("bin")).resolve("nas");
     Files.copy(Path.of("src", "main", "sh", "nas"), script);
-    link(folder.resolve("lib"), ChildJvm.libraries());
-    link(folder.resolve("lib/certs"), ChildJvm.certsLibraries());
+    Path certs = Files.createDirectories(folder.resolve("lib/certs"));
+    Files.createSymbolicLink(folder.resolve("lib/all.jar"), ClassArchive.jar());
+    link(
+        certs.resolve("all.jar"),
+        ChildJvm.certsLibraries().map(jar -> jar.toUri().toString()).toList());
+    Files.createSymbolicLink(folder.resolve("lib/classes.jsa"), ClassArchive.archive());
     return new StartScript(script);
   }
 
   /** Writes a jar whose manifest refers to the libraries. */
-  private static void link(Path lib, Stream<Path> libraries) throws IOException {
-    Files.createDirectories(lib);
-    String classPath =
-        libraries.map(part -> part.toUri().toString()).collect(Collectors.joining(" "));
+  static void link(Path target, List<String> libraries) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
-    try (OutputStream file = Files.newOutputStream(lib.resolve("all.jar"));
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, String.join(" ", libraries));
+    try (OutputStream file = Files.newOutputStream(target);
         JarOutputStream jar = new JarOutputStream(file, manifest)) {
       jar.finish();
     }
