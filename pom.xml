@@ -644,7 +644,6 @@
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>

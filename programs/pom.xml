@@ -12,6 +12,11 @@
   <artifactId>programs</artifactId>
   <description>Users' programs and supernets: their commands, processes and output</description>
 
+  <properties>
+    <!-- later modules wait for this one, and its tests often wait for processes -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.actornas</groupId>

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -27,10 +28,13 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import org.actornas.protocol.log.LogEvent;
 
 /** The allowed dependencies between modules, and what the pure core must not use. */
 @AnalyzeClasses(
@@ -290,6 +294,20 @@ class ArchitectureRulesTest {
           "RunSummary",
           "SearchConfig",
           "Standing");
+
+  @ArchTest
+  static void every_event_is_logged_by_the_program(JavaClasses program) {
+    Set<String> logged =
+        program.stream()
+            .filter(type -> !type.isEquivalentTo(LogEvent.class))
+            .flatMap(type -> type.getFieldAccessesFromSelf().stream())
+            .filter(access -> access.getTargetOwner().isEquivalentTo(LogEvent.class))
+            .map(JavaFieldAccess::getTarget)
+            .map(target -> target.getName())
+            .collect(Collectors.toSet());
+
+    assertThat(logged).containsAll(Arrays.stream(LogEvent.values()).map(LogEvent::name).toList());
+  }
 
   @ArchTest
   static void a_record_has_at_most_seven_components_unless_it_mirrors_a_format(JavaClasses all) {

@@ -29,6 +29,15 @@ class CertsCommandTest {
         Stream.concat(Stream.of("certs"), Stream.of(arguments)).toArray(String[]::new));
   }
 
+  /** The script's JVM has the optimizing compiler, so it generates keys several times as fast. */
+  private SmallSearch.Ended certsByScript(StartScript nas, String... arguments) throws Exception {
+    Path output = Files.createTempFile(folder, "output", ".txt");
+    int code =
+        nas.start("", output, Stream.concat(Stream.of("certs"), Stream.of(arguments)).toList())
+            .waitFor();
+    return new SmallSearch.Ended(code, Files.readString(output), Files.readString(output));
+  }
+
   private static String subject(Path certificate) throws Exception {
     try (InputStream file = Files.newInputStream(certificate)) {
       return ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file))
@@ -41,8 +50,10 @@ class CertsCommandTest {
   void a_second_call_adds_nodes_to_the_same_authority() throws Exception {
     Path certs = folder.resolve("a").resolve("certs");
 
-    SmallSearch.Ended first = certs("core-1", "--out=" + certs, "--cluster=mine", "--days=40");
-    SmallSearch.Ended second = certs("core-1", "worker-1", "--out=" + certs);
+    StartScript nas = StartScript.in(folder.resolve("distribution"));
+    SmallSearch.Ended first =
+        certsByScript(nas, "core-1", "--out=" + certs, "--cluster=mine", "--days=40");
+    SmallSearch.Ended second = certsByScript(nas, "core-1", "worker-1", "--out=" + certs);
 
     assertThat(first.code()).as(first.err()).isZero();
     assertThat(second.code()).as(second.err()).isZero();
