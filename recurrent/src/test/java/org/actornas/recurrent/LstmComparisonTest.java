@@ -2,6 +2,7 @@ package org.actornas.recurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -33,7 +34,8 @@ class LstmComparisonTest {
   void only_a_cell_that_beats_the_noise_and_word_frequencies_is_good(
       double cell, double frequencies, String kind, String verdict, String difference) {
     Note note =
-        new LstmComparison(new FinalsResult(8, 500, model(cell), model(100))).note(frequencies);
+        new LstmComparison(new FinalsResult(8, 500, model(cell), model(100), List.of()))
+            .note(frequencies);
 
     assertThat(note.kind()).isEqualTo(kind);
     assertThat(note.text()).contains(verdict, difference);
@@ -41,7 +43,8 @@ class LstmComparisonTest {
 
   @Test
   void a_cell_does_not_win_against_an_lstm_that_diverged() {
-    Note note = new LstmComparison(new FinalsResult(8, 500, model(50), Map.of())).note(200);
+    Note note =
+        new LstmComparison(new FinalsResult(8, 500, model(50), Map.of(), List.of())).note(200);
 
     assertThat(note.kind()).isEqualTo("info");
     assertThat(note.text()).endsWith("so there is no comparison.");
@@ -63,7 +66,8 @@ class LstmComparisonTest {
                 8,
                 5400,
                 Map.of("perplexity", 26.0, "test_perplexity", 26.2, "parameters", 236_624.0),
-                Map.of("test_perplexity", test, "parameters", parameters)));
+                Map.of("test_perplexity", test, "parameters", parameters),
+                List.of()));
 
     assertThat(comparison.sentence()).contains(verdict);
     assertThat(comparison.note(102)).isEqualTo(new Note(tone, comparison.sentence()));

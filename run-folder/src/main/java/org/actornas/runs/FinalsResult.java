@@ -2,6 +2,7 @@ package org.actornas.runs;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,9 +16,28 @@ import org.actornas.runs.json.JsonText;
  * @param finalists the number of candidates that took part
  * @param minibatches the length of the winner's training, and of the yardstick's
  * @param yardstick empty if it diverged each time
+ * @param models the finalists and then the yardsticks, each best first; empty unless the finals
+ *     have tried several settings
  */
 public record FinalsResult(
-    int finalists, long minibatches, Map<String, Double> winner, Map<String, Double> yardstick) {
+    int finalists,
+    long minibatches,
+    Map<String, Double> winner,
+    Map<String, Double> yardstick,
+    List<Model> models) {
+  /**
+   * A model as it left the finals.
+   *
+   * @param architecture empty for a yardstick
+   * @param minibatches 0 if it has diverged
+   */
+  public record Model(
+      String architecture, boolean yardstick, long minibatches, Map<String, Double> numbers) {
+    /** NaN if the model lacks the number. */
+    public double number(String name) {
+      return Objects.requireNonNullElse(numbers.get(name), Double.NaN);
+    }
+  }
 
   public FinalsResult {
     Objects.requireNonNull(winner, "it has no winner");

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.runs.json.JsonText;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the model of the finals when another one is about to take its place. */
@@ -25,12 +28,7 @@ public final class KeptModel {
     if (Files.notExists(RunFile.FINALS_RESULT.in(run))) {
       return;
     }
-    Path kept =
-        IntStream.iterate(1, number -> number + 1)
-            .mapToObj(number -> run.resolve(RunFile.BEST + "-of-finals-" + number))
-            .filter(Files::notExists)
-            .findFirst()
-            .orElseThrow();
+    Path kept = places(run).filter(Files::notExists).findFirst().orElseThrow();
     Files.move(RunFile.BEST.in(run), kept);
     Files.createDirectory(RunFile.BEST.in(run));
     for (RunFile file : List.of(RunFile.BEST_ARCHITECTURE, RunFile.BEST_SVG, RunFile.BEST_DOT)) {
@@ -42,5 +40,19 @@ public final class KeptModel {
       Files.move(RunFile.WINNER_CHECKPOINT.in(run), kept.resolve("checkpoint"));
     }
     LogEvent.MODEL_SET_ASIDE.log(LoggerFactory.getLogger(KeptModel.class), kept, reason);
+  }
+
+  /** Reads the result of a run's latest finals, also if their model was set aside. */
+  public static Optional<FinalsResult> finals(Path run) throws IOException {
+    Optional<Path> kept = places(run).takeWhile(Files::exists).reduce((earlier, later) -> later);
+    return kept.isEmpty() || Files.exists(RunFile.FINALS_RESULT.in(run))
+        ? FinalsResult.read(run)
+        : JsonText.readFile(
+            kept.get().resolve(RunFile.FINALS_RESULT.fileName()), FinalsResult.class);
+  }
+
+  private static Stream<Path> places(Path run) {
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> run.resolve(RunFile.BEST + "-of-finals-" + number));
   }
 }

@@ -7,6 +7,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 
 /**
  * What a search looks for. It is chosen once, from {@code evaluation.kind}. It comes from the
@@ -50,6 +51,11 @@ public interface ProblemDefinition {
   /** The finals of a search on a text; empty if it has none. */
   default Optional<FinalsPlan> finals(CorpusFacts corpus) {
     return Optional.empty();
+  }
+
+  /** The sizes and settings that the finals of a search on a text try. */
+  default Variants variants(CorpusFacts corpus) {
+    return Variants.NONE;
   }
 
   default Presentation presentation() {

@@ -224,6 +224,7 @@ public final class FinishedRun {
     if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       files.put("trained model", RunFile.BEST.in(run));
     }
+    files.put("trained yardstick", RunFile.YARDSTICK.in(run));
     files.put("weights", RunFile.WINNER_WEIGHTS.in(run));
     files.put("Pareto front", RunFile.FRONT.in(run));
     files.put("plan", RunFile.PLAN.in(run));

@@ -27,6 +27,7 @@ import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.runs.plan.Variants;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
@@ -203,7 +204,8 @@ public final class SearchParts {
             corpusFacts().flatMap(problem::finals).or(problem::finals),
             config.startingPoints(),
             problem.hasUsersModel(),
-            config.finals()),
+            config.finals(),
+            corpusFacts().map(problem::variants).orElse(Variants.NONE)),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),

@@ -40,18 +40,33 @@ final class WinnerFiles {
     fence.write(
         RunFile.FINALS_RESULT.in(run),
         (JsonText.write(result.numbers()) + "\n").getBytes(StandardCharsets.UTF_8));
-    return Files.exists(RunFile.TRAINING_RESULT.in(run)) || install(result.winner().state());
+    if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      return true;
+    }
+    if (result.yardstick().isPresent()) {
+      Path unpacked = unpack(result.yardstick().get().state());
+      if (Files.exists(RunFile.YARDSTICK.in(unpacked))) {
+        copy(unpacked, RunFile.YARDSTICK);
+      }
+    }
+    return install(result.winner().state());
   }
 
-  /** Unpacks the last state of a training into the run. Returns false if the state is lost. */
-  boolean install(String state) throws IOException {
+  /** Returns a folder with the files of a state. It has none if the state is lost. */
+  private Path unpack(String state) throws IOException {
     Path copies = Files.createDirectories(RunFile.copies(run));
     Path unpacked = Files.createTempDirectory(copies, Work.TrainFromScratch.PREFIX);
     try {
       FolderShelf.in(copies).load(state, unpacked, () -> {});
     } catch (ZipException e) {
-      return false;
+      Disk.deleteAll(unpacked);
     }
+    return unpacked;
+  }
+
+  /** Unpacks the last state of a training into the run. Returns false if the state is lost. */
+  boolean install(String state) throws IOException {
+    Path unpacked = unpack(state);
     if (Files.notExists(RunFile.TRAINING_RESULT.in(unpacked))) {
       return false;
     }

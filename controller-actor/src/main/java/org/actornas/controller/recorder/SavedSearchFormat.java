@@ -47,10 +47,10 @@ import org.actornas.protocol.work.Outcome;
  */
 final class SavedSearchFormat {
   /**
-   * The version of the format. 12, whose finals list no rounds, 11, which lacks the finals, and
-   * {@link Format10} are read too.
+   * The version of the format. 13, whose finalists have no variants, 12, whose finals list no
+   * rounds, 11, which lacks the finals, and {@link Format10} are read too.
    */
-  private static final int VERSION = 13;
+  private static final int VERSION = 14;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";
@@ -212,11 +212,11 @@ final class SavedSearchFormat {
 
   /** Returns the reader of a format's state. */
   static JsonMapper reader(int format, Map<String, String> settings) {
-    if (format >= 12) {
+    if (format >= 14) {
       return JSON;
     }
     JsonMapper reader = format == Format10.VERSION ? Format10.reader(JSON, settings) : JSON.copy();
-    reader.disable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES); // the finals
+    reader.disable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES); // of the finals
     return reader;
   }
 

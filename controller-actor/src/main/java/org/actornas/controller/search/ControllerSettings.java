@@ -13,6 +13,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 
 /**
  * The settings of a controller.
@@ -59,7 +60,20 @@ public record ControllerSettings(
       Optional<FinalsPlan> finals,
       List<StartingPoint> startWith,
       boolean hasUsersModel,
-      FinalsPlan.Limits limits) {}
+      FinalsPlan.Limits limits,
+      Variants variants) {
+    /** A problem whose finalists all have the same settings. */
+    public Subject(
+        Objectives objectives,
+        IntFunction<StreamCursor> starts,
+        OptionalDouble guessing,
+        Optional<FinalsPlan> finals,
+        List<StartingPoint> startWith,
+        boolean hasUsersModel,
+        FinalsPlan.Limits limits) {
+      this(objectives, starts, guessing, finals, startWith, hasUsersModel, limits, Variants.NONE);
+    }
+  }
 
   /**
    * When a search is saved.

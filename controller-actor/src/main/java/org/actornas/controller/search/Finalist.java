@@ -1,8 +1,11 @@
 package org.actornas.controller.search;
 
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Variant;
 
 /**
  * A model in the finals, or a candidate before its retraining.
@@ -12,8 +15,31 @@ import org.actornas.protocol.work.Work;
  *     result apply
  * @param restarts how often it has diverged
  * @param done the minibatches since its last start
+ * @param variant empty if it has the settings of the configuration
  */
-public record Finalist(Trial trial, boolean yardstick, int restarts, long done) {
+public record Finalist(
+    Trial trial, boolean yardstick, int restarts, long done, Optional<Variant> variant) {
+  static Finalist entering(Trial candidate, boolean yardstick, Optional<Variant> variant) {
+    return new Finalist(
+        variant.map(one -> one.shorten(candidate)).orElse(candidate), yardstick, 0, 0, variant);
+  }
+
+  Finalist trained(Trial result, long minibatches) {
+    return new Finalist(result, yardstick, restarts, minibatches, variant);
+  }
+
+  Finalist restarted(Trial result) {
+    return new Finalist(result, yardstick, restarts + 1, 0, variant);
+  }
+
+  /** Whether both are the same model, at any point of its training. */
+  boolean is(Finalist other) {
+    return number() == other.number() && variant.equals(other.variant);
+  }
+
+  List<Report.NamedNumber> settings() {
+    return variant.map(Variant::settings).orElse(List.of());
+  }
 
   /** The number of the candidate; -1 for the yardstick. */
   long number() {
@@ -22,7 +48,12 @@ public record Finalist(Trial trial, boolean yardstick, int restarts, long done) 
 
   /** The beginning of the names of all its trainings. */
   String prefix() {
-    return Work.TrainFromScratch.PREFIX + trial.epoch() + "-" + (number() + 1) + "-";
+    return Work.TrainFromScratch.PREFIX
+        + trial.epoch()
+        + "-"
+        + (number() + 1)
+        + "-"
+        + variant.map(one -> one.number() + "-").orElse("");
   }
 
   /** The name of its latest saved state. */
@@ -50,6 +81,7 @@ public record Finalist(Trial trial, boolean yardstick, int restarts, long done) 
         restarts,
         done,
         until,
-        total);
+        total,
+        settings());
   }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
@@ -17,6 +16,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Variants;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says. A
@@ -32,14 +32,11 @@ public final class Finals {
   /** Marks the settings of a search's identity that are fixed only during the finals. */
   public static final String SETTING = "the finals' ";
 
-  /** Finalists should differ in at least this share of their decisions. */
-  private static final double DIVERSITY = 0.25;
-
   private final Objectives objectives;
   private final FinalsPace pace;
   private FinalsPlan plan;
 
-  /** The candidates, best first as of the last round, and then the yardstick. */
+  /** The candidates, best first as of the last round, and then the yardsticks in the same order. */
   private final List<Finalist> all;
 
   private final Map<Long, Task.ScratchTraining> open = new LinkedHashMap<>();
@@ -50,14 +47,26 @@ public final class Finals {
    *
    * @param yardstick empty if there is none, or if it diverged each time
    * @param plan the rounds as they took place
+   * @param all every model that took part
    */
-  public record Result(Finalist winner, Optional<Finalist> yardstick, FinalsPlan plan) {
+  public record Result(
+      Finalist winner, Optional<Finalist> yardstick, FinalsPlan plan, List<Finalist> all) {
     public FinalsResult numbers() {
       return new FinalsResult(
           plan.finalists(),
           winner.done(),
           winner.trial().result().numbersByName(),
-          yardstick.map(one -> one.trial().result().numbersByName()).orElse(Map.of()));
+          yardstick.map(one -> one.trial().result().numbersByName()).orElse(Map.of()),
+          all.stream()
+              .filter(one -> one.variant().isPresent())
+              .map(
+                  one ->
+                      new FinalsResult.Model(
+                          one.yardstick() ? "" : one.trial().architecture().text(),
+                          one.yardstick(),
+                          one.done(),
+                          one.trial().result().numbersByName()))
+              .toList());
     }
   }
 
@@ -72,7 +81,7 @@ public final class Finals {
   /** The state for a checkpoint. */
   record Snapshot(FinalsPlan plan, List<Finalist> all, List<Task.ScratchTraining> open, int round) {
     Snapshot {
-      plan = plan.withYardstick(all.stream().anyMatch(Finalist::yardstick));
+      plan = plan.withYardsticks((int) all.stream().filter(Finalist::yardstick).count());
     }
 
     /** Whether a saved state is older than the latest one of its finalist. */
@@ -123,32 +132,11 @@ public final class Finals {
             .toList();
     List<Trial> found =
         ranked.stream().filter(trial -> !starts.contains(trial.architecture())).toList();
-    FinalsPlan plan =
-        pace.begin(usual, given.size() + Math.min(1, found.size()), given.size() + found.size());
-    List<Finalist> all = new ArrayList<>();
-    Stream.concat(given.stream(), diverse(found, plan.finalists() - given.size()).stream())
-        .forEach(trial -> all.add(new Finalist(trial, false, 0, 0)));
-    if (plan.yardstick()) {
-      all.add(new Finalist(ranked.get(0), true, 0, 0));
-    }
+    Variants variants = pace.variants();
+    int models = given.size() + found.size() * Math.max(1, variants.all().size());
+    FinalsPlan plan = pace.begin(usual, given.size() + Math.min(1, found.size()), models);
+    List<Finalist> all = FinalsField.of(given, found, plan, variants);
     return Optional.of(new Finals(objectives, pace, new Snapshot(plan, all, List.of(), 0)));
-  }
-
-  /** Takes the best candidates. One that is like a better one only fills a place that is left. */
-  private static List<Trial> diverse(List<Trial> ranked, int count) {
-    List<Trial> chosen = new ArrayList<>();
-    for (Trial one : ranked) {
-      if (chosen.size() < count
-          && chosen.stream().allMatch(other -> differ(one.architecture(), other.architecture()))) {
-        chosen.add(one);
-      }
-    }
-    return Stream.concat(chosen.stream(), ranked.stream()).distinct().limit(count).toList();
-  }
-
-  private static boolean differ(Architecture a, Architecture b) {
-    return IntStream.range(0, a.size()).filter(i -> a.decision(i) != b.decision(i)).count()
-        >= DIVERSITY * a.size();
   }
 
   /**
@@ -158,10 +146,10 @@ public final class Finals {
    */
   List<Task> plan(long first) {
     if (open.isEmpty() && plan.goal(round) < plan.total() && behind().isEmpty()) {
-      all.subList(0, plan.finalists())
-          .sort(
-              Comparator.comparingLong((Finalist one) -> -one.done())
-                  .thenComparing(Finalist::trial, objectives.bestFirst()));
+      all.sort(
+          Comparator.comparing(Finalist::yardstick)
+              .thenComparingLong(one -> -one.done())
+              .thenComparing(Finalist::trial, objectives.bestFirst()));
       round++;
       if (round == plan.rounds().size()) {
         plan = pace.extend(plan);
@@ -169,7 +157,7 @@ public final class Finals {
     }
     List<Task> tasks = new ArrayList<>();
     for (Finalist one : behind()) {
-      if (open.values().stream().noneMatch(task -> task.finalist().number() == one.number())) {
+      if (open.values().stream().noneMatch(task -> task.finalist().is(one))) {
         FinalsPlan.Stretch lease = plan.next(one.done(), one.yardstick());
         Task.ScratchTraining task =
             new Task.ScratchTraining(first + tasks.size(), one, lease.goal(), lease.total());
@@ -189,14 +177,14 @@ public final class Finals {
     return all.stream().filter(one -> !one.yardstick() && !one.hasGivenUp());
   }
 
-  private Optional<Finalist> yardstick() {
-    return all.stream().filter(one -> one.yardstick() && !one.hasGivenUp()).findFirst();
+  private Stream<Finalist> yardsticks() {
+    return all.stream().filter(one -> one.yardstick() && !one.hasGivenUp());
   }
 
   /** Those that have not reached the goal of this round. */
   private List<Finalist> behind() {
-    boolean compares = round >= plan.halvings() && !field().isEmpty();
-    return Stream.concat(field().stream(), yardstick().filter(any -> compares).stream())
+    int rivals = field().isEmpty() ? 0 : plan.yardsticksIn(round);
+    return Stream.concat(field().stream(), yardsticks().limit(rivals))
         .filter(one -> one.done() < plan.goal(round))
         .toList();
   }
@@ -223,16 +211,12 @@ public final class Finals {
     Task.ScratchTraining task = Objects.requireNonNull(open.remove(event.task().id()));
     Finalist before = task.finalist();
     Trial earlier = before.trial();
-    Trial trial =
-        before.yardstick()
-            ? event.trial()
-            : event.trial().with(completed(event.report(), earlier.result()));
+    Trial trial = event.trial().with(completed(event.report(), before));
     Finalist after =
         objectives.succeeded(trial)
-            ? new Finalist(trial, before.yardstick(), before.restarts(), task.until())
-            : new Finalist(
-                failsIfDiverged ? earlier : trial, before.yardstick(), before.restarts() + 1, 0);
-    all.replaceAll(one -> one.number() == after.number() ? after : one);
+            ? before.trained(trial, task.until())
+            : before.restarted(failsIfDiverged ? earlier : trial);
+    all.replaceAll(one -> one.is(after) ? after : one);
     if (round >= plan.halvings() && !after.yardstick() && after.done() == 0) {
       contenders()
           .limit(2)
@@ -250,12 +234,15 @@ public final class Finals {
     return new Effects(tasks, lines, List.of());
   }
 
-  /** Adds the further objectives and constraints that training does not measure again. */
-  private Report completed(Report report, Report earlier) {
+  /** Adds the numbers that a lease does not measure again. */
+  private Report completed(Report report, Finalist before) {
     List<Report.NamedNumber> numbers = new ArrayList<>(report.numbers());
-    tradeOffs(earlier)
-        .filter(one -> !report.numbersByName().containsKey(one.name()))
-        .forEach(numbers::add);
+    Report earlier = before.trial().result();
+    Stream<Report.NamedNumber> lasting =
+        before.variant().isPresent() && before.done() > 0
+            ? earlier.numbers().stream().filter(one -> !one.name().equals(objectives.main().name()))
+            : tradeOffs(earlier).filter(any -> !before.yardstick());
+    lasting.filter(one -> !report.numbersByName().containsKey(one.name())).forEach(numbers::add);
     return new Report(
         report.reward(),
         numbers,
@@ -289,7 +276,7 @@ public final class Finals {
     return field().stream()
         .findFirst()
         .filter(any -> open.isEmpty())
-        .map(winner -> new Result(winner, yardstick(), plan));
+        .map(winner -> new Result(winner, yardsticks().findFirst(), plan, List.copyOf(all)));
   }
 
   List<Task.ScratchTraining> openTasks() {

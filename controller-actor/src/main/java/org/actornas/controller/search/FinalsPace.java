@@ -4,6 +4,7 @@ import java.util.List;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Effort;
 
 /**
@@ -20,12 +21,18 @@ final class FinalsPace {
 
   private final SearchSettings settings;
   private final FinalsPlan.Limits limits;
+  private final Variants variants;
   private Effort effort = Effort.NONE;
   private int workers = 1;
 
-  FinalsPace(SearchSettings settings, FinalsPlan.Limits limits) {
+  FinalsPace(SearchSettings settings, FinalsPlan.Limits limits, Variants variants) {
+    this.variants = variants;
     this.settings = settings;
     this.limits = limits;
+  }
+
+  Variants variants() {
+    return variants;
   }
 
   void review(Effort spent, int present) {
@@ -41,11 +48,13 @@ final class FinalsPace {
    */
   FinalsPlan begin(FinalsPlan usual, int least, int candidates) {
     if (budget() == 0) {
-      return usual.withRoomFor(least).among(candidates);
+      return usual.withRoomFor(least).among(candidates).trying(variants);
     }
     for (int count = Math.max(least, Math.min(limits.finalists(), candidates)); ; count--) {
       FinalsPlan plan =
-          extend(new FinalsPlan(count, List.of(), usual.lease(), usual.yardstick(), 0));
+          extend(
+              new FinalsPlan(count, List.of(), usual.lease(), usual.yardsticks(), 0)
+                  .trying(variants));
       if (count == least || plan.goal(0) >= FinalsPlan.SHORTEST_ROUND) {
         return plan;
       }
@@ -82,15 +91,18 @@ final class FinalsPace {
     int round = plan.rounds().size() - 1;
     return round < 0
         ? workers
+            * variants.cost()
             * (spent(Phase.SHARED) + spent(Phase.OVERLAPPED))
             / Math.max(1, effort.minibatches())
         : (spent() - plan.plannedAt()) / turns(plan, round, plan.goal(round - 1), plan.goal(round));
   }
 
-  /** The minibatches of the busiest worker in a round. The yardstick must first catch up. */
+  /** The minibatches of the busiest worker in a round. A single yardstick must first catch up. */
   private double turns(FinalsPlan plan, int round, long from, long goal) {
-    double own = Math.ceil((double) plan.field(round) / workers) * (goal - from);
-    if (round < plan.halvings() || !plan.yardstick()) {
+    boolean catchesUp = plan.yardsticks() == 1 && round >= plan.halvings();
+    int models = plan.field(round) + (catchesUp ? 0 : plan.yardsticksIn(round));
+    double own = Math.ceil((double) models / workers) * (goal - from);
+    if (!catchesUp) {
       return own;
     }
     double ofYardstick = (double) goal - (round == plan.halvings() ? 0 : from);
@@ -99,7 +111,8 @@ final class FinalsPace {
 
   /** The time for training. Afterwards the winner passes over the validation and the test data. */
   private double left() {
-    double pass = spent(Phase.DERIVATION) / Math.max(1, settings.candidates().passes());
+    double pass =
+        variants.cost() * spent(Phase.DERIVATION) / Math.max(1, settings.candidates().passes());
     return budget() - spent() - Math.min(START_AND_END + 3 * pass, 0.2 * budget());
   }
 

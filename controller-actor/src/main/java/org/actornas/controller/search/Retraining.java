@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -20,7 +21,8 @@ final class Retraining {
   /** A candidate and the number of its task. */
   record Chosen(long id, Trial candidate) {
     Task.ScratchTraining task() {
-      return new Task.ScratchTraining(id, new Finalist(candidate, false, 0, 0), 0, 0);
+      return new Task.ScratchTraining(
+          id, Finalist.entering(candidate, false, Optional.empty()), 0, 0);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Limit;
@@ -188,10 +189,22 @@ public final class SearchLog {
         new NamedNumber(objective.name(), value),
         position.round(),
         position.rounds(),
-        position.goal());
+        position.goal(),
+        task.finalist().variant().map(any -> settings(task.finalist())));
     if (!Double.isFinite(value) && (failsIfDiverged || !event.report().hasFailed())) {
       log(LogEvent.FINALIST_DIVERGED, task.id(), number, task.until(), task.finalist().restarts());
     }
+  }
+
+  private static String settings(Finalist one) {
+    return (one.yardstick() ? "" : one.trial().architecture() + ", ")
+        + one.settings().stream()
+            .map(
+                number ->
+                    number.name()
+                        + " "
+                        + BigDecimal.valueOf(number.value()).stripTrailingZeros().toPlainString())
+            .collect(Collectors.joining(", "));
   }
 
   void winnerMissing(String reason) {

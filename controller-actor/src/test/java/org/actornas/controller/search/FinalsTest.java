@@ -23,6 +23,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +34,8 @@ class FinalsTest {
   private static final FinalsPace PACE =
       new FinalsPace(
           SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0)),
-          new FinalsPlan.Limits(1, 0.2f, 5, 300));
+          new FinalsPlan.Limits(1, 0.2f, 5, 300),
+          Variants.NONE);
 
   private final List<Trial> history = new ArrayList<>();
   private final List<Task.ScratchTraining> done = new ArrayList<>();

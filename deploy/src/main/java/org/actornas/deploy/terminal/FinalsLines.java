@@ -46,9 +46,14 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
     sink.accept(
         String.format(
             Locale.ROOT,
-            "  %-14s %s",
+            "  %-14s %s%s",
             candidate < 0 ? "the LSTM" : "candidate " + candidate,
-            result(number(event, "perplexity").doubleValue(), done, goal)));
+            result(number(event, "perplexity").doubleValue(), done, goal),
+            event.getKeyValuePairs().stream()
+                .filter(pair -> pair.key.equals("settings"))
+                .map(pair -> "  (" + pair.value + ")")
+                .findAny()
+                .orElse("")));
   }
 
   /** Only the value at the end of a round counts. Before that, it may be an old validation. */

@@ -219,7 +219,8 @@ public record SearchSpace(List<Decision> decisions) {
    */
   public boolean[] active(int[] values) {
     boolean[] active = new boolean[size()];
-    for (int step = 0; step < active.length; step++) {
+    // A finalist may have only the first decisions.
+    for (int step = 0; step < Math.min(active.length, values.length); step++) {
       active[step] = isActive(step, active, values);
     }
     return active;

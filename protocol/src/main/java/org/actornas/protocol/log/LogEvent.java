@@ -261,9 +261,10 @@ public enum LogEvent implements Labelled {
           "perplexity",
           "round",
           "rounds",
-          "round_minibatches"),
+          "round_minibatches",
+          "settings"),
       "A lease of the finals is done. `candidate` is -1 for the LSTM. `minibatches` counts from the"
-          + " start of its training, and the `round` ends at `round_minibatches`."),
+          + " start of its training, and the `round` ends at `round_minibatches`. `settings` appears if the finals try several."),
   FINALIST_DIVERGED(
       Level.INFO,
       List.of("task", "candidate", "minibatches", "restarts"),

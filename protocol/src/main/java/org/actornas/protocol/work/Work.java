@@ -107,6 +107,7 @@ public sealed interface Work {
    * @param until the number of minibatches after this work
    * @param total the number of minibatches of a whole training. The work that reaches it also tests
    *     and exports the model
+   * @param settings the values that replace those of the configuration, by the problem's names
    */
   record TrainFromScratch(
       List<Architecture> architectures,
@@ -115,7 +116,8 @@ public sealed interface Work {
       int restarts,
       long from,
       long until,
-      long total)
+      long total,
+      List<Report.NamedNumber> settings)
       implements Work {
     /** A training that diverges more often gives up. */
     public static final int MAX_RESTARTS = 3;
@@ -125,6 +127,19 @@ public sealed interface Work {
 
     public TrainFromScratch {
       architectures = List.copyOf(architectures);
+      settings = List.copyOf(settings);
+    }
+
+    /** A training with the settings of the configuration. */
+    public TrainFromScratch(
+        List<Architecture> architectures,
+        String name,
+        boolean yardstick,
+        int restarts,
+        long from,
+        long until,
+        long total) {
+      this(architectures, name, yardstick, restarts, from, until, total, List.of());
     }
 
     /**

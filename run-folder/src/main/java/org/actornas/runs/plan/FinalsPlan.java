@@ -18,14 +18,14 @@ import java.util.stream.Stream;
  * @param finalists the number of candidates in the first round
  * @param rounds with a budget of time, only those that have begun; see {@code FinalsPace}
  * @param lease the most minibatches in one lease
- * @param yardstick whether the problem has a standard model. A checkpoint shows this by its
- *     finalists
+ * @param yardsticks the number of standard models, of which the rounds also leave one. A checkpoint
+ *     shows this by its finalists
  * @param plannedAt the seconds that a search with a budget of time had spent when it planned the
  *     latest round
  */
-@JsonIgnoreProperties("yardstick")
+@JsonIgnoreProperties("yardsticks")
 public record FinalsPlan(
-    int finalists, List<Stretch> rounds, int lease, boolean yardstick, double plannedAt) {
+    int finalists, List<Stretch> rounds, int lease, int yardsticks, double plannedAt) {
   /** A shorter round says too little about a finalist. */
   public static final int SHORTEST_ROUND = 50;
 
@@ -46,7 +46,7 @@ public record FinalsPlan(
                 round -> new Stretch(round < halvings(finalists) ? first << round : total, total))
             .toList(),
         lease,
-        true,
+        1,
         0);
   }
 
@@ -65,7 +65,7 @@ public record FinalsPlan(
             .valueStream()
             .map(one -> new Stretch(one.required("goal").asLong(), one.required("total").asLong()))
             .toList();
-    return new FinalsPlan(finalists, rounds, lease, true, saved.required("plannedAt").asDouble());
+    return new FinalsPlan(finalists, rounds, lease, 1, saved.required("plannedAt").asDouble());
   }
 
   /**
@@ -113,7 +113,8 @@ public record FinalsPlan(
     }
     if (!limits.rounds().isEmpty()) {
       return Optional.of(
-          new FinalsPlan(limits.finalists(), limits.rounds(), limits.lease(), yardstick, 0));
+          new FinalsPlan(
+              limits.finalists(), limits.rounds(), limits.lease(), yardstick ? 1 : 0, 0));
     }
     int trainings = yardstick ? 2 : 1;
     OptionalInt given = limits.minibatches();
@@ -141,7 +142,7 @@ public record FinalsPlan(
     int count = (int) Math.max(1, Math.min(finalists, candidates));
     List<Stretch> fewer = new ArrayList<>(rounds);
     fewer.subList(halvings(count), halvings()).clear();
-    return new FinalsPlan(count, fewer, lease, yardstick, plannedAt);
+    return new FinalsPlan(count, fewer, lease, yardsticks, plannedAt);
   }
 
   /** The plan for at least this many finalists, even if they exceed the budget. */
@@ -151,11 +152,27 @@ public record FinalsPlan(
     }
     long first = Math.max(1, Math.min(SHORTEST_ROUND, total() >> halvings(count)));
     return new FinalsPlan(count, first, Math.max(total(), first << halvings(count)), lease)
-        .withYardstick(yardstick);
+        .withYardsticks(yardsticks);
   }
 
   public FinalsPlan withYardstick(boolean has) {
-    return new FinalsPlan(finalists, rounds, lease, has, plannedAt);
+    return withYardsticks(has ? 1 : 0);
+  }
+
+  public FinalsPlan withYardsticks(int count) {
+    return new FinalsPlan(finalists, rounds, lease, count, plannedAt);
+  }
+
+  /** The plan in which the yardstick tries each of the finalists' settings. */
+  public FinalsPlan trying(Variants variants) {
+    return yardsticks == 0
+        ? this
+        : withYardsticks(Math.max(1, variants.ofYardstick(finalists).size()));
+  }
+
+  /** The number of yardsticks in a round. A single one has no rival, so it waits for the winner. */
+  public int yardsticksIn(int round) {
+    return yardsticks == 1 && round < halvings() ? 0 : Math.min(yardsticks, field(round));
   }
 
   public FinalsPlan plus(Stretch round, double now) {
@@ -163,7 +180,7 @@ public record FinalsPlan(
         finalists,
         Stream.concat(rounds.stream(), Stream.of(round)).toList(),
         lease,
-        yardstick,
+        yardsticks,
         now);
   }
 
@@ -197,13 +214,14 @@ public record FinalsPlan(
 
   /**
    * The lease that follows some minibatches: the first of the equal ones that lead to the end of a
-   * round. The yardstick is not compared there, so it pauses only where the learning rate changes
-   * its course.
+   * round. A single yardstick is not compared there, so it pauses only where the learning rate
+   * changes its course.
    */
   public Stretch next(long done, boolean ofYardstick) {
     int round = 0;
     while (goal(round) <= done
         || (ofYardstick
+            && yardsticks == 1
             && round < halvings()
             && rounds.get(round).total() == rounds.get(round + 1).total())) {
       round++;
@@ -218,7 +236,13 @@ public record FinalsPlan(
 
   /** The minibatches of all finalists and the yardstick, if none diverges. */
   public long minibatches() {
-    return sum(rounds.size(), this::length) + length(rounds.size()) + (yardstick ? total() : 0);
+    long dropped =
+        IntStream.range(0, Math.min(halvings(), rounds.size()))
+            .mapToLong(round -> Math.max(0, yardsticksIn(round) - 1) * length(round))
+            .sum();
+    return sum(rounds.size(), this::length)
+        + length(rounds.size())
+        + (yardsticks > 0 ? total() + dropped : 0);
   }
 
   /** The number of trials in the history, one for each lease of a finalist, if none diverges. */

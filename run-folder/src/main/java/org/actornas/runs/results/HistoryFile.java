@@ -18,6 +18,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +133,8 @@ public final class HistoryFile {
     ObjectNode line = JSON.createObjectNode();
     line.put("stage", trial.stage().label()).put("epoch", trial.epoch()).put("step", trial.step());
     ArrayNode decisions = line.putArray("decisions");
-    for (boolean active : space.active(trial.architecture().decisions())) {
+    int[] values = trial.architecture().decisions();
+    for (boolean active : Arrays.copyOf(space.active(values), values.length)) {
       decisions.add(
           active ? Integer.valueOf(trial.architecture().decision(decisions.size())) : null);
     }
@@ -237,8 +239,7 @@ public final class HistoryFile {
     NamedChoices names = new NamedChoices(space);
     return text -> {
       Line line = read(text);
-      return trial(
-          line, byChoices(text, line, space, names).orElseGet(() -> chosen(line.decisions, space)));
+      return trial(line, byChoices(text, line, space, names).orElseGet(() -> chosen(line, space)));
     };
   }
 
@@ -247,7 +248,7 @@ public final class HistoryFile {
       String text, Line line, SearchSpace space, NamedChoices names) {
     String key = "\"" + CHOICES + "\":";
     try {
-      if (!text.contains(key) || text.contains(key + space.json(chosen(line.decisions, space)))) {
+      if (!text.contains(key) || text.contains(key + space.json(chosen(line, space)))) {
         return Optional.empty();
       }
     } catch (IllegalArgumentException e) {
@@ -262,7 +263,7 @@ public final class HistoryFile {
 
   private static Trial parse(String text, @Nullable SearchSpace space) {
     Line line = read(text);
-    return trial(line, chosen(line.decisions, space));
+    return trial(line, chosen(line, space));
   }
 
   private static Trial trial(Line line, Architecture architecture) {
@@ -301,15 +302,20 @@ public final class HistoryFile {
    * Returns the architecture of a line. An inactive decision is stored as null, or as 0 in files
    * from older releases.
    */
-  private static Architecture chosen(
-      List<@Nullable Integer> decisions, @Nullable SearchSpace space) {
+  private static Architecture chosen(Line line, @Nullable SearchSpace space) {
+    List<@Nullable Integer> decisions = line.decisions;
     Architecture architecture =
         Architecture.of(
             decisions.stream().mapToInt(choice -> choice == null ? 0 : choice).toArray());
     if (space == null) {
       return architecture;
     }
-    space.require(architecture);
+    boolean isShortened =
+        line.stage.equals(Phase.FINALS.label()) && decisions.size() < space.size();
+    space.require(
+        isShortened
+            ? Architecture.of(Arrays.copyOf(architecture.decisions(), space.size()))
+            : architecture);
     boolean[] active = space.active(architecture.decisions());
     for (int step = 0; step < active.length; step++) {
       if (active[step] && decisions.get(step) == null) {

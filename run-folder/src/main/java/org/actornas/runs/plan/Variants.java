@@ -1,0 +1,32 @@
+package org.actornas.runs.plan;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What the finals of a problem try besides its candidates.
+ *
+ * @param all the most promising first; empty if all finalists have the settings of the
+ *     configuration
+ * @param cost about how many minibatches of shared training take as long as one of a finalist
+ */
+public record Variants(List<Variant> all, double cost) {
+  public static final Variants NONE = new Variants(List.of(), 1);
+
+  public Variants {
+    all = List.copyOf(all);
+  }
+
+  /** Returns the variant of a finalist. After the last variant, the first follows again. */
+  public Variant of(int finalist) {
+    Variant one = all.get(finalist % all.size());
+    return new Variant(finalist, one.decisions(), one.settings());
+  }
+
+  /** Returns a variant for each of the settings that this many finalists have. */
+  public List<Variant> ofYardstick(int finalists) {
+    Set<Object> seen = new HashSet<>();
+    return all.stream().limit(finalists).filter(one -> seen.add(one.settings())).toList();
+  }
+}
