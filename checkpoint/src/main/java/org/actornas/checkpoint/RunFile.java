@@ -29,6 +29,7 @@ public enum RunFile {
   WINNER_CHECKPOINT(CHECKPOINTS + "/finals"),
   BEST("best"),
   FINALS_RESULT(BEST + "/finals.json"),
+  YARDSTICK(BEST + "/yardstick"),
   SAMPLES(BEST + "/samples.txt"),
   BEST_ARCHITECTURE(BEST + "/architecture.json"),
   BEST_SVG(BEST + "/cell.svg"),

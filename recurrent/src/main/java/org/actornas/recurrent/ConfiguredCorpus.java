@@ -1,6 +1,7 @@
 package org.actornas.recurrent;
 
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.UnknownWords;
@@ -13,6 +14,7 @@ import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -58,16 +60,32 @@ public record ConfiguredCorpus(String path, Reading reading) {
    */
   public static void requireForTraining(ScratchSettings training, Cells cells, Corpus corpus)
       throws SearchFailedException {
-    requireSizes(
-        "nas.from-scratch",
-        training.sizes().embedding(),
-        training.sizes().hidden(),
-        cells.nodeForm(),
-        corpus);
+    requireModel(training, cells.nodes(), cells.nodeForm(), corpus);
     try {
       training.requireText(corpus);
     } catch (CorpusException e) {
       throw unusable(e.with(corpus.doubt()));
+    }
+  }
+
+  /** Checks that a model of these settings can be built within its bound. */
+  static void requireModel(ScratchSettings training, int nodes, NodeForm nodeForm, Corpus corpus)
+      throws SearchFailedException {
+    ScratchSettings.Sizes sizes = training.sizes();
+    int words = corpus.vocabulary().size();
+    requireSizes("nas.from-scratch", sizes.embeddingFor(words), sizes.hidden(), nodeForm, corpus);
+    long least =
+        training.shape(RecurrentCell.of(new int[2 * nodes - 1]), nodeForm, corpus).parameters();
+    if (sizes.parameters() > 0 && least > sizes.parameters()) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          String.format(
+              Locale.ROOT,
+              "nas.from-scratch.parameters is %,d, but the smallest model for the %,d words of %s has %,d. Raise --parameters, or lower corpus.vocabulary.max-size or a size that you have set",
+              sizes.parameters(),
+              words,
+              corpus.name(),
+              least));
     }
   }
 

@@ -13,16 +13,19 @@ public abstract class CorpusWorkload implements Workload {
 
   protected CorpusWorkload(Corpus text) {
     this.text = text;
-    this.facts =
-        new CorpusFacts(
-            text.name(),
-            text.hash(),
-            text.tokens(Split.TRAIN).length,
-            text.tokens(Split.VALID).length,
-            text.tokens(Split.TEST).length,
-            text.vocabulary().size(),
-            text.unigramPerplexity(Split.VALID),
-            text.unknownWords());
+    this.facts = factsOf(text);
+  }
+
+  public static CorpusFacts factsOf(Corpus text) {
+    return new CorpusFacts(
+        text.name(),
+        text.hash(),
+        text.tokens(Split.TRAIN).length,
+        text.tokens(Split.VALID).length,
+        text.tokens(Split.TEST).length,
+        text.vocabulary().size(),
+        text.unigramPerplexity(Split.VALID),
+        text.unknownWords());
   }
 
   public Corpus text() {

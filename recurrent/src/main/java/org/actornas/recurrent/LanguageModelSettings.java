@@ -17,7 +17,8 @@ public record LanguageModelSettings(
     int batch,
     int bpttSteps,
     float initialRange,
-    Normalization normalization) {
+    Normalization normalization,
+    boolean memory) {
   /** Converts an architecture to a cell. */
   public RecurrentCell cell(Architecture architecture) {
     return cells.cell(architecture);
@@ -26,6 +27,7 @@ public record LanguageModelSettings(
   /** The sizes of the shared weights for a vocabulary of V words. */
   public WeightsShape shape(int vocabulary) {
     return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm())
-        .with(normalization);
+        .with(normalization)
+        .withMemory(memory);
   }
 }

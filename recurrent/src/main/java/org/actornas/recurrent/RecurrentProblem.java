@@ -14,21 +14,25 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.engine.EngineSettings;
 import org.actornas.recurrent.engine.WorkerEngine;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.CellTrainee;
+import org.actornas.recurrent.training.CellVariants;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
@@ -97,9 +101,8 @@ public record RecurrentProblem(
     if (schedule.candidates().retrained() > 0) {
       ConfiguredCorpus.requireForTraining(recipe.settings(), model.cells(), text);
     } else if (recipe.limits().budget() > 0) {
-      ScratchSettings.Sizes sizes = recipe.settings().sizes();
-      ConfiguredCorpus.requireSizes(
-          "nas.from-scratch", sizes.embedding(), sizes.hidden(), model.cells().nodeForm(), text);
+      int nodes = new CellVariants(recipe, model.cells(), text.vocabulary().size()).fewestNodes();
+      ConfiguredCorpus.requireModel(recipe.settings(), nodes, model.cells().nodeForm(), text);
     }
   }
 
@@ -173,7 +176,7 @@ public record RecurrentProblem(
         (double) model.bpttSteps() * validation.batch(),
         text.validTokens(),
         (double) recipe.retrainingEpochs() * text.trainTokens(),
-        (double) finals(text).map(FinalsPlan::minibatches).orElse(0L)
+        (double) finals(text).map(plan -> plan.trying(variants(text)).minibatches()).orElse(0L)
             * recipe.settings().sizes().tokens());
   }
 
@@ -194,6 +197,17 @@ public record RecurrentProblem(
             * model.bpttSteps();
     return FinalsPlan.of(
         recipe.limits(), searched / sizes.tokens(), settings.limits().maxEpochs() * epoch);
+  }
+
+  @Override
+  public Variants variants(CorpusFacts text) {
+    if (recipe.limits().budget() == 0) {
+      return Variants.NONE;
+    }
+    RecurrentCell any = RecurrentCell.of(new int[space().size()]);
+    double weights = (double) new CellShape(any, model.shape(text.vocabulary())).parameters();
+    return new CellVariants(recipe, model.cells(), text.vocabulary())
+        .all(weights * model.batch() * model.bpttSteps());
   }
 
   @Override

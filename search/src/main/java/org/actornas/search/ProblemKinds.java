@@ -51,6 +51,7 @@ public final class ProblemKinds {
           new CellTrainee.Recipe(
               config.finals(),
               config.yardstick(),
+              config.finalsChoose(),
               config.scratch(),
               config.study().retrainEpochs(),
               config::trainingOf));

@@ -245,7 +245,12 @@ public final class SettingNotes {
     if (key.equals("nas.from-scratch.hidden-size") && inheritsHiddenSize()) {
       return false;
     }
-    return Stream.of("reference.conf", "added-keys.conf", "supernet-defaults.conf", "preset/")
+    return Stream.of(
+            "reference.conf",
+            "added-keys.conf",
+            "supernet-defaults.conf",
+            "bounded-defaults.conf",
+            "preset/")
         .noneMatch(source::startsWith);
   }
 

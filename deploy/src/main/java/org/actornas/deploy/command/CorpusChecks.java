@@ -2,6 +2,7 @@ package org.actornas.deploy.command;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.recurrent.ConfiguredCorpus;
@@ -13,6 +14,7 @@ import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.RunDirectory;
+import org.actornas.search.TextFit;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -33,6 +35,12 @@ final class CorpusChecks {
   static ResolvedConfig here(ResolvedConfig resolved) throws CommandException {
     requireFiles(resolved);
     return resolved.on(Runtime.getRuntime().availableProcessors());
+  }
+
+  /** Fits the defaults of a new search on this machine to its text. */
+  static ResolvedConfig fitted(ResolvedConfig written, Consumer<String> lines)
+      throws CommandException, SearchFailedException {
+    return TextFit.of(written, here(written).settings().workers().count(), lines);
   }
 
   /**

@@ -102,7 +102,8 @@ final class RunCommand implements Callable<Integer> {
   private int begin() throws Exception {
     ResolvedConfig written = StartFolder.record(config.sources()).resolve();
     written.notes().forEach(err::println);
-    ResolvedConfig resolved = CorpusChecks.here(written);
+    ResolvedConfig resolved =
+        CorpusChecks.here(CorpusChecks.fitted(written, quiet ? line -> {} : err::println));
     List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
     LocalRun run = LifeCycle.create(resolved, LifeCycle::load);
     try (run) {

@@ -41,6 +41,12 @@ class SourceOptions {
       description = "Text file, or folder with train.txt, valid.txt and test.txt; or glosses.")
   private @Nullable String data;
 
+  @Option(
+      names = "--parameters",
+      paramLabel = "N",
+      description = "Most weights of the language model, such as 500k or 3M; 0 for fixed sizes.")
+  private @Nullable String parameters;
+
   final boolean hasPreset() {
     return preset != null;
   }
@@ -72,6 +78,7 @@ class SourceOptions {
   ConfigSources over(ConfigSources sources) {
     assignments.forEach(sources::assignment);
     set(sources, "--data", "corpus.path", data);
+    set(sources, "--parameters", "from-scratch.parameters", parameters);
     return sources;
   }
 

@@ -76,7 +76,8 @@ final class StudyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ResolvedConfig written = StartFolder.record(config.sources().continuingNamedRun()).resolve();
+    ResolvedConfig written =
+        StartFolder.record(config.sources().withoutFinals().continuingNamedRun()).resolve();
     written.notes().forEach(err::println);
     SettingNotes.ofEvaluation(written).forEach(note -> err.println(note.text()));
     SettingNotes.ofDevices(written).forEach(note -> err.println(note.text()));

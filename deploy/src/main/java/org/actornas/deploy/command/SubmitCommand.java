@@ -14,6 +14,7 @@ import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
+import org.actornas.search.TextFit;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -125,6 +126,13 @@ final class SubmitCommand implements Callable<Integer> {
   private String submit(ClusterClient client, ConfigSources sources)
       throws InvalidConfigException, ClusterException, InterruptedException, SearchFailedException {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
+    PrintWriter err = spec.commandLine().getErr();
+    try {
+      resolved = TextFit.of(resolved, 2, err::println); // a worker each for the winner and the LSTM
+    } catch (SearchFailedException e) {
+      err.println(
+          "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");
+    }
     String run =
         client.submit(
             resolved.settings().run().id(), resolved.absolute().searchText(), priority, weight);

@@ -281,7 +281,10 @@ final class TrainCommand implements Callable<Integer> {
       noteOtherSize(run, resolved);
     }
     Corpus corpus = settings.corpus().load();
-    ConfiguredCorpus.requireForTraining(settings.scratch(), settings.model().cells(), corpus);
+    ConfiguredCorpus.requireForTraining(
+        settings.scratch(),
+        new Cells(cell.architecture().nodes(), cell.nodeForm(), cell.architecture().output()),
+        corpus);
     if (best && run != null) {
       CorpusChecks.requireSame(run, corpus);
     }
@@ -312,7 +315,9 @@ final class TrainCommand implements Callable<Integer> {
     } catch (InvalidConfigException e) {
       return; // the options repair or replace the stored configuration
     }
-    if (stored.problem() instanceof RecurrentProblem && stored.model().hidden() != trained) {
+    if (stored.problem() instanceof RecurrentProblem
+        && trained > 0
+        && stored.model().hidden() != trained) {
       err.printf(
           Locale.ROOT,
           "note: the search used model.hidden-size = %d, but the training uses"
@@ -355,7 +360,7 @@ final class TrainCommand implements Callable<Integer> {
             assignment.directory(),
             assignment.cell().architecture(),
             assignment.cell().nodeForm(),
-            config.scratch(),
+            TrainingRun.settings(assignment.directory(), config),
             config.session(config.workers().device(0)),
             assignment.corpus(),
             config.trainingOf(assignment.corpus().hash()));

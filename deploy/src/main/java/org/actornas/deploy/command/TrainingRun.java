@@ -3,7 +3,9 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Identity;
@@ -13,12 +15,16 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.recurrent.TrainedResult;
+import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.runs.KeptModel;
 import org.actornas.runs.RunState;
 import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.text.FailureText;
 
 /** Reads what {@code nas train} has written to a folder. */
 final class TrainingRun {
@@ -87,5 +93,34 @@ final class TrainingRun {
             List.of(
                 running ? "to continue after a stop" : "to continue",
                 SuggestedCommand.of("resume", run.toString()))));
+  }
+
+  /**
+   * Returns the settings with what the run's finals have chosen, unless the user changes that key.
+   */
+  static ScratchSettings settings(Path run, SearchConfig wanted) throws CommandException {
+    Map<String, Double> chosen = new HashMap<>();
+    try {
+      KeptModel.finals(run)
+          .filter(finals -> !finals.models().isEmpty())
+          .ifPresent(finals -> chosen.putAll(finals.winner()));
+    } catch (IOException e) {
+      throw new CommandException(ExitCode.UNREADABLE_RUN, FailureText.of(e), e);
+    }
+    if (chosen.isEmpty()) {
+      return wanted.scratch();
+    }
+    ScratchSettings now = wanted.scratch();
+    ScratchSettings before = GivenRun.settings(run).scratch();
+    if (!now.sizes().equals(before.sizes())) {
+      chosen.remove(Choice.EMBEDDING_SIZE.key());
+    }
+    if (!now.descent().equals(before.descent())) {
+      chosen.remove(Choice.LEARNING_RATE.key());
+    }
+    if (!now.regularization().dropouts().equals(before.regularization().dropouts())) {
+      chosen.remove(Choice.DROPOUT.key());
+    }
+    return now.with(chosen);
   }
 }

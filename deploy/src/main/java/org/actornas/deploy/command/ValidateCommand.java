@@ -40,6 +40,7 @@ final class ValidateCommand implements Callable<Integer> {
         .forEach(err::println);
     SettingNotes.of(StartFolder.record(config.sources()).resolve())
         .forEach(note -> err.println(note.text()));
+    resolved = CorpusChecks.fitted(resolved, quiet || json ? line -> {} : err::println);
     LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load)
         .warning()
         .ifPresent(warning -> err.println("warning: " + warning));

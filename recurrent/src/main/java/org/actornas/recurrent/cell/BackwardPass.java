@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
 import org.actornas.recurrent.cell.TimeLoop.Sequences;
+import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
@@ -33,6 +34,7 @@ final class BackwardPass {
   // tensors of the loop's body:
   private final ForwardPass.Trace trace;
   private final Wiring.Gradients gradients;
+  private final @Nullable LoopVariable<TFloat32> dMemory; // from step t+1 to node 0
   private final List<Operand<TFloat32>> dz = new ArrayList<>(); // by group, [k C, B] each
   private final SortedMap<Integer, Operand<TFloat32>> dValues = new TreeMap<>(); // [H, B] each
 
@@ -57,7 +59,8 @@ final class BackwardPass {
     this.trace = forward.replay(loop);
 
     // The gradient of h_t comes from step t+1 and from the output.
-    LoopVariable<TFloat32> fromNext = loop.variable(cell.scope().tf().zerosLike(forward.last()));
+    LoopVariable<TFloat32> fromNext = loop.variable(forward.zeros());
+    this.dMemory = cell.hasMemory() ? loop.variable(forward.zeros()) : null;
     Operand<TFloat32> dState =
         body.math.add(fromNext.value(), loop.current(cell.transposeSteps(dStates)));
     this.gradients =
@@ -69,6 +72,9 @@ final class BackwardPass {
     }
     InputGradient dPrevious = backpropagate(0);
     List<Operand<TFloat32>> terms = new ArrayList<>(dPrevious.viaHighway());
+    if (dMemory != null) {
+      var unused = dMemory.update(terms.remove(0));
+    }
     terms.add(0, forward.dropped(loop, dPrevious.through()));
     var unused = fromNext.update(body.math.addN(terms));
   }
@@ -90,8 +96,12 @@ final class BackwardPass {
     List<Integer> nodes = cell.wiring().groups().get(group);
     for (int i = nodes.size() - 1; i >= 0; i--) {
       int node = nodes.get(i);
+      Operand<TFloat32> dv = gradients.value(node);
+      if (node == 0 && dMemory != null) {
+        dv = body.math.add(dv, dMemory.value());
+      }
       NodeEquations.Gradient gradient =
-          cell.equations().gradient(body, gradients, node, trace.nodes().get(node));
+          cell.equations().gradient(body, gradients, node, dv, trace.nodes().get(node));
       dValues.put(node, gradient.value());
       parts.addAll(0, gradient.z());
       viaHighway.addAll(gradient.viaHighway());

@@ -7,5 +7,5 @@ public interface CellVariables {
   CellWeights weights();
 
   /** Adds each variable and its gradient to the optimizer. */
-  void addTo(Sgd sgd, CellWeights gradients);
+  void addTo(Optimizer optimizer, CellWeights gradients);
 }

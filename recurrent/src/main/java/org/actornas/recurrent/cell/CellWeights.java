@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
@@ -16,6 +17,7 @@ import org.tensorflow.types.TFloat32;
  * @param inputBias the bias b of the input projection, [C]
  * @param matrices one [H, C] matrix per node: W_h for node 0, and the incoming edge's matrix for
  *     each later node
+ * @param projection the matrix P, [H, E], if the softmax reads {@code o P}. D is then the embedding
  */
 public record CellWeights(
     Operand<TFloat32> embedding,
@@ -23,4 +25,5 @@ public record CellWeights(
     Operand<TFloat32> decoder,
     Operand<TFloat32> input,
     Operand<TFloat32> inputBias,
-    List<Operand<TFloat32>> matrices) {}
+    List<Operand<TFloat32>> matrices,
+    Optional<Operand<TFloat32>> projection) {}

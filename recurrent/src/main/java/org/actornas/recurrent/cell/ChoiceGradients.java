@@ -27,6 +27,7 @@ final class ChoiceGradients {
   private final Recurrence cell;
   private final Ops tf;
   private final Operand<TFloat32> previous; // h_{t-1} of all steps, [1, T*B, H]
+  private final Operand<TFloat32> highways; // the starts of the highway of node 0, [1, T*B, H]
   private final Operand<TFloat32> values; // the values of all nodes, [N, T*B, H]
   private final Operand<TFloat32> dValues; // their gradients, [N, T*B, H]
 
@@ -34,6 +35,7 @@ final class ChoiceGradients {
     this.cell = cell;
     this.tf = cell.scope().tf();
     this.previous = stack(forward.parents(), 1);
+    this.highways = cell.hasMemory() ? stack(forward.highways(), 1) : previous;
     this.values = stack(forward.values(), cell.wiring().nodes());
     this.dValues = stack(backward.valueGradients(), cell.wiring().nodes());
   }
@@ -61,7 +63,7 @@ final class ChoiceGradients {
         tf.math.add(
             input,
             product(previous, tf.expandDims(cell.matrices().get(0).value(), tf.constant(0))));
-    List<Operand<TFloat32>> rows = new ArrayList<>(List.of(of(0, z, previous)));
+    List<Operand<TFloat32>> rows = new ArrayList<>(List.of(of(0, z, highways)));
     for (int node = 1; node < nodes; node++) {
       Operand<TFloat32> read = slice(values, 0, node);
       rows.add(of(node, product(read, slice(edges, node * (node - 1) / 2, node)), read));

@@ -40,7 +40,7 @@ public final class ChoiceGraph {
       CellWeights weights,
       Operand<TFloat32> edges,
       ArchitectureInput architecture) {
-    this.hidden = shape.hidden();
+    this.hidden = shape.state();
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, architecture);
     for (int i = 0; i < scope.shardsFor(shape); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);

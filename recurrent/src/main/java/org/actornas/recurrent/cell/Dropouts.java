@@ -13,4 +13,10 @@ package org.actornas.recurrent.cell;
  */
 public record Dropouts(float embedding, float input, float state, float output, float weights) {
   public static final Dropouts NONE = new Dropouts(0, 0, 0, 0, 0);
+
+  /** The usual rates beside one for the input and the output. */
+  public static Dropouts around(double rate) {
+    float main = (float) rate;
+    return new Dropouts(main / 4, main, main / 2, main, 0);
+  }
 }

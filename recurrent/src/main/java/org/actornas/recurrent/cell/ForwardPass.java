@@ -2,6 +2,7 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
@@ -20,10 +21,11 @@ final class ForwardPass implements Unrolling {
   private final Ops body;
   private final MatrixAxis rows;
   private final @Nullable Operand<TFloat32> stateMask; // [H, B]
-  private final Operand<TFloat32> last; // h_T, [H, B]
+  private final List<Operand<TFloat32>> last = new ArrayList<>(); // h_T and any memory, [H, B]
 
   // tensors of the loop's body:
   private final Wiring.Values values;
+  private final Operand<TFloat32> highway; // the start of the highway of node 0
   private final List<Operand<TFloat32>> parents = new ArrayList<>(); // by group, [H, B] each
   private final SortedMap<Integer, NodeEquations.Value> nodes = new TreeMap<>();
   private final HiddenNormClip.Clipped state; // h_t
@@ -55,16 +57,26 @@ final class ForwardPass implements Unrolling {
     this.stateMask = stateMask == null ? null : cell.transpose(stateMask);
     this.values = cell.wiring().values(loop);
 
-    LoopVariable<TFloat32> previous = loop.variable(cell.transpose(text.carry())); // h_{t-1}
+    List<LoopVariable<TFloat32>> carried =
+        MatrixAxis.rows(cell.scope().tf())
+            .split(cell.transpose(text.carry()), cell.hasMemory() ? 2 : 1)
+            .stream()
+            .map(loop::variable)
+            .toList();
+    LoopVariable<TFloat32> previous = carried.get(0); // h_{t-1}
+    this.highway = carried.get(carried.size() - 1).value();
     // The pre-activation of node 0 is z = W_x^T x_t + b + W_h^T h_{t-1}.
     Operand<TFloat32> input = loop.current(cell.transposeSteps(projection));
-    compute(0, previous.value(), body.math.add(input, product(0, dropped(loop, previous.value()))));
+    compute(0, highway, body.math.add(input, product(0, dropped(loop, previous.value()))));
     for (int group = 1; group < cell.matrices().size(); group++) {
       Operand<TFloat32> parent = values.parent(group);
       compute(group, parent, product(group, parent));
     }
     this.state = cell.normClip().clip(body, values.mean());
-    this.last = previous.update(state.state());
+    last.add(previous.update(state.state()));
+    if (cell.hasMemory()) {
+      last.add(carried.get(1).update(Objects.requireNonNull(nodes.get(0)).value()));
+    }
   }
 
   /** Returns {@code W^T p} for the input p of a group, [k C, B]. */
@@ -100,7 +112,17 @@ final class ForwardPass implements Unrolling {
 
   @Override
   public Operand<TFloat32> last() {
-    return last;
+    return MatrixAxis.rows(cell.scope().tf()).join(last);
+  }
+
+  /** Returns zeros, [H, B], once the pass has ended. */
+  Operand<TFloat32> zeros() {
+    return cell.scope().tf().zerosLike(last.get(0));
+  }
+
+  /** Records the start of the highway of node 0, [T, H, B]. */
+  Sequences highways() {
+    return loop.collect(List.of(highway));
   }
 
   @Override

@@ -34,6 +34,7 @@ public final class LanguageModel {
         new Recurrence(
             scope,
             shape.hidden(),
+            shape.memory(),
             new NodeEquations(shape.nodeForm()),
             StateScaling.of(shape.normalization(), maxHiddenNorm),
             wiring,

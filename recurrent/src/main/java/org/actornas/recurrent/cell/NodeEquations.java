@@ -96,10 +96,15 @@ record NodeEquations(NodeForm form) {
    * {@code du = dv g act'(u)} and {@code dc = dv (a - p) g (1 - g)}. The parent receives {@code dv
    * (1 - g)} through the highway connection. For a plain node, {@code dz = dv act'(z)}.
    */
-  Gradient gradient(Ops tf, Wiring.Gradients gradients, int node, Intermediates intermediates) {
+  Gradient gradient(
+      Ops tf,
+      Wiring.Gradients gradients,
+      int node,
+      Operand<TFloat32> dv,
+      Intermediates intermediates) {
     Operand<TFloat32> activated = intermediates.activated();
     Highway highway = intermediates.highway();
-    Operand<TFloat32> dv = gradients.value(node);
+
     if (highway == null) {
       return new Gradient(dv, List.of(gradients.activation(node, activated, dv)), List.of());
     }

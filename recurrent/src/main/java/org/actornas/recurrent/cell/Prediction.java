@@ -44,7 +44,11 @@ public final class Prediction {
     this.states = forward.states();
     this.outputs =
         TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
-    this.softmax = new SoftmaxLoss(tf, layer, outputs, text.targets());
+    Operand<TFloat32> read =
+        weights.projection().isEmpty()
+            ? outputs
+            : tf.linalg.matMul(outputs, weights.projection().get());
+    this.softmax = new SoftmaxLoss(tf, layer, read, text.targets());
   }
 
   /**
@@ -88,6 +92,9 @@ public final class Prediction {
     // run that long product last, while the other threads are idle.
     Operand<TFloat32> dOutputs =
         tf.withControlDependencies(loss.dLayer().predicted()).identity(loss.dOutputs());
+    if (weights.projection().isPresent()) {
+      dOutputs = tf.linalg.matMul(dOutputs, weights.projection().get(), MatMul.transposeB(true));
+    }
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
     BackwardPass.Gradients cell = forward.gradients(dStates);
     Operand<TFloat32> dz = cell.projection(); // [T*B, C]
@@ -99,7 +106,10 @@ public final class Prediction {
         new SparseRows(text.tokens(), dWords),
         tf.linalg.matMul(words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
         tf.reduceSum(dz, tf.constant(0)),
-        cell.matrices());
+        cell.matrices(),
+        weights
+            .projection()
+            .map(any -> tf.linalg.matMul(outputs, loss.dOutputs(), MatMul.transposeA(true))));
   }
 
   /**

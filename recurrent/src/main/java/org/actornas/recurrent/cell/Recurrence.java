@@ -15,12 +15,14 @@ import org.tensorflow.types.TFloat32;
  * Also, the halves of a pre-activation are contiguous, so splitting it is cheap.
  *
  * @param hidden the hidden size H
+ * @param hasMemory see {@link WeightsShape#memory}
  * @param wiring the architecture of the cell
  * @param matrices the matrix of each {@linkplain Wiring#groups node group}
  */
 record Recurrence(
     GraphScope scope,
     int hidden,
+    boolean hasMemory,
     NodeEquations equations,
     StateScaling normClip,
     Wiring wiring,

@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
@@ -19,6 +20,7 @@ import org.tensorflow.types.TFloat32;
  * @param input the gradient of W_x, [E, C]
  * @param inputBias the gradient of the input projection's bias, [C]
  * @param matrices the gradients of the matrices of nodes 0 to N-1, [H, C] each
+ * @param projection the gradient of P, [H, E]
  */
 record ShardGradients(
     Operand<TFloat32> loss,
@@ -26,7 +28,8 @@ record ShardGradients(
     SparseRows words,
     Operand<TFloat32> input,
     Operand<TFloat32> inputBias,
-    List<Operand<TFloat32>> matrices) {
+    List<Operand<TFloat32>> matrices,
+    Optional<Operand<TFloat32>> projection) {
 
   ShardGradients plus(Ops tf, ShardGradients other) {
     return new ShardGradients(
@@ -38,7 +41,8 @@ record ShardGradients(
         IntStream.range(0, matrices.size())
             .<Operand<TFloat32>>mapToObj(
                 node -> tf.math.add(matrices.get(node), other.matrices.get(node)))
-            .toList());
+            .toList(),
+        projection.map(own -> tf.math.add(own, other.projection.orElseThrow())));
   }
 
   /**
@@ -51,6 +55,7 @@ record ShardGradients(
     SoftmaxLoss.LayerGradient.Dense dLayer = softmax.dense(tf);
     Operand<TFloat32> dEmbedding =
         words.addTo(tf, tied ? dLayer.decoder() : tf.zerosLike(embedding));
-    return new CellWeights(dEmbedding, dLayer.bias(), dLayer.decoder(), input, inputBias, matrices);
+    return new CellWeights(
+        dEmbedding, dLayer.bias(), dLayer.decoder(), input, inputBias, matrices, projection);
   }
 }

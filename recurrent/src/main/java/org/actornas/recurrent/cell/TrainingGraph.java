@@ -26,7 +26,7 @@ public final class TrainingGraph {
   private final Operand<TFloat32> learningRate;
   private final Operand<TFloat32> loss;
   private final Operand<TFloat32> carry;
-  private final Sgd.Step descent;
+  private final Optimizer.Step descent;
 
   /** The part of the graph that computes the gradients of one shard. */
   private record Replica(
@@ -73,10 +73,10 @@ public final class TrainingGraph {
     ShardGradients gradients =
         replicas.stream().map(Replica::gradients).reduce((a, b) -> a.plus(tf, b)).orElseThrow();
     this.loss = gradients.loss();
-    Sgd sgd = new Sgd(tf, regularization.penalties().l2());
+    Optimizer optimizer = new Optimizer(tf, regularization.penalties().l2());
     CellWeights dWeights = gradients.weights(tf, weights.embedding(), shape.tied());
-    variables.addTo(sgd, weightDropout.apply(tf, dWeights));
-    this.descent = sgd.step(regularization.maxGradientNorm(), loss, learningRate);
+    variables.addTo(optimizer, weightDropout.apply(tf, dWeights));
+    this.descent = optimizer.step(regularization.maxGradientNorm(), loss, learningRate);
   }
 
   private Replica replica(Ops tf, LanguageModel model, Shard shard) {

@@ -43,6 +43,7 @@ record WeightDropout(List<Operand<TFloat32>> masks) {
         weights.decoder(),
         weights.input(),
         weights.inputBias(),
-        kept);
+        kept,
+        weights.projection());
   }
 }

@@ -138,6 +138,21 @@ public final class Corpus {
         unknownShare(Split.TRAIN), unknownShare(Split.VALID), unknownShare(Split.TEST));
   }
 
+  /** How often each token occurs in the training split, [V]. */
+  public int[] trainingCounts() {
+    return counts(Split.TRAIN).clone();
+  }
+
+  /** The logarithms of the probabilities behind {@link #unigramPerplexity}, [V]. */
+  public float[] logFrequencies() {
+    float[] logs = new float[vocabulary().size()];
+    double total = (double) tokens(Split.TRAIN).length + logs.length;
+    for (int id = 0; id < logs.length; id++) {
+      logs[id] = (float) StrictMath.log((counts(Split.TRAIN)[id] + 1) / total);
+    }
+    return logs;
+  }
+
   private double unknownShare(Split split) {
     int words = tokens(split).length - occurrences(split, Vocabulary.END_OF_SENTENCE);
     return words == 0 ? 0 : (double) occurrences(split, Vocabulary.UNKNOWN) / words;

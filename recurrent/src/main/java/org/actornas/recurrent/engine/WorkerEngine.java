@@ -2,7 +2,9 @@ package org.actornas.recurrent.engine;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -71,7 +73,7 @@ public final class WorkerEngine implements Engine {
     this.settings = settings;
     this.session = session;
     this.steps = settings.model().steps();
-    this.hidden = settings.model().shape().hidden();
+    this.hidden = settings.model().shape().state();
     this.training = corpus.streams(Split.TRAIN, settings.model().batch());
     this.validation = corpus.streams(Split.VALID, settings.evaluationStreams());
     this.scoring = corpus.streams(Split.VALID, settings.scoringStreams());
@@ -207,9 +209,14 @@ public final class WorkerEngine implements Engine {
         isNearlyDone = true;
         listener.nearlyDone();
       }
+      // Copies of a cell have the same state at the same minibatch.
+      Map<List<Object>, MinibatchScore> known = new HashMap<>();
       for (int cell : round) {
         MinibatchScore evaluation =
-            model.evaluate(cells.get(cell), text.get(race.next(cell)), carries.get(cell));
+            known.computeIfAbsent(
+                List.of(cells.get(cell), race.next(cell)),
+                any ->
+                    model.evaluate(cells.get(cell), text.get(race.next(cell)), carries.get(cell)));
         race.add(cell, evaluation.totalLoss());
         carries.set(cell, evaluation.carry());
         tokens += evaluation.tokens();

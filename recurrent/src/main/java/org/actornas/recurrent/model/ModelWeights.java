@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.cell.ArchitectureInput;
 import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
-import org.actornas.recurrent.cell.Sgd;
+import org.actornas.recurrent.cell.Optimizer;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
@@ -108,21 +109,22 @@ final class ModelWeights {
           value(shape.tied() ? CellBlocks.EMBEDDING : CellBlocks.DECODER),
           value(CellBlocks.INPUT),
           value(CellBlocks.INPUT_BIAS),
-          byNode);
+          byNode,
+          Optional.empty());
     }
 
     @Override
-    public void addTo(Sgd sgd, CellWeights gradients) {
+    public void addTo(Optimizer optimizer, CellWeights gradients) {
       if (!shape.tied()) {
-        sgd.add(variable(CellBlocks.DECODER), gradients.decoder());
+        optimizer.add(variable(CellBlocks.DECODER), gradients.decoder());
       }
-      sgd.add(variable(CellBlocks.EMBEDDING), gradients.embedding());
-      sgd.add(variable(CellBlocks.SOFTMAX_BIAS), gradients.softmaxBias());
-      sgd.add(variable(CellBlocks.INPUT), gradients.input());
-      sgd.add(variable(CellBlocks.INPUT_BIAS), gradients.inputBias());
-      sgd.add(variable(CellBlocks.RECURRENT), gradients.matrices().get(0));
+      optimizer.add(variable(CellBlocks.EMBEDDING), gradients.embedding());
+      optimizer.add(variable(CellBlocks.SOFTMAX_BIAS), gradients.softmaxBias());
+      optimizer.add(variable(CellBlocks.INPUT), gradients.input());
+      optimizer.add(variable(CellBlocks.INPUT_BIAS), gradients.inputBias());
+      optimizer.add(variable(CellBlocks.RECURRENT), gradients.matrices().get(0));
       for (int i = 0; i < ids.size(); i++) {
-        sgd.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
+        optimizer.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
       }
     }
   }

@@ -43,6 +43,6 @@ public record RecurrentSupernet(ModelSettings model, InitialWeights initial, int
 
   @Override
   public long cursorBytes() {
-    return (long) Float.BYTES * model.batch() * model.shape().hidden();
+    return (long) Float.BYTES * model.batch() * model.shape().state();
   }
 }

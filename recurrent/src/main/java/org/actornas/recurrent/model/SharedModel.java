@@ -152,7 +152,7 @@ public final class SharedModel implements AutoCloseable {
               architecture);
     }
     try (Feeds run = fed(cell)) {
-      return choices.evaluate(run, cell, minibatch, new float[minibatch.batch() * shape.hidden()]);
+      return choices.evaluate(run, cell, minibatch, new float[minibatch.batch() * shape.state()]);
     }
   }
 

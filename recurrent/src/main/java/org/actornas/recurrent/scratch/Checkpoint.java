@@ -1,5 +1,6 @@
 package org.actornas.recurrent.scratch;
 
+import java.util.List;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param weights the current weights
  * @param averages the running average of the weights; null before averaging starts
  * @param best the weights with the best score; null before the first epoch ends
+ * @param moments the first and the second moments of AdamW; empty with SGD
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention
 public record Checkpoint(
@@ -21,10 +23,11 @@ public record Checkpoint(
     SplitScore bestScore,
     WeightSet weights,
     @Nullable WeightSet averages,
-    @Nullable WeightSet best) {
+    @Nullable WeightSet best,
+    List<WeightSet> moments) {
 
   /** Returns the state from which a training continues after the finals. */
   public Checkpoint reheated() {
-    return new Checkpoint(progress.reheated(), carry, bestScore, weights, averages, best);
+    return new Checkpoint(progress.reheated(), carry, bestScore, weights, averages, best, moments);
   }
 }

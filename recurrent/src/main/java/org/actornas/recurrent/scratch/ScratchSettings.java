@@ -1,7 +1,9 @@
 package org.actornas.recurrent.scratch;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Corpus;
@@ -9,6 +11,7 @@ import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.model.AdamRecipe;
 import org.actornas.recurrent.scratch.model.CellShape;
 
 /**
@@ -37,8 +40,26 @@ public record ScratchSettings(
    * @param hidden the hidden size H
    * @param batch B, the number of parallel streams in a minibatch
    * @param steps T, the number of time steps to backpropagate through
+   * @param parameters the most weights; 0 for no bound. With a bound the shape is projected, and a
+   *     size of 0 follows from the bound
+   * @param memory see {@link WeightsShape#memory}
    */
-  public record Sizes(int embedding, int hidden, int batch, int steps) {
+  public record Sizes(
+      int embedding, int hidden, int batch, int steps, int parameters, boolean memory) {
+    /** The sizes of a model without bound and memory. */
+    public Sizes(int embedding, int hidden, int batch, int steps) {
+      this(embedding, hidden, batch, steps, 0, false);
+    }
+
+    /** E. Unless it is given, it balances the embedding and the cell within the bound. */
+    public int embeddingFor(int vocabulary) {
+      if (embedding > 0) {
+        return embedding;
+      }
+      // A large vocabulary takes two thirds of the bound. With a small one, E grows as H does.
+      double balanced = parameters / (1.5 * vocabulary + 4 * Math.sqrt(parameters));
+      return (int) Math.max(1, Math.min(balanced, vocabulary / 2.0));
+    }
 
     /** The number of tokens in a minibatch. */
     public long tokens() {
@@ -60,13 +81,34 @@ public record ScratchSettings(
    * @param averageAfter how many epochs in a row must fail to improve the validation perplexity
    *     before averaging starts; 0 disables averaging. During averaging, the learning rate is
    *     constant. The averaged weights are then used for scoring and export
+   * @param adamW empty for SGD
    */
   public record Descent(
       float learningRate,
       float decay,
       int decayAfterEpoch,
       boolean decayOnPlateau,
-      int averageAfter) {}
+      int averageAfter,
+      Optional<AdamRecipe> adamW) {
+    /** SGD. */
+    public Descent(
+        float learningRate,
+        float decay,
+        int decayAfterEpoch,
+        boolean decayOnPlateau,
+        int averageAfter) {
+      this(learningRate, decay, decayAfterEpoch, decayOnPlateau, averageAfter, Optional.empty());
+    }
+
+    /** AdamW. Its rate falls with each step, so the end of an epoch changes nothing. */
+    public Descent(float learningRate, AdamRecipe recipe) {
+      this(learningRate, 1, 0, false, 0, Optional.of(recipe));
+    }
+
+    Descent at(float rate) {
+      return new Descent(rate, decay, decayAfterEpoch, decayOnPlateau, averageAfter, adamW);
+    }
+  }
 
   /**
    * The limits of a training run. Training ends as soon as any limit is reached.
@@ -102,21 +144,51 @@ public record ScratchSettings(
 
   /** The weights of a cell with these sizes. */
   public CellShape shape(RecurrentCell cell, NodeForm nodeForm, Corpus corpus) {
+    return shape(cell, nodeForm, corpus.vocabulary().size());
+  }
+
+  public CellShape shape(RecurrentCell cell, NodeForm nodeForm, int vocabulary) {
+    int embedding = sizes.embeddingFor(vocabulary);
+    WeightsShape given =
+        new WeightsShape(vocabulary, embedding, Math.max(1, sizes.hidden()), cell.nodes(), nodeForm)
+            .withMemory(sizes.memory());
+    if (sizes.hidden() == 0) {
+      return new CellShape(cell, given).filling(embedding, sizes.parameters());
+    }
     return new CellShape(
         cell,
-        new WeightsShape(
-            corpus.vocabulary().size(), sizes.embedding(), sizes.hidden(), cell.nodes(), nodeForm));
+        sizes.parameters() == 0 || given.tied()
+            ? given
+            : given.projecting(embedding, sizes.hidden()));
+  }
+
+  /** Returns a copy with the values that the finals have chosen. Other names are ignored. */
+  public ScratchSettings with(Map<String, Double> chosen) {
+    int embedding =
+        Choice.EMBEDDING_SIZE.in(chosen).map(Double::intValue).orElse(sizes.embedding());
+    return new ScratchSettings(
+        new Sizes(
+            embedding,
+            sizes.hidden(),
+            sizes.batch(),
+            sizes.steps(),
+            sizes.parameters(),
+            sizes.memory()),
+        weightsRange,
+        new Regularization(
+            Choice.DROPOUT.in(chosen).map(Dropouts::around).orElse(regularization.dropouts()),
+            regularization.penalties(),
+            regularization.maxHiddenNorm(),
+            regularization.maxGradientNorm()),
+        Choice.LEARNING_RATE.in(chosen).map(Double::floatValue).map(descent::at).orElse(descent),
+        limits,
+        testStreams,
+        seed);
   }
 
   /** Returns a copy whose initial learning rate is multiplied by a factor. */
   public ScratchSettings slowed(float factor) {
-    Descent slower =
-        new Descent(
-            factor * descent.learningRate(),
-            descent.decay(),
-            descent.decayAfterEpoch(),
-            descent.decayOnPlateau(),
-            descent.averageAfter());
+    Descent slower = descent.at(factor * descent.learningRate());
     return new ScratchSettings(
         sizes, weightsRange, regularization, slower, limits, testStreams, seed);
   }

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongToDoubleFunction;
+import java.util.function.Supplier;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.recurrent.cell.TrainingStep;
@@ -18,6 +21,7 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.model.AdamRecipe;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
@@ -50,6 +54,7 @@ public final class ScratchTrainer implements AutoCloseable {
   private EndReason ended = EndReason.STOPPED;
   private TrainingProgress progress;
   private float[] carry;
+  private long previewed; // the steps in the average for a preview
   private @Nullable WeightSet best;
   private SplitScore bestScore = new SplitScore(Double.POSITIVE_INFINITY, 1, 0);
 
@@ -66,7 +71,23 @@ public final class ScratchTrainer implements AutoCloseable {
       Corpus corpus,
       SessionSettings session,
       LongSupplier nanoTime) {
-    this(settings, settings.shape(cell, nodeForm, corpus), step -> 1, corpus, session, nanoTime);
+    this(
+        settings,
+        settings.shape(cell, nodeForm, corpus),
+        cooling(settings, corpus),
+        corpus,
+        session,
+        nanoTime);
+  }
+
+  /** The rate of AdamW falls in a straight line to 0 at the end of the last epoch. */
+  private static LongToDoubleFunction cooling(ScratchSettings settings, Corpus corpus) {
+    ScratchSettings.Sizes sizes = settings.sizes();
+    double total =
+        (double) settings.limits().maxEpochs()
+            * Streams.minibatchCount(
+                corpus.tokens(Split.TRAIN).length, sizes.batch(), sizes.steps());
+    return step -> settings.descent().adamW().isPresent() ? 1 - step / total : 1;
   }
 
   /**
@@ -93,9 +114,21 @@ public final class ScratchTrainer implements AutoCloseable {
     this.progress = TrainingProgress.start(settings.descent());
     this.carry = new float[settings.sizes().batch() * shape.sizes().state()];
     this.model =
-        new CellModel(shape, settings.sizes().batch(), settings.regularization(), session, random);
+        new CellModel(
+            shape,
+            settings.sizes().batch(),
+            settings.regularization(),
+            settings.descent().adamW(),
+            session,
+            random);
     try {
-      WeightSet initial = shape.initialWeights(random, settings.weightsRange());
+      WeightSet initial;
+      if (settings.descent().adamW().isPresent()) {
+        initial = AdamRecipe.initialWeights(shape, random, corpus.logFrequencies());
+        model.writeMoments(Collections.nCopies(2, shape.initialWeights(random, 0)));
+      } else {
+        initial = shape.initialWeights(random, settings.weightsRange());
+      }
       model.write(CellModel.Weights.CURRENT, initial);
       model.write(CellModel.Weights.AVERAGED, initial);
     } catch (RuntimeException | Error e) {
@@ -118,6 +151,7 @@ public final class ScratchTrainer implements AutoCloseable {
     model.write(
         CellModel.Weights.AVERAGED,
         checkpoint.averages() == null ? checkpoint.weights() : checkpoint.averages());
+    model.writeMoments(checkpoint.moments());
     progress = checkpoint.progress();
     carry = checkpoint.carry().clone();
     best = checkpoint.best();
@@ -131,7 +165,8 @@ public final class ScratchTrainer implements AutoCloseable {
         bestScore,
         model.read(CellModel.Weights.CURRENT),
         progress.averaging() ? model.read(CellModel.Weights.AVERAGED) : null,
-        best);
+        best,
+        model.moments());
   }
 
   /**
@@ -198,7 +233,8 @@ public final class ScratchTrainer implements AutoCloseable {
   private int trainStep(TrainingListener listener) {
     Minibatch minibatch = training.at(progress.pass().position(), settings.sizes().steps());
     long taken = progress.steps().taken();
-    float rate = progress.learningRate() * (float) cooling.applyAsDouble(taken);
+    double warming = settings.descent().adamW().map(adam -> adam.warming(taken)).orElse(1.0);
+    float rate = progress.learningRate() * (float) (warming * cooling.applyAsDouble(taken));
     TrainingStep step = model.train(minibatch, carry, rate, taken);
     progress =
         progress.step(minibatch.steps(), minibatch.targets().length, step.loss(), step.applied());
@@ -208,6 +244,8 @@ public final class ScratchTrainer implements AutoCloseable {
           progress.epoch(), progress.steps().taken() - 1, step.loss(), step.gradientNorm());
     } else if (progress.averaging()) {
       model.average(progress.steps().averaged());
+    } else if (previewed > 0) {
+      model.average(++previewed);
     }
     return minibatch.targets().length;
   }
@@ -222,6 +260,21 @@ public final class ScratchTrainer implements AutoCloseable {
       bestScore = score;
     }
     return score;
+  }
+
+  /** Begins to average the weights for a {@link #preview}. The training does not change. */
+  public void beginPreview() {
+    if (!progress.averaging()) {
+      model.write(CellModel.Weights.AVERAGED, model.read(CellModel.Weights.CURRENT));
+      previewed = 1;
+    }
+  }
+
+  /** Tries the mean of the weights since {@link #beginPreview}. */
+  public Preview preview(TrainingListener listener) {
+    int streams = Math.max(1, Math.min(settings.sizes().batch(), validation.targets() / 200));
+    return Preview.of(
+        model, corpus.streams(Split.VALID, streams), carry, nanoTime, listener::validating);
   }
 
   /** Ends the training of a finalist. Validates the weights if an epoch is under way. */
@@ -247,7 +300,11 @@ public final class ScratchTrainer implements AutoCloseable {
             before.epoch(),
             new TrainingListener.Perplexities(
                 before.trainPerplexity(), score.perplexity(), bestScore.perplexity()),
-            before.learningRate(),
+            before.learningRate()
+                * (float)
+                    cooling.applyAsDouble(
+                        (long) before.epochsDone()
+                            * training.minibatchCount(settings.sizes().steps())),
             tokensPerSecond,
             before.averaging(),
             progress.secondsSpent()));
@@ -284,19 +341,14 @@ public final class ScratchTrainer implements AutoCloseable {
                   progress.steps().dropped(),
                   Remedy.DIVERGED_TRAINING.sentence()));
     }
-    WeightSet averages = model.read(CellModel.Weights.AVERAGED);
-    SplitScore test;
-    try {
-      model.write(CellModel.Weights.AVERAGED, best);
-      test =
-          SplitScore.of(
-              model,
-              CellModel.Weights.AVERAGED,
-              corpus.streams(Split.TEST, settings.testStreams()),
-              listener::validating);
-    } finally {
-      model.write(CellModel.Weights.AVERAGED, averages);
-    }
+    SplitScore test =
+        withBest(
+            () ->
+                SplitScore.of(
+                    model,
+                    CellModel.Weights.AVERAGED,
+                    corpus.streams(Split.TEST, settings.testStreams()),
+                    listener::validating));
     return new TrainedCell(
         model.shape(),
         best,
@@ -310,6 +362,22 @@ public final class ScratchTrainer implements AutoCloseable {
         settings.seed(),
         progress.pass().position() > 0 ? progress.epoch() : progress.epochsDone(),
         ended);
+  }
+
+  /** Whether the best weights fail to recover from a state that the validation split leads to. */
+  public boolean runsAway(TrainingListener listener) {
+    return best != null && withBest(() -> Runaway.occurs(model, validation, listener::validating));
+  }
+
+  /** Runs a test while the best weights stand in for the averaged ones. */
+  private <T> T withBest(Supplier<T> test) {
+    WeightSet averages = model.read(CellModel.Weights.AVERAGED);
+    try {
+      model.write(CellModel.Weights.AVERAGED, Objects.requireNonNull(best));
+      return test.get();
+    } finally {
+      model.write(CellModel.Weights.AVERAGED, averages);
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checkpoints of a training run. A checkpoint consists of named parts. The {@code state} part
  * is JSON. The parts {@code weights}, {@code averages} and {@code best} each contain one set of
- * weights as concatenated arrays.
+ * weights as concatenated arrays. With AdamW, so do the parts of its two moments.
  */
 public final class TrainingCheckpoints {
   /** The key of the cell in an identity. */
@@ -37,6 +38,7 @@ public final class TrainingCheckpoints {
   private static final String WEIGHTS = "weights";
   private static final String AVERAGES = "averages";
   private static final String BEST = "best";
+  private static final List<String> MOMENTS = List.of("first-moments", "second-moments");
   private static final JsonMapper JSON = new JsonMapper();
 
   private final Path path;
@@ -75,6 +77,9 @@ public final class TrainingCheckpoints {
     add(WEIGHTS, checkpoint.weights(), parts, shapes);
     add(AVERAGES, checkpoint.averages(), parts, shapes);
     add(BEST, checkpoint.best(), parts, shapes);
+    for (int i = 0; i < checkpoint.moments().size(); i++) {
+      add(MOMENTS.get(i), checkpoint.moments().get(i), parts, shapes);
+    }
     parts.put(CARRY, Content.of(List.of(checkpoint.carry())));
     State state = new State(identity, checkpoint.progress(), checkpoint.bestScore(), shapes);
     parts.put(STATE, Content.of(JSON.writeValueAsBytes(state)));
@@ -136,13 +141,18 @@ public final class TrainingCheckpoints {
     if (weights == null) {
       throw new DamagedFileException(parts.manifest(), "it has no weights");
     }
+    List<WeightSet> moments = new ArrayList<>();
+    for (String set : MOMENTS) {
+      Optional.ofNullable(weights(parts, state, set)).ifPresent(moments::add);
+    }
     return new Checkpoint(
         state.progress(),
         parts.floats(CARRY),
         state.bestScore(),
         weights,
         weights(parts, state, AVERAGES),
-        weights(parts, state, BEST));
+        weights(parts, state, BEST),
+        moments);
   }
 
   private static @Nullable WeightSet weights(SavedParts parts, State state, String set)

@@ -82,8 +82,7 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
     try (TInt32 tokens = TInt32.tensorOf(Shape.of(batch, steps), DataBuffers.of(words));
         TFloat32 state =
             TFloat32.tensorOf(
-                Shape.of(batch, sizes.hidden()),
-                DataBuffers.of(new float[batch * sizes.hidden()]))) {
+                Shape.of(batch, sizes.state()), DataBuffers.of(new float[batch * sizes.state()]))) {
       Session.Runner call =
           session
               .runner()

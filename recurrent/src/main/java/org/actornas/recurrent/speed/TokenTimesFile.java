@@ -13,10 +13,12 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.runs.json.JsonText;
 import org.actornas.tensorflow.SessionSettings;
 
@@ -41,13 +43,14 @@ public final class TokenTimesFile {
       Corpus corpus,
       SessionSettings session,
       Runnable progress) {
-    Path file = runs.resolve(name(cells, settings.sizes(), corpus, session));
+    RecurrentCell any = cells.cell(Architecture.of(new int[2 * cells.nodes() - 1]));
+    CellShape shape = settings.shape(any, cells.nodeForm(), corpus);
+    Path file = runs.resolve(name(cells, settings.sizes(), shape.sizes(), session));
     try {
       if (!Files.exists(file)) {
         Files.createDirectories(runs);
-        RecurrentCell any = cells.cell(Architecture.of(new int[2 * cells.nodes() - 1]));
-        try (TimedModels models =
-            new TimedModels(settings.shape(any, cells.nodeForm(), corpus), settings, session)) {
+
+        try (TimedModels models = new TimedModels(shape, settings, session)) {
           create(
               file,
               ProbeTiming.measure(
@@ -78,17 +81,19 @@ public final class TokenTimesFile {
   }
 
   private static String name(
-      Cells cells, ScratchSettings.Sizes sizes, Corpus corpus, SessionSettings session) {
+      Cells cells, ScratchSettings.Sizes sizes, WeightsShape model, SessionSettings session) {
     return String.format(
         Locale.ROOT,
         "token-times-%s-%s-%s-n%d-e%d-h%d-v%d-b%d-t%d.json",
         session.device().isGpu() ? "gpu" : "cpu",
-        cells.nodeForm().label(),
+        cells.nodeForm().label()
+            + (model.projected() ? "-projected" : "")
+            + (model.memory() ? "-memory" : ""),
         cells.output().label(),
         cells.nodes(),
-        sizes.embedding(),
-        sizes.hidden(),
-        corpus.vocabulary().size(),
+        model.embedding(),
+        model.hidden(),
+        model.vocabulary(),
         sizes.batch(),
         sizes.steps());
   }

@@ -17,12 +17,15 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.scratch.Preview;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainedCell;
@@ -50,10 +53,21 @@ public final class CellTrainee implements Trainee {
   public static final String LSTM_SECONDS_PER_TOKEN = "yardstick_seconds_per_token";
   public static final String LEARNING_RATE = "learning_rate";
 
+  /** The numbers of a finalist that has its own settings, besides those of each {@link Choice}. */
+  public static final String HIDDEN_SIZE = "hidden_size";
+
+  public static final String SCORING_MICROSECONDS = "scoring_microseconds";
+
+  /** The perplexity after the first lease, which is equally long for all finalists. */
+  public static final String EARLY_PERPLEXITY = "early_perplexity";
+
   /** A model may be worse than guessing in its first minibatches, and still learn. */
   private static final int GRACE = 50;
 
   private static final int TIMINGS = 10;
+
+  /** The most steps whose weights a preview averages. */
+  private static final int PREVIEWED = 150;
 
   /** A retraining lets the worker request its next task after this share of its last epoch. */
   private static final double NEARLY_DONE = 0.95;
@@ -67,9 +81,17 @@ public final class CellTrainee implements Trainee {
   public record Recipe(
       FinalsPlan.Limits limits,
       LstmSize lstm,
+      List<Choice> choices,
       ScratchSettings settings,
       int retrainingEpochs,
-      Function<String, Identity> identity) {}
+      Function<String, Identity> identity) {
+    /** Returns the LSTM for a cell. If the cell fills a bound, so does the LSTM. */
+    CellShape lstmBeside(CellShape cell) {
+      return lstm == LstmSize.SAME_PARAMETERS && settings.sizes().hidden() == 0
+          ? cell.asLstm(1).filling(cell.sizes().embedding(), settings.sizes().parameters())
+          : lstm.beside(cell);
+    }
+  }
 
   /** Does the leases of one worker. */
   public record Bench(
@@ -109,6 +131,7 @@ public final class CellTrainee implements Trainee {
         bench
             .recipe
             .settings()
+            .with(Report.of(0, work.settings()).numbersByName())
             .slowed(work.rateFactor())
             .within(new ScratchSettings.Limits(Integer.MAX_VALUE, 0, Optional.empty()));
     RecurrentCell cell = bench.cells.cell(work.architectures().get(0));
@@ -119,8 +142,8 @@ public final class CellTrainee implements Trainee {
     this.trainer =
         new ScratchTrainer(
             settings,
-            work.yardstick() ? bench.recipe.lstm().beside(shape) : shape,
-            work.isRetraining() ? step -> 1 : work::cooling,
+            work.yardstick() ? bench.recipe.lstmBeside(shape) : shape,
+            work.isRetraining() && settings.descent().adamW().isEmpty() ? step -> 1 : work::cooling,
             bench.corpus,
             bench.seat.session(),
             bench.nanoTime);
@@ -146,6 +169,9 @@ public final class CellTrainee implements Trainee {
 
   @Override
   public Report train() {
+    if (!work.settings().isEmpty()) {
+      return competeAsVariant();
+    }
     return Objective.PERPLEXITY.report(work.isRetraining() ? retrain() : compete(), 0);
   }
 
@@ -186,6 +212,40 @@ public final class CellTrainee implements Trainee {
         : Double.POSITIVE_INFINITY;
   }
 
+  /** Compares by a {@link Preview}, because the training loss depends on the settings. */
+  private Report competeAsVariant() {
+    trainUntil(Math.max(work.from(), work.until() - Math.min(PREVIEWED, work.until() / 4)));
+    trainer.beginPreview();
+    trainUntil(work.until());
+    Preview preview = trainer.preview(progress);
+    double perplexity = preview.perplexity();
+    if (work.until() == work.total()) {
+      trainer.conclude(progress);
+      perplexity =
+          trainer.runsAway(progress)
+              ? Double.POSITIVE_INFINITY
+              : trainer.progress().best().perplexity();
+    }
+    // A model that overfits a short text keeps the weights of its best epoch.
+    boolean hasLearned =
+        work.until() < GRACE
+            || Math.min(perplexity, trainer.progress().best().perplexity())
+                < bench.corpus.vocabulary().size();
+    WeightsShape sizes = trainer.shape().sizes();
+    Map<String, Number> numbers = new LinkedHashMap<>();
+    numbers.put(Objective.PERPLEXITY.name(), hasLearned ? perplexity : Double.POSITIVE_INFINITY);
+    work.settings().forEach(setting -> numbers.put(setting.name(), setting.value()));
+    numbers.put(LEARNING_RATE, settings.descent().learningRate());
+    numbers.put(Choice.EMBEDDING_SIZE.key(), sizes.embedding());
+    numbers.put(HIDDEN_SIZE, sizes.hidden());
+    numbers.put(PARAMETERS, trainer.shape().parameters());
+    if (work.from() == 0) { // the first round loads the machine alike for all models
+      numbers.put(SCORING_MICROSECONDS, 1e6 * preview.secondsPerToken());
+      numbers.put(EARLY_PERPLEXITY, preview.perplexity());
+    }
+    return Report.of(0, Report.NamedNumber.all(numbers));
+  }
+
   private TrainingProgress trainUntil(long minibatches) {
     Thread thread = Thread.currentThread();
     trainer.train(
@@ -198,12 +258,14 @@ public final class CellTrainee implements Trainee {
     return trainer.progress();
   }
 
-  /** Scores the test split. A cell is also exported, and timed beside the LSTM on one device. */
+  /**
+   * Scores the test split. Exports the model. A cell is also timed beside the LSTM on one device.
+   */
   @Override
   public Report export(Report validated, Path state) throws IOException {
     save(state); // nas train continues from it
     TrainedCell trained = trainer.finish(progress);
-    Map<String, Number> numbers = new LinkedHashMap<>();
+    Map<String, Number> numbers = new LinkedHashMap<>(validated.numbersByName());
     numbers.put(Objective.PERPLEXITY.name(), trained.scores().valid().perplexity());
     numbers.put(TEST, trained.scores().test().perplexity());
     numbers.put(PARAMETERS, trained.shape().parameters());
@@ -211,8 +273,9 @@ public final class CellTrainee implements Trainee {
     numbers.put(LEARNING_RATE, settings.descent().learningRate());
     if (!trained.shape().sizes().isLstm()) {
       addTimes(trained.shape(), numbers);
-      BestCellFolder.write(RunFile.BEST.in(state), trained, bench.corpus);
     }
+    BestCellFolder.write(
+        (work.yardstick() ? RunFile.YARDSTICK : RunFile.BEST).in(state), trained, bench.corpus);
     return Report.of(0, Report.NamedNumber.all(numbers));
   }
 
@@ -221,7 +284,7 @@ public final class CellTrainee implements Trainee {
     ScratchSettings.Sizes sizes = settings.sizes();
     Minibatch text = bench.corpus.streams(Split.TRAIN, sizes.batch()).at(0, sizes.steps());
     try (CellModel cell = model(shape);
-        CellModel lstm = model(bench.recipe.lstm().beside(shape))) {
+        CellModel lstm = model(bench.recipe.lstmBeside(shape))) {
       for (CellModel model : List.of(cell, lstm)) { // the weights do not affect the time
         model.write(
             CellModel.Weights.CURRENT,

@@ -450,6 +450,7 @@ class WorkerEngineTest {
         new CellTrainee.Recipe(
             new FinalsPlan.Limits(1, 0, 1, 1),
             LstmSize.SAME_PARAMETERS,
+            List.of(),
             new ScratchSettings(
                 new ScratchSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
                 0.1f,

@@ -41,6 +41,7 @@ class CellTraineeTest {
         new CellTrainee.Recipe(
             new FinalsPlan.Limits(1, 0, 1, 1),
             LstmSize.SAME_PARAMETERS,
+            List.of(),
             SmallTraining.settings(8, rate, 0),
             1,
             hash -> new Identity(hash, Map.of()));

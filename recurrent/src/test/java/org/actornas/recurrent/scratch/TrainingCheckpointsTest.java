@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.Identity;
@@ -34,7 +35,8 @@ class TrainingCheckpointsTest {
         new SplitScore(1.1, 5, 2),
         weights(number),
         null,
-        number > 1 ? weights(1) : null);
+        number > 1 ? weights(1) : null,
+        List.of());
   }
 
   private static WeightSet weights(float value) {

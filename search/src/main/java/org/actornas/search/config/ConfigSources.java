@@ -80,6 +80,7 @@ public final class ConfigSources {
   private Config options = ConfigFactory.empty();
   private ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
   private boolean forCluster;
+  private boolean hasFinals = true;
   private boolean isAccepted;
 
   /** Whether the command in the config.conf of the continued run is the one that it runs. */
@@ -375,6 +376,12 @@ public final class ConfigSources {
     return this;
   }
 
+  /** Chooses the defaults for searches that will have no finals, as those of a study. */
+  public ConfigSources withoutFinals() {
+    hasFinals = false;
+    return this;
+  }
+
   /**
    * Merges and validates the sources.
    *
@@ -506,7 +513,9 @@ public final class ConfigSources {
             .withFallback(preset)
             .withFallback(stored);
     return given.withFallback(
-        ProgramDefaults.below(given, resolving.appendResolver(new HiddenDefaults())));
+        ProgramDefaults.below(
+            hasFinals ? given : given.withValue("nas.finals.budget", plain(0, "a study")),
+            resolving.appendResolver(new HiddenDefaults())));
   }
 
   /**

@@ -29,6 +29,9 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   static Config below(Config given, ConfigResolveOptions resolving) {
     Config all = given.withFallback(ConfigSources.REFERENCE);
     SettingsReader reader = new SettingsReader(all.resolve(resolving), new ArrayList<>());
+    if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.CORPUS)).isPresent()) {
+      return new BoundedDefaults(given, reader).values().withFallback(ConfigSources.REFERENCE);
+    }
     if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.SUPERNET)).isEmpty()) {
       return ConfigSources.REFERENCE;
     }
@@ -96,7 +99,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
     return sets(commandLine, key) || sets(files, key);
   }
 
-  private static boolean sets(Config source, String key) {
+  static boolean sets(Config source, String key) {
     try {
       return source.hasPathOrNull(key);
     } catch (ConfigException.NotResolved e) {

@@ -20,6 +20,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.Plan;
@@ -54,6 +55,7 @@ public record SearchConfig(
     ScratchSettings scratch,
     FinalsPlan.Limits finals,
     LstmSize yardstick,
+    List<Choice> finalsChoose,
     Study study,
     Workers workers,
     Checkpoints checkpoints,
@@ -337,6 +339,7 @@ public record SearchConfig(
         scratch,
         finals,
         yardstick,
+        finalsChoose,
         study,
         new Workers(
             node.workers().givenCount(),
@@ -369,7 +372,7 @@ public record SearchConfig(
     }
     Map<String, String> implied = AddedKeys.texts();
     if (evaluation.kind().reads(Keys.RETRAINING)) {
-      settings(List.of("nas.from-scratch", "nas.finals.yardstick"))
+      settings(List.of("nas.from-scratch", "nas.finals.yardstick", "nas.finals.choose"))
           .forEach((key, value) -> settings.put(Finals.SETTING + key, value));
       Map.copyOf(implied).forEach((key, value) -> implied.put(Finals.SETTING + key, value));
     }

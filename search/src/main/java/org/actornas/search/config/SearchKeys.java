@@ -41,7 +41,6 @@ import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.EntropyUse;
@@ -60,7 +59,7 @@ import org.slf4j.event.Level;
  * {@link SearchConfig} that it sets. {@link SearchRules} has the rules that involve two keys.
  */
 final class SearchKeys {
-  private static final int MAX_SIZE = 65_536;
+  static final int MAX_SIZE = 65_536;
 
   /**
    * The maximum hidden size H of the policy's LSTM. Its weight matrix has the shape [2H, 4H] and
@@ -110,7 +109,8 @@ final class SearchKeys {
           whole("model.batch-size", 1, MAX_SIZE),
           whole("model.bptt-steps", 1, MAX_SIZE),
           real("model.initial-range", Range.POSITIVE),
-          choice("model.normalization", Normalization.class));
+          choice("model.normalization", Normalization.class),
+          flag("model.memory"));
 
   private static final Setting<Regularization> REGULARIZATION =
       record(
@@ -191,50 +191,6 @@ final class SearchKeys {
               choice("reconstruction.loss", ReconstructionForm.class),
               real("reconstruction.weight", Range.NOT_NEGATIVE)));
 
-  private static final Key<Integer> SCRATCH_HIDDEN = whole("from-scratch.hidden-size", 1, MAX_SIZE);
-
-  private static final Setting<ScratchSettings> SCRATCH =
-      record(
-          ScratchSettings.class,
-          record(
-              ScratchSettings.Sizes.class,
-              orWhereZero(whole("from-scratch.embedding-size", 0, MAX_SIZE), SCRATCH_HIDDEN),
-              SCRATCH_HIDDEN,
-              whole("from-scratch.batch-size", 1, MAX_SIZE),
-              whole("from-scratch.bptt-steps", 1, MAX_SIZE)),
-          real("from-scratch.initial-range", Range.POSITIVE),
-          record(
-              Regularization.class,
-              record(
-                  Dropouts.class,
-                  real("from-scratch.dropout.embedding", Range.BELOW_ONE),
-                  real("from-scratch.dropout.input", Range.BELOW_ONE),
-                  real("from-scratch.dropout.state", Range.BELOW_ONE),
-                  real("from-scratch.dropout.output", Range.BELOW_ONE),
-                  real("from-scratch.dropout.weights", Range.BELOW_ONE)),
-              record(
-                  Penalties.class,
-                  real("from-scratch.l2", Range.NOT_NEGATIVE),
-                  real("from-scratch.activation-regularization", Range.NOT_NEGATIVE),
-                  real("from-scratch.temporal-activation-regularization", Range.NOT_NEGATIVE)),
-              real("from-scratch.max-hidden-norm", Range.POSITIVE),
-              real("from-scratch.max-gradient-norm", Range.POSITIVE)),
-          record(
-              ScratchSettings.Descent.class,
-              real("from-scratch.learning-rate.initial", Range.POSITIVE),
-              real("from-scratch.learning-rate.decay", Range.UP_TO_ONE),
-              whole("from-scratch.learning-rate.decay-after-epoch", 0),
-              flag("from-scratch.learning-rate.decay-on-plateau"),
-              whole("from-scratch.average-after", 0)),
-          record(
-              ScratchSettings.Limits.class,
-              whole("from-scratch.epochs", 1),
-              whole("from-scratch.patience", 0),
-              duration("from-scratch.time-budget", Duration.ZERO)
-                  .as(budget -> Optional.of(budget).filter(time -> !time.isZero()))),
-          whole("from-scratch.score-streams", 1, MAX_SIZE),
-          anyWhole("run.seed"));
-
   private static final Setting<SearchConfig.Workers> WORKERS =
       record(
           SearchConfig.Workers.class,
@@ -308,7 +264,7 @@ final class SearchKeys {
                   whole("evaluation.gpus", 1, 1024),
                   whole("evaluation.cores", 0, 4096)),
               flag("evaluation.keep-alive")),
-          SCRATCH,
+          ScratchKeys.ALL,
           record(
               FinalsPlan.Limits.class,
               real("finals.budget", Range.NOT_NEGATIVE),
@@ -318,6 +274,7 @@ final class SearchKeys {
               Key.wholeOrAuto("finals.minibatches", 1, 1_000_000_000),
               BudgetKeys.ROUNDS),
           choice("finals.yardstick", LstmSize.class),
+          ScratchKeys.CHOICES,
           record(
               SearchConfig.Study.class,
               whole("study.retrained-cells", 0),
@@ -357,6 +314,7 @@ final class SearchKeys {
     SettingsReader reader = new SettingsReader(config, problems);
     Optional<SearchConfig> settings = ALL.read(reader);
     SearchRules.check(reader);
+    ScratchKeys.check(reader);
     ClusterKeys.compare(reader);
     settings.ifPresent(all -> BudgetKeys.check(all, reader));
     settings.ifPresent(all -> StartWith.check(all, reader));

@@ -47,9 +47,11 @@ public final class BestCellFolder {
   public static void write(Path folder, TrainedCell trained, Corpus corpus) throws IOException {
     Files.createDirectories(folder);
     Files.deleteIfExists(folder.resolve(RESULT));
-    Files.writeString(
-        folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
-        new ArchitectureJson(trained.shape().cell(), trained.shape().sizes().nodeForm()).text());
+    if (!trained.shape().sizes().isLstm()) {
+      Files.writeString(
+          folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
+          new ArchitectureJson(trained.shape().cell(), trained.shape().sizes().nodeForm()).text());
+    }
     corpus.lexicon().write(folder);
     try (OutputStream out =
         new BufferedOutputStream(Files.newOutputStream(folder.resolve("weights.npz")))) {

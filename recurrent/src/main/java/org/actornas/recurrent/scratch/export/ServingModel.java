@@ -94,7 +94,7 @@ public final class ServingModel {
   public static Signature build(
       GraphScope scope, CellShape shape, Supplier<CellWeights> weights, float maxHiddenNorm) {
     Ops tf = scope.tf();
-    int hidden = shape.sizes().hidden();
+    int hidden = shape.sizes().state();
     Shape anyBatchAndSteps = Shape.of(Shape.UNKNOWN_SIZE, Shape.UNKNOWN_SIZE);
     Placeholder<TInt32> tokens =
         tf.withName(TOKENS).placeholder(TInt32.class, Placeholder.shape(anyBatchAndSteps));

@@ -40,6 +40,7 @@ final class TorchSource {
           .replace("@CONSTANTS@", String.join("\n", constants()))
           .replace("@WEIGHTS@", methodBody(weights()))
           .replace("@CELL@", methodBody(equations()))
+          .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
           .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder");
     }
   }
@@ -53,14 +54,18 @@ final class TorchSource {
     lines.add("VOCABULARY = " + sizes.vocabulary());
     lines.add("EMBEDDING = " + sizes.embedding());
     lines.add("HIDDEN = " + sizes.hidden());
-    if (Float.isFinite(maxHiddenNorm)) {
+    lines.add("STATE = " + sizes.state());
+    if (Float.isFinite(maxHiddenNorm) && !sizes.isLstm()) {
       lines.add("MAX_HIDDEN_NORM = " + maxHiddenNorm);
     }
     return lines;
   }
 
   private List<String> weights() {
-    String columns = sizes.nodeForm() == NodeForm.HIGHWAY ? "2 * HIDDEN" : "HIDDEN";
+    String columns =
+        sizes.isLstm()
+            ? "4 * HIDDEN"
+            : sizes.nodeForm() == NodeForm.HIGHWAY ? "2 * HIDDEN" : "HIDDEN";
     List<String> lines = new ArrayList<>();
     lines.add("self.embedding = matrix(VOCABULARY, EMBEDDING)");
     lines.add("self.w_input = matrix(EMBEDDING, %s)".formatted(columns));
@@ -72,12 +77,25 @@ final class TorchSource {
     if (!sizes.tied()) {
       lines.add("self.decoder = matrix(VOCABULARY, HIDDEN)");
     }
+    if (sizes.projected()) {
+      lines.add("self.projection = matrix(HIDDEN, EMBEDDING)");
+    }
     lines.add("self.softmax_bias = nn.Parameter(torch.zeros(VOCABULARY))");
     return lines;
   }
 
   private List<String> equations() {
     List<String> lines = new ArrayList<>();
+    if (sizes.state() > sizes.hidden()) {
+      lines.add("state, memory = torch.chunk(state, 2, dim=-1)");
+    }
+    lines.add("z = x @ self.w_input + self.b_input + state @ self.w_recurrent");
+    if (sizes.isLstm()) {
+      lines.add("write, keep, update, read = torch.chunk(z, 4, dim=-1)");
+      lines.add("memory = keep.sigmoid() * memory + write.sigmoid() * update.tanh()");
+      lines.add("return torch.cat([read.sigmoid() * memory.tanh(), memory], dim=-1)");
+      return lines;
+    }
     if (sizes.nodeForm() == NodeForm.HIGHWAY) {
       lines.add("# Each node mixes its input with an update: lerp(a, b, g) = (1 - g) a + g b.");
     }
@@ -87,7 +105,10 @@ final class TorchSource {
     lines.addAll(mean());
     if (Float.isFinite(maxHiddenNorm)) {
       lines.add("norm: Tensor = torch.linalg.vector_norm(output, dim=-1, keepdim=True)");
-      lines.add("return output * (MAX_HIDDEN_NORM / norm.clamp(min=MAX_HIDDEN_NORM))");
+      lines.add("output = output * (MAX_HIDDEN_NORM / norm.clamp(min=MAX_HIDDEN_NORM))");
+    }
+    if (sizes.memory()) {
+      lines.add("return torch.cat([output, h0], dim=-1)");
     } else {
       lines.add(lines.remove(lines.size() - 1).replace("output =", "return"));
     }
@@ -95,7 +116,7 @@ final class TorchSource {
   }
 
   private List<String> node(int node) {
-    String parent = node == 0 ? "state" : "h" + cell.parent(node);
+    String parent = node > 0 ? "h" + cell.parent(node) : sizes.memory() ? "memory" : "state";
     String product = node == 0 ? "z" : parent + " @ self.edge_" + node;
     return switch (sizes.nodeForm()) {
       case PLAIN -> List.of("h%s = %s".formatted(node, activated(node, product)));

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param ended the label of an {@link org.actornas.recurrent.scratch.EndReason}
  * @param quality the label of a {@link org.actornas.recurrent.corpus.Quality}
  * @param parameters the number of weights
+ * @param memory whether node 0 has a memory
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record TrainingResult(
@@ -28,7 +29,8 @@ public record TrainingResult(
     double unigramValidPerplexity,
     String quality,
     @Nullable UnknownWords unknownWords,
-    @Nullable Long parameters) {
+    @Nullable Long parameters,
+    boolean memory) {
   public static TrainingResult of(TrainedCell trained) {
     TrainedCell.Scores scores = trained.scores();
     return new TrainingResult(
@@ -44,6 +46,7 @@ public record TrainingResult(
         scores.unigramPerplexity(),
         trained.quality().label(),
         scores.unknownWords(),
-        trained.shape().parameters());
+        trained.shape().parameters(),
+        trained.shape().sizes().memory());
   }
 }

@@ -2,6 +2,7 @@ package org.actornas.recurrent.scratch.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.EvaluationGraph;
 import org.actornas.recurrent.cell.FixedArchitecture;
@@ -37,6 +38,7 @@ public final class CellModel implements AutoCloseable {
   private final Session session;
   private final NamedVariables weights;
   private final NamedVariables averages;
+  private final Optional<AdamVariables> adam;
   private final TrainingGraph training;
   private final EvaluationGraph scoring;
   private final EvaluationGraph scoringOfAverages;
@@ -62,19 +64,38 @@ public final class CellModel implements AutoCloseable {
       Regularization regularization,
       SessionSettings sessionSettings,
       CounterRandom random) {
+    this(shape, batch, regularization, Optional.empty(), sessionSettings, random);
+  }
+
+  /**
+   * Builds a model with either optimizer.
+   *
+   * @param recipe empty for SGD
+   */
+  public CellModel(
+      CellShape shape,
+      int batch,
+      Regularization regularization,
+      Optional<AdamRecipe> recipe,
+      SessionSettings sessionSettings,
+      CounterRandom random) {
     this.shape = shape;
     try {
       GraphScope scope = GraphScope.of(graph, sessionSettings);
       FixedArchitecture wiring = new FixedArchitecture(shape.cell());
       weights = new NamedVariables(scope.named("weights").tf(), shape, wiring, "weights");
       averages = new NamedVariables(scope.named("averages").tf(), shape, wiring, "averages");
+      NamedVariables trained = weights;
+      adam =
+          recipe.map(
+              rule -> new AdamVariables(scope.named("adam").tf(), shape, wiring, trained, rule));
       training =
           new TrainingGraph(
               scope.named("training"),
               shape.sizes(),
               batch,
               regularization,
-              weights,
+              adam.isPresent() ? adam.get() : weights,
               wiring,
               random);
       float maxHiddenNorm = regularization.maxHiddenNorm();
@@ -115,11 +136,11 @@ public final class CellModel implements AutoCloseable {
    *
    * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
    *     stream
-   * @param counter a number that seeds the dropout masks. It must be different for each step of a
-   *     run
+   * @param counter the number of earlier steps, which also seeds the dropout masks
    */
   public TrainingStep train(Minibatch minibatch, float[] carry, float learningRate, long counter) {
     try (Feeds run = new Feeds(session)) {
+      adam.ifPresent(moments -> moments.feed(run, counter));
       return training.train(run, minibatch, carry, learningRate, counter);
     }
   }
@@ -162,6 +183,16 @@ public final class CellModel implements AutoCloseable {
    */
   public void write(Weights which, WeightSet values) {
     variables(which).write(session, values);
+  }
+
+  /** Returns the first and the second moments of AdamW; nothing with SGD. */
+  public List<WeightSet> moments() {
+    return adam.map(moments -> moments.read(session)).orElse(List.of());
+  }
+
+  /** Replaces the moments, which AdamW needs before its first step. Does nothing with SGD. */
+  public void writeMoments(List<WeightSet> values) {
+    adam.ifPresent(moments -> moments.write(session, values));
   }
 
   private NamedVariables variables(Weights which) {

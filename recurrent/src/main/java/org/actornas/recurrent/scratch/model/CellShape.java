@@ -2,6 +2,7 @@ package org.actornas.recurrent.scratch.model;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -28,8 +29,11 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
   /** The softmax bias, [V]. */
   static final String SOFTMAX_BIAS = "softmax_bias";
 
-  /** The decoder matrix, [V, H]; exists only if E differs from H. */
+  /** The decoder matrix, [V, H]; exists only if the weights are not tied. */
   static final String DECODER = "decoder";
+
+  /** The matrix P, [H, E]; exists only in a projected shape. */
+  static final String PROJECTION = "projection";
 
   /** The matrix W_x of the input projection, [E, C]. */
   static final String INPUT = "w_input";
@@ -43,12 +47,14 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
         RecurrentCell.of(0),
         new WeightsShape(
             sizes.vocabulary(),
-            sizes.tied() ? hidden : sizes.embedding(),
+            sizes.tied() && !sizes.projected() ? hidden : sizes.embedding(),
             hidden,
             1,
             NodeForm.PLAIN,
             true,
-            Normalization.NONE));
+            Normalization.NONE,
+            sizes.projected(),
+            false));
   }
 
   /** Returns the name of a node's [H, C] weight matrix. */
@@ -69,6 +75,9 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
     for (int node = 0; node < cell.nodes(); node++) {
       weights.put(matrix(node), new int[] {sizes.hidden(), sizes.cellColumns()});
     }
+    if (sizes.projected()) {
+      weights.put(PROJECTION, new int[] {sizes.hidden(), sizes.embedding()});
+    }
     return weights;
   }
 
@@ -80,7 +89,19 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
         byName.apply(sizes.tied() ? EMBEDDING : DECODER),
         byName.apply(INPUT),
         byName.apply(INPUT_BIAS),
-        IntStream.range(0, cell.nodes()).mapToObj(node -> byName.apply(matrix(node))).toList());
+        IntStream.range(0, cell.nodes()).mapToObj(node -> byName.apply(matrix(node))).toList(),
+        sizes.projected() ? Optional.of(byName.apply(PROJECTION)) : Optional.empty());
+  }
+
+  /**
+   * Returns the projected shape with the largest state that a bound allows, but at least 1 unit.
+   */
+  public CellShape filling(int embedding, long bound) {
+    int hidden = 1;
+    while (new CellShape(cell, sizes.projecting(embedding, hidden + 1)).parameters() <= bound) {
+      hidden++;
+    }
+    return new CellShape(cell, sizes.projecting(embedding, hidden));
   }
 
   /** The number of weights. */
@@ -93,12 +114,17 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
    * biases are zero. A matrix's values depend only on its name and the seed.
    */
   public WeightSet initialWeights(CounterRandom random, float range) {
+    return initialWeights(random, name -> range);
+  }
+
+  WeightSet initialWeights(CounterRandom random, Function<String, Float> ranges) {
     Map<String, FloatArray> arrays = new LinkedHashMap<>();
     weights()
         .forEach(
             (name, shape) -> {
               float[] values = new float[Math.toIntExact(FloatArray.size(shape))];
               if (shape.length > 1) {
+                float range = ranges.apply(name);
                 RandomGenerator draws = random.at(Purpose.INITIAL_WEIGHTS, name.hashCode());
                 for (int i = 0; i < values.length; i++) {
                   values[i] = (2 * draws.nextFloat() - 1) * range;

@@ -6,12 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
-import org.actornas.recurrent.cell.Sgd;
+import org.actornas.recurrent.cell.Optimizer;
 import org.actornas.recurrent.cell.Wiring;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
+import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
 
 /** All weights of one cell as TensorFlow variables. */
 final class NamedVariables implements CellVariables {
@@ -44,19 +46,26 @@ final class NamedVariables implements CellVariables {
   }
 
   @Override
-  public void addTo(Sgd sgd, CellWeights gradients) {
-    sgd.add(get(CellShape.SOFTMAX_BIAS), gradients.softmaxBias());
+  public void addTo(Optimizer optimizer, CellWeights gradients) {
+    byName(gradients).forEach((name, gradient) -> optimizer.add(get(name), gradient));
+  }
+
+  Map<String, Operand<TFloat32>> byName(CellWeights gradients) {
+    Map<String, Operand<TFloat32>> named = new LinkedHashMap<>();
+    named.put(CellShape.SOFTMAX_BIAS, gradients.softmaxBias());
     if (!shape.sizes().tied()) {
-      sgd.add(get(CellShape.DECODER), gradients.decoder());
+      named.put(CellShape.DECODER, gradients.decoder());
     }
-    sgd.add(get(CellShape.EMBEDDING), gradients.embedding());
-    sgd.add(get(CellShape.INPUT), gradients.input());
-    sgd.add(get(CellShape.INPUT_BIAS), gradients.inputBias());
+    named.put(CellShape.EMBEDDING, gradients.embedding());
+    named.put(CellShape.INPUT, gradients.input());
+    named.put(CellShape.INPUT_BIAS, gradients.inputBias());
     for (List<Integer> group : wiring.groups()) {
       for (int node : group) {
-        sgd.add(get(CellShape.matrix(node)), gradients.matrices().get(node));
+        named.put(CellShape.matrix(node), gradients.matrices().get(node));
       }
     }
+    gradients.projection().ifPresent(gradient -> named.put(CellShape.PROJECTION, gradient));
+    return named;
   }
 
   WeightSet read(Session session) {

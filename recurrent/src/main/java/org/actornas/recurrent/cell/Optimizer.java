@@ -2,7 +2,6 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Op;
@@ -16,16 +15,21 @@ import org.tensorflow.types.family.TType;
 /**
  * Stochastic gradient descent with clipping: {@code w -= lr min(1, r / |g|) g}. Here lr is the
  * learning rate and r is the maximum gradient norm. The gradient g includes the weight decay {@code
- * l2 w}. Its norm |g| is taken over all registered weights.
+ * l2 w}. Its norm |g| is taken over all registered weights. A variable with moments follows {@link
+ * AdamW} instead, with the same clipped gradient.
  */
-public final class Sgd {
+public final class Optimizer {
   private final Ops tf;
   private final float l2;
   private final List<Operand<TFloat32>> gradients = new ArrayList<>();
-  private final List<Function<Operand<TFloat32>, Op>> updates =
-      new ArrayList<>(); // each builds a variable's update operation from a learning rate
+  private final List<Update> updates = new ArrayList<>();
 
-  Sgd(Ops tf, float l2) {
+  /** Builds the operation that updates a variable. Both arguments are scalars. */
+  private interface Update {
+    Op of(Operand<TFloat32> rate, Operand<TFloat32> clip);
+  }
+
+  Optimizer(Ops tf, float l2) {
     this.tf = tf;
     this.l2 = l2;
   }
@@ -34,7 +38,16 @@ public final class Sgd {
   public void add(Variable variable, Operand<TFloat32> gradient) {
     Operand<TFloat32> g = decayed(gradient, variable.value());
     gradients.add(g);
-    updates.add(rate -> tf.train.resourceApplyGradientDescent(variable.handle(), rate, g));
+    updates.add(
+        (rate, clip) ->
+            tf.train.resourceApplyGradientDescent(variable.handle(), tf.math.mul(rate, clip), g));
+  }
+
+  /** Registers a whole variable for updates by AdamW. */
+  public void add(Variable variable, Operand<TFloat32> gradient, AdamW rule) {
+    Operand<TFloat32> g = decayed(gradient, variable.value());
+    gradients.add(g);
+    updates.add((rate, clip) -> rule.update(tf, variable, tf.math.mul(g, clip), rate));
   }
 
   /**
@@ -51,7 +64,8 @@ public final class Sgd {
       Operand<TFloat32> gradient) {
     Operand<TFloat32> g = decayed(gradient, values);
     gradients.add(g);
-    updates.add(rate -> tf.resourceScatterSub(handle, id, tf.math.mul(g, rate)));
+    updates.add(
+        (rate, clip) -> tf.resourceScatterSub(handle, id, tf.math.mul(g, tf.math.mul(rate, clip))));
   }
 
   /** Adds weight decay to a gradient: {@code g + l2 w}. */
@@ -85,9 +99,9 @@ public final class Sgd {
     Operand<TFloat32> clip =
         tf.math.minimum(tf.constant(1f), tf.math.div(tf.constant(maxNorm), norm));
     // All updates depend on the switch's true branch, so a non-finite step skips them.
-    SwitchCond<TFloat32> rate = tf.switchCond(tf.math.mul(learningRate, clip), finite);
+    SwitchCond<TFloat32> rate = tf.switchCond(learningRate, finite);
     return new Step(
-        norm, finite, updates.stream().map(update -> update.apply(rate.outputTrue())).toList());
+        norm, finite, updates.stream().map(update -> update.of(rate.outputTrue(), clip)).toList());
   }
 
   /** Returns the global L2 norm of all gradients. */

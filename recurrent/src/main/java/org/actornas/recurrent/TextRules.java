@@ -1,0 +1,83 @@
+package org.actornas.recurrent;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.Arrays;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Vocabulary;
+
+/**
+ * Rules of thumb for the model of a text. They assume a usual speed, so that a command chooses the
+ * same model each time. The finals then adapt their length to the real speed.
+ *
+ * @param tokens the length of the training split
+ * @param work the winner's training, as its parameters times the tokens that it reads
+ */
+public record TextRules(int tokens, double work) {
+  /** The work of a core in a second: 36 GFLOP/s at 6 operations for a weight and a token. */
+  private static final double OF_CORE = 6e9;
+
+  /** The share of a search's time in which its winner trains, if the LSTM has its own worker. */
+  private static final double OF_WINNER = 0.55;
+
+  private static final int TOKENS_PER_PARAMETER = 8;
+  private static final int MOST_PASSES = 30;
+  private static final int MOST_PARAMETERS_PER_TOKEN = 10;
+  private static final int PARAMETERS_PER_WORD = 60;
+
+  /**
+   * The rules for a budget of time.
+   *
+   * @param cores how many cores the winner's device is worth
+   */
+  public static TextRules within(int tokens, Duration time, double cores) {
+    return new TextRules(tokens, time.toSeconds() * OF_WINNER * OF_CORE * cores);
+  }
+
+  /**
+   * The size that learns most from the work. A short text gains more from size than from passes.
+   */
+  public int parameters() {
+    double best = Math.max(Math.sqrt(work / TOKENS_PER_PARAMETER), work / MOST_PASSES / tokens);
+    double most = Math.min(5e8, (double) MOST_PARAMETERS_PER_TOKEN * tokens);
+    return (int) rounded(Math.max(20_000, Math.min(best, most)));
+  }
+
+  /**
+   * The size of the vocabulary; 0 for all words. A word that occurs once teaches nothing, and each
+   * word takes parameters from the cell.
+   *
+   * @param whole the text with all its words
+   */
+  public static int vocabulary(Corpus whole, int parameters) {
+    int room = Math.max(100, parameters / PARAMETERS_PER_WORD);
+    // A text with its own <unk>, such as a benchmark, is comparable only with all its words.
+    boolean isPrepared = whole.unknownWords().train() > 0 || whole.lexicon().hasCharacters();
+    int repeated = (int) Arrays.stream(whole.trainingCounts()).filter(count -> count > 1).count();
+    return isPrepared && whole.vocabulary().size() <= 2 * room
+        ? 0
+        : Math.max(Vocabulary.LEAST, Math.min(repeated + 1, room));
+  }
+
+  public double passes(int parameters) {
+    return work / parameters / tokens;
+  }
+
+  /**
+   * A model overfits the more, the larger it is beside the text, and the more often it rereads it.
+   */
+  public double dropout(int parameters) {
+    double pressure = Math.max(1, (passes(parameters) - 1) * parameters / tokens);
+    return Math.round(100 * Math.min(0.6, 0.1 * Math.log(pressure))) / 100.0;
+  }
+
+  /** The weight decay at which a model forgets in about one pass, within what is safe. */
+  public double weightDecay() {
+    return rounded(Math.max(0.02, Math.min(1, 150_000.0 / tokens)));
+  }
+
+  private static double rounded(double value) {
+    return new BigDecimal(value).round(new MathContext(2)).doubleValue();
+  }
+}
