@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
@@ -46,6 +47,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public ReportAdditions report(Run run) throws IOException {
+    Optional<FinalsResult> finals = FinalsResult.read(run.folder());
     return new LanguageModelReport(
         model.cells().nodes(),
         model.cells().output(),
@@ -54,7 +56,15 @@ final class LanguageModelPresentation extends CellPresentation {
             .orElseThrow(() -> new IOException("run.json has no corpus")),
         run.plan().problem().schedule().candidates().areEstimated(),
         TrainedResult.read(run.folder()),
-        FinalsResult.read(run.folder()).map(finals -> new LstmComparison(finals).sentence()));
+        finals.map(
+            result ->
+                new LanguageModelReport.Comparison(
+                    new LstmComparison(result).sentence(), finalsTable(result))));
+  }
+
+  @Override
+  public Optional<FinalsTable> finalsTable(FinalsResult finals) {
+    return FinalsModels.table(finals);
   }
 
   @Override
@@ -72,8 +82,10 @@ final class LanguageModelPresentation extends CellPresentation {
               facts.putAll(text.shown());
             });
     facts.put("seed", Long.toString(run.plan().seed()));
-    facts.put("hidden size", Integer.toString(model.hidden()));
-    facts.put("cell nodes", Integer.toString(model.cells().nodes()));
+    boolean hasOwnSizes = !recipe.choices().isEmpty() || recipe.settings().sizes().hidden() == 0;
+    String whose = hasOwnSizes ? " of the shared model" : "";
+    facts.put("hidden size" + whose, Integer.toString(model.hidden()));
+    facts.put("cell nodes" + whose, Integer.toString(model.cells().nodes()));
     return facts;
   }
 
@@ -102,7 +114,10 @@ final class LanguageModelPresentation extends CellPresentation {
             + " derivation on the whole validation split, and those of the stages retraining and finals after"
             + " training from scratch. Perplexities are comparable only within a stage and an epoch,"
             + " so the finalists and the final candidates rank first, and then the cells of each epoch, the latest"
-            + " first.");
+            + " first."
+            + (recipe.choices().isEmpty()
+                ? ""
+                : " A finalist may have only the first nodes of its candidate. Until its training ends, it is scored on a part of the validation split."));
     return words;
   }
 
@@ -246,6 +261,10 @@ final class LanguageModelPresentation extends CellPresentation {
     if (isTrained) {
       commands.put("let the model write", List.of("generate", run.toString()));
     }
+    Path lstm = RunFile.YARDSTICK.in(run);
+    if (Files.isDirectory(lstm) && lstmWins(run)) {
+      commands.put("let the LSTM write", List.of("generate", lstm.toString()));
+    }
     List<String> train = new ArrayList<>(List.of("train", run.toString()));
     int epochs = trainedEpochs(run);
     if (epochs >= recipe.settings().limits().maxEpochs()) {
@@ -254,6 +273,17 @@ final class LanguageModelPresentation extends CellPresentation {
     commands.put(isTrained ? "train it further" : "train the best cell", train);
     commands.put("see what it learned", List.of("report", run.toString()));
     return commands;
+  }
+
+  private static boolean lstmWins(Path run) {
+    try {
+      return FinalsResult.read(run)
+          .map(LstmComparison::new)
+          .filter(LstmComparison::lstmWins)
+          .isPresent();
+    } catch (IOException e) {
+      return false; // nas show says what is wrong with the file
+    }
   }
 
   private static int trainedEpochs(Path run) {

@@ -46,7 +46,7 @@ record LstmComparison(FinalsResult finals) {
     }
     return String.format(
         Locale.ROOT,
-        "In the finals, the found cell is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s",
+        "In the finals, the found cell is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s",
         gain() >= NOISE
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
@@ -59,9 +59,24 @@ record LstmComparison(FinalsResult finals) {
         gain() > 0 ? "lower" : "higher",
         cell(CellTrainee.PARAMETERS),
         lstm(CellTrainee.PARAMETERS),
-        1e6 * cell(CellTrainee.SECONDS_PER_TOKEN),
-        1e6 * cell(CellTrainee.LSTM_SECONDS_PER_TOKEN),
-        estimate());
+        hasModels()
+            ? cell(CellTrainee.SCORING_MICROSECONDS)
+            : 1e6 * cell(CellTrainee.SECONDS_PER_TOKEN),
+        hasModels()
+            ? lstm(CellTrainee.SCORING_MICROSECONDS)
+            : 1e6 * cell(CellTrainee.LSTM_SECONDS_PER_TOKEN),
+        estimate(),
+        lstmWins() ? " The LSTM wins. Its model is in the run's folder best/yardstick." : "");
+  }
+
+  /** Whether the finals chose the settings. Their table then shows the rates and the times. */
+  private boolean hasModels() {
+    return !finals.models().isEmpty();
+  }
+
+  /** Whether the finals chose an LSTM that has a lower test perplexity than the cell. */
+  boolean lstmWins() {
+    return hasModels() && gain() < 0;
   }
 
   private String rival() {
@@ -87,7 +102,7 @@ record LstmComparison(FinalsResult finals) {
 
   private String slowed() {
     int order = Double.compare(cell(CellTrainee.LEARNING_RATE), lstm(CellTrainee.LEARNING_RATE));
-    return order == 0
+    return order == 0 || hasModels()
         ? ""
         : " (the %s needed a lower learning rate)".formatted(order < 0 ? "cell" : "LSTM");
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
@@ -91,6 +92,11 @@ public interface Presentation {
 
   default ValueTable table(Summary summary) {
     return ValueTable.of(summary);
+  }
+
+  /** Describes the models of finals; empty unless they have tried several settings. */
+  default Optional<FinalsTable> finalsTable(FinalsResult finals) {
+    return Optional.empty();
   }
 
   /** The paragraphs that end a summary, by their titles. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -60,6 +61,10 @@ public record RunSnapshot(
     return decided.finals();
   }
 
+  public Optional<FinalsTable> finalsTable() {
+    return finals().flatMap(presentation()::finalsTable);
+  }
+
   /** Adds the result of the finals, unless later epochs have outdated it. */
   public RunSnapshot with(Optional<FinalsResult> result) {
     boolean isCurrent = best().filter(objectives()::isWinner).isPresent();
@@ -82,7 +87,14 @@ public record RunSnapshot(
         .map(
             all ->
                 Math.min(
-                    1, (double) lastTrials(Phase.FINALS) / all.among(usableCandidates()).trials()));
+                    1,
+                    (double) lastTrials(Phase.FINALS) / all.among(possibleFinalists()).trials()));
+  }
+
+  /** A candidate can enter the finals once for each variant. */
+  private long possibleFinalists() {
+    int variants = corpus.map(text -> problem().variants(text).all().size()).orElse(0);
+    return usableCandidates() * Math.max(1, variants);
   }
 
   public ProblemDefinition problem() {

@@ -162,7 +162,7 @@ final class CellQuery {
               "stage",
               parameters.required("stage"),
               Phase::labelled,
-              "controller, derivation or retraining");
+              "controller, derivation, retraining or finals");
       all = all.and(cell -> cell.stage() == stage);
     }
     int first = parameters.integer("epoch_from").orElse(0);
@@ -185,9 +185,9 @@ final class CellQuery {
               cell ->
                   pair[0] >= 0
                       && pair[0] < space.size()
+                      && space.active(cell.architecture().decisions())[pair[0]]
                       && space.levels(pair[0]).choice(cell.architecture().decision(pair[0]))
-                          == pair[1]
-                      && space.active(cell.architecture().decisions())[pair[0]]);
+                          == pair[1]);
     }
     for (String range : parameters.all("range")) {
       all =

@@ -27,7 +27,10 @@ record CellView(
     return new CellView(
         record.presentation().structure(architecture).orElse(null),
         IntStream.of(architecture.decisions()).boxed().toList(),
-        record.problem().space().decisions().stream().map(Decision::name).toList(),
+        record.problem().space().decisions().stream()
+            .limit(architecture.size())
+            .map(Decision::name)
+            .toList(),
         CellRow.choices(record.problem().space(), architecture),
         IntStream.range(0, history.size())
             .filter(i -> history.get(i).architecture().equals(architecture))

@@ -30,7 +30,11 @@ record EffectsView(long cells, boolean relative, List<Effect> effects) {
     SearchSpace space = record.problem().space();
     List<ChoiceEffect> effects = ChoiceEffect.of(space, only, record.history());
     return new EffectsView(
-        record.history().stream().map(Trial::architecture).distinct().count(),
+        record.history().stream()
+            .filter(trial -> !trial.stage().isFromScratch())
+            .map(Trial::architecture)
+            .distinct()
+            .count(),
         ChoiceEffect.areRelative(only, record.history()),
         effects.stream()
             .map(effect -> new Effect(space.label(effect.decision()), effect.values(), effect))

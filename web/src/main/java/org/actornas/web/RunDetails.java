@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Constraint;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param numbers the names of the numbers that trials have besides the reward and the objective
  * @param best the best architecture; null before the first evaluation
  * @param trained its result after training from scratch; null if it has not been trained
+ * @param finals the models of the finals; null unless they have tried several settings
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
  * @param epochFacts the names of the facts that describe an epoch
@@ -65,6 +67,7 @@ record RunDetails(
     double maxEntropy,
     @Nullable Best best,
     @Nullable Object trained,
+    @Nullable FinalsTable finals,
     List<Note> notes,
     List<List<String>> facts,
     List<String> epochFacts,
@@ -235,6 +238,7 @@ record RunDetails(
         space.maxEntropy(),
         record.ranking().best().map(best -> Best.of(best, record)).orElse(null),
         trained(run, presentation),
+        record.finalsTable().orElse(null),
         Note.about(record),
         Terms.pairs(facts(record)),
         List.copyOf(epochFacts(record).keySet()),

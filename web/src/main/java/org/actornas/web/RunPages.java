@@ -264,7 +264,10 @@ public final class RunPages extends AllDirectives {
         parameters.required("decisions"),
         text -> {
           Architecture architecture = Architecture.parse(text);
-          record.problem().space().require(architecture);
+          // A finalist may have only the first decisions of the space.
+          if (record.history().stream().noneMatch(one -> one.architecture().equals(architecture))) {
+            record.problem().space().require(architecture);
+          }
           return architecture;
         },
         "the numbers of the choices of all %d decisions, separated by commas"

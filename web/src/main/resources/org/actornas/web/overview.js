@@ -7,6 +7,7 @@ import { Picture, Text } from './architecture.js';
 import { url } from './server.js';
 import { changed } from './route.js';
 import { LearningCurves, Trials } from './trials.js';
+import { Finals } from './finals.js';
 import { Empty } from './parts.js';
 
 /* detail: the answer of api/run */
@@ -19,6 +20,7 @@ export function Overview({ detail, query }) {
       </ul>`}
     <div class="split">
       <div>
+        ${detail.finals && html`<${Finals} ...${detail.finals} />`}
         ${(detail.by_program || detail.objectives.length > 1) && html`
           <div class="trials">
             <${Trials} ...${{ detail, query }} />

@@ -25,8 +25,9 @@ export function byState(trials, point) {
 
 /* series: [{name, colour, symbol, points: [[x, y, {line, step}]], joined, stairs, strong, behind, above, link}]. joined:
    whether a line connects the points; above: whether they have no y, and stand above the chart; link: a function
-   from a line to the address that a click opens. inside: whether a point is drawn; the CSV has all */
-export function Plot({ x, y, series, height = 300, legend = true, inside = () => true, ...figure }) {
+   from a line to the address that a click opens. inside: whether a point is drawn; the CSV has all. ofTrials: false if
+   the points are models, which have a label as their step and do not open */
+export function Plot({ x, y, series, height = 300, legend = true, inside = () => true, ofTrials = true, ...figure }) {
   const placed = series.map(one => ({
     ...one, points: one.points.filter(([a, b, { line }]) => x.place(a ?? null, line) !== null && (one.above || b !== null))
   }));
@@ -38,7 +39,7 @@ export function Plot({ x, y, series, height = 300, legend = true, inside = () =>
     grid: { left: 6, right: 24, top: 36, bottom: 24, containLabel: true },
     tooltip: tooltip(item => {
       const [one, a, b, { step }] = pointed(item);
-      return tip(`Trial ${step}: ${one.name}`, [[plain(x), x.text(a)], [plain(y), y.text(b)]]);
+      return tip(ofTrials ? `Trial ${step}: ${one.name}` : step, [[plain(x), x.text(a)], [plain(y), y.text(b)]]);
     }),
     xAxis: axis({
       type: 'value', name: x.name, nameLocation: 'middle', nameGap: 26, splitLine: { show: false }, splitNumber: 4,
@@ -61,11 +62,11 @@ export function Plot({ x, y, series, height = 300, legend = true, inside = () =>
     const [, , { line }] = one.points[item.dataIndex ?? 0];
     location.hash = one.link?.(line) ?? changed({ line });
   };
-  const rows = () => [['trial', 'series', plain(x), plain(y)], ...placed.flatMap(one =>
+  const rows = () => [[ofTrials ? 'trial' : 'model', 'series', plain(x), plain(y)], ...placed.flatMap(one =>
     one.points.map(([a, b, { step }]) => [step, one.name, x.text === y.text ? a : x.text(a), b]))];
   const size = name => filled.reduce((sum, one) => sum + (one.name === name ? one.points.length : 0), 0);
   return html`
-    <${Chart} key=${x.name + y.name} ...${{ ...figure, draw, rows, height, open }} canvas
+    <${Chart} key=${x.name + y.name} ...${{ ...figure, draw, rows, height }} open=${ofTrials && open} canvas
       legend=${legend && html`<${Legend} looks=${names.map(name => filled.find(one => one.name === name))} />`}
       description=${`${y.name} by ${x.name}. Points: ${names.map(name => `${count(size(name))} ${name}`).join(', ')}.`} />`;
 }

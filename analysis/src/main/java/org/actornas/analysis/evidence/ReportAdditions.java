@@ -89,6 +89,11 @@ public interface ReportAdditions {
     return false;
   }
 
+  /** The models of the finals; empty unless they have tried several settings. */
+  default Optional<FinalsTable> finals() {
+    return Optional.empty();
+  }
+
   /** Draws an architecture as an HTML {@code figure}. */
   default Optional<String> figure(Architecture architecture) {
     return Optional.empty();

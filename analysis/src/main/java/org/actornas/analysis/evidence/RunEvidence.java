@@ -166,6 +166,16 @@ public record RunEvidence(
         .or(() -> terms.objectives().rank(candidates()).best().map(Ranking.Entry::trial));
   }
 
+  /**
+   * The architecture that won the finals. It may have only the first decisions of its candidate.
+   */
+  public Optional<Architecture> winner() {
+    return trials.stream()
+        .filter(terms.objectives()::isWinner)
+        .findFirst()
+        .map(Trial::architecture);
+  }
+
   /** The value of the best candidate after its retraining; NaN if it was not retrained. */
   public double retrainedValue() {
     return bestCandidate()

@@ -28,11 +28,19 @@ final class BestSection {
         .ifPresentOrElse(
             best -> {
               parts.add(new Paragraph(results(study, run, best)));
+              Architecture trained = run.winner().orElse(best.architecture());
+              if (!trained.equals(best.architecture())) {
+                parts.add(
+                    new Paragraph(
+                        study.say(
+                            "The {noun} is the first part of the candidate %s. The shared weights scored the whole candidate.",
+                            run.note(best.architecture()))));
+              }
               parts.add(
                   run.additions()
-                      .figure(best.architecture())
+                      .figure(trained)
                       .<Part>map(Markup::new)
-                      .orElseGet(() -> choices(study, best.architecture())));
+                      .orElseGet(() -> choices(study, trained)));
               Optional.ofNullable(run.additions().texts().get(Passage.NOT_TRAINED))
                   .ifPresent(notice -> parts.add(new Absent(notice.formatted(run.id()))));
             },

@@ -60,7 +60,14 @@ public final class ReportFiles {
     List<Section> sections = new ArrayList<>(List.of(VerdictSection.of(study)));
     if (hasCandidates) {
       // The verdict compares runs, so it has little to say about a single one.
-      sections.add(study.runs().count() == 1 ? 0 : 1, BestSection.of(study));
+      int place = study.runs().count() == 1 ? 0 : 1;
+      sections.add(place, BestSection.of(study));
+      study
+          .best()
+          .additions()
+          .finals()
+          .ifPresent(
+              finals -> sections.add(place + 1, FinalsSection.of(study.best().id(), finals)));
     }
     if (study.terms().objectives().hasTradeOffs()) {
       sections.add(FrontSection.of(study));

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.ResultTables;
 import org.actornas.deploy.terminal.Sparkline;
@@ -112,6 +113,11 @@ final class ShowCommand implements Callable<Integer> {
     if (record.presentation().notation().isEmpty() && !record.top().isEmpty()) {
       console.println();
       tables.best().forEach(console::println);
+    }
+    Optional<FinalsTable> finals = record.finalsTable();
+    if (finals.isPresent()) {
+      console.println();
+      ResultTables.finals(finals.get(), probe.style().width()).forEach(console::println);
     }
     List<String> front = tables.front();
     if (!front.isEmpty()) {

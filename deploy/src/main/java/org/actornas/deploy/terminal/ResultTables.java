@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
@@ -42,6 +43,23 @@ public final class ResultTables {
     Optional<String> title = run.best().flatMap(this::caption);
     return Stream.concat(
             title.stream(), table("best ", run.top(), run.presentation().notation()).stream())
+        .toList();
+  }
+
+  /** Returns what the finals chose, the table of their models, and its caption. */
+  public static List<String> finals(FinalsTable finals, int width) {
+    List<List<String>> rows =
+        Stream.concat(Stream.of(finals.head()), finals.rows().stream()).toList();
+    List<String> table = TextTable.lines(rows);
+    if (table.stream().anyMatch(line -> line.length() > width)) {
+      table = TextTable.lines(rows.stream().map(row -> row.subList(0, row.size() - 1)).toList());
+    }
+    return Stream.of(
+            WordWrap.lines(finals.chosen(), width, 0),
+            List.of(""),
+            table,
+            WordWrap.lines(finals.caption(), width, 0))
+        .flatMap(List::stream)
         .toList();
   }
 

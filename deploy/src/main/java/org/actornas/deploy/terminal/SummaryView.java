@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.RunSnapshot;
@@ -41,6 +42,7 @@ final class SummaryView {
     view.headline();
     summary.presentation().notation().ifPresentOrElse(view::inOneLine, view::choices);
     view.values(summary.presentation().table(summary));
+    summary.result().finalsTable().ifPresent(view::finals);
     view.tradeOffs();
     view.doubts();
     view.time();
@@ -126,6 +128,12 @@ final class SummaryView {
     int room = Math.min(MAX_BAR, style.width() - 2 - NAME - VALUE - 2 - NOTE);
     int length = (int) Math.max(1, Math.min(room, Math.round(room * value / largest)));
     return (room < MIN_BAR ? "" : style.bar(1, length)) + "  ";
+  }
+
+  private void finals(FinalsTable finals) {
+    title(FinalsTable.TITLE);
+    ResultTables.finals(finals, style.width() - 2)
+        .forEach(line -> lines.add(("  " + line).stripTrailing()));
   }
 
   private void tradeOffs() {

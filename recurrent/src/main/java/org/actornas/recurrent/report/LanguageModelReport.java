@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.runs.CorpusFacts;
@@ -22,10 +23,13 @@ public final class LanguageModelReport extends CellReport {
               List.of("paper, PTB: trained", "–", "–", "90.58", "87.60", "–", "142.97")),
           " The paper's numbers are for the Penn Treebank and the paper's budget, so compare the shape and not the size.");
 
+  /** The result of the finals in a sentence, and their models if those differ in their settings. */
+  public record Comparison(String sentence, Optional<FinalsTable> models) {}
+
   private final int nodes;
   private final CorpusFacts corpus;
   private final boolean estimated;
-  private final Optional<String> comparison;
+  private final Optional<Comparison> comparison;
   private final Optional<TrainedBest> trained;
 
   /**
@@ -39,7 +43,7 @@ public final class LanguageModelReport extends CellReport {
       CorpusFacts corpus,
       boolean estimated,
       Optional<TrainedBest> trained,
-      Optional<String> comparison) {
+      Optional<Comparison> comparison) {
     super(nodes, output, Optional.of(corpus));
     this.nodes = nodes;
     this.corpus = corpus;
@@ -55,7 +59,7 @@ public final class LanguageModelReport extends CellReport {
     texts.put(Passage.DATA_NOUN, "corpus");
     corpus.unknownWords().warning().ifPresent(warning -> texts.put(Passage.DATA_DOUBT, warning));
     texts.put(Passage.SCALE, "Perplexity is per word; lower is better.");
-    comparison.ifPresent(sentence -> texts.put(Passage.RESULT, sentence));
+    comparison.ifPresent(result -> texts.put(Passage.RESULT, result.sentence()));
     trained.ifPresentOrElse(
         best -> texts.put(Passage.TRAINED, fromScratch(best)),
         () ->
@@ -77,6 +81,11 @@ public final class LanguageModelReport extends CellReport {
         " Activations have 4 choices. The parent of node j, the node that it reads, has j choices.");
     texts.put(Passage.UNIFORM, "A uniform controller of " + nodes + " nodes");
     return texts;
+  }
+
+  @Override
+  public Optional<FinalsTable> finals() {
+    return comparison.flatMap(Comparison::models);
   }
 
   private static String fromScratch(TrainedBest best) {

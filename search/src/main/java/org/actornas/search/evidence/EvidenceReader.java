@@ -144,7 +144,14 @@ public final class EvidenceReader {
    */
   private Traces traces(Run run, Plan plan, List<Trial> trials) throws IOException {
     int candidates = plan.problem().schedule().candidates().count();
-    List<Architecture> all = trials.stream().map(Trial::architecture).distinct().toList();
+    // A finalist may have only the first decisions of its candidate, which the policy cannot
+    // replay.
+    List<Architecture> all =
+        trials.stream()
+            .filter(trial -> trial.stage() != Phase.FINALS)
+            .map(Trial::architecture)
+            .distinct()
+            .toList();
     if (candidates > 0) {
       return replay(run, plan, candidates, all);
     }

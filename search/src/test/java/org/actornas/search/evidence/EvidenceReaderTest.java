@@ -69,6 +69,23 @@ class EvidenceReaderTest {
   }
 
   @Test
+  void a_finalist_with_fewer_decisions_is_the_winner_but_has_no_state() throws Exception {
+    Path history = run.resolve("history.jsonl");
+    List<String> lines = new ArrayList<>(Files.readAllLines(history));
+    lines.add(
+        lines
+            .get(lines.size() - 1)
+            .replace("derivation", "finals")
+            .replaceFirst("\\[[^]]*]", "[1,0,2]"));
+    Files.write(history, lines);
+
+    RunEvidence evidence = read();
+
+    assertThat(evidence.winner().orElseThrow().text()).isEqualTo("1 0 2");
+    assertThat(evidence.traces().trained().size()).isEqualTo(SmallRuns.CANDIDATES);
+  }
+
+  @Test
   void copies_of_a_candidate_become_one_with_one_state() throws Exception {
     Path history = run.resolve("history.jsonl");
     String cell = "\"decisions\":" + List.of(read().candidates().get(0).architecture());

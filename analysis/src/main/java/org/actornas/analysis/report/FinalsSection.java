@@ -1,0 +1,56 @@
+package org.actornas.analysis.report;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.analysis.report.figure.Axis;
+import org.actornas.analysis.report.figure.Figure;
+import org.actornas.analysis.report.figure.Look;
+import org.actornas.analysis.report.figure.Series;
+import org.actornas.analysis.report.figure.XyFigure;
+
+/** Shows what the finals of a run chose, and all their models. */
+final class FinalsSection {
+  private FinalsSection() {}
+
+  static Section of(String run, FinalsTable finals) {
+    List<Figure> figures =
+        IntStream.range(0, finals.charts().size())
+            .mapToObj(i -> figure("finals-" + (i + 1), finals.charts().get(i)))
+            .toList();
+    return new Section(
+        "finals",
+        FinalsTable.TITLE,
+        List.of(
+            new Section.Paragraph(finals.chosen()),
+            new Section.Table("finals", finals.caption(), finals.head(), finals.rows()),
+            Section.Gallery.of(
+                "",
+                "Each point is a model in the finals of run %s, after the same short training."
+                    .formatted(run),
+                figures,
+                "No model of the finals has an early result.")));
+  }
+
+  private static Figure figure(String name, FinalsTable.Chart chart) {
+    return new XyFigure(
+        name,
+        chart.title(),
+        "Scatter plot of %s against %s, a point for each model.".formatted(chart.y(), chart.x()),
+        Axis.linear(chart.x()),
+        Axis.logarithmic(chart.y()),
+        chart.groups().stream().map(FinalsSection::series).toList());
+  }
+
+  private static Series series(FinalsTable.Group group) {
+    String colour = group.yardstick() ? "#d55e00" : "#0072b2";
+    return new Series(
+        group.name(),
+        Look.solid(
+            group.chosen() ? colour : "#6b6b6b",
+            group.yardstick() ? Look.Marker.TRIANGLE : Look.Marker.CIRCLE),
+        Series.Form.POINTS,
+        true,
+        group.dots().stream().map(dot -> Series.Point.at(dot.x(), dot.y(), dot.label())).toList());
+  }
+}
