@@ -23,6 +23,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,11 +32,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FinalsTest {
 
   private static final FinalsPlan PLAN = new FinalsPlan(5, 50, 1000, 300);
-  private static final FinalsPace PACE =
-      new FinalsPace(
-          SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0)),
-          new FinalsPlan.Limits(1, 0.2f, 5, 300),
-          Variants.NONE);
+  private static final FinalsPace PACE = pace(Variants.NONE);
+
+  private static FinalsPace pace(Variants variants) {
+    return new FinalsPace(
+        SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0)),
+        new FinalsPlan.Limits(1, 0.2f, 5, 300),
+        variants);
+  }
 
   private final List<Trial> history = new ArrayList<>();
   private final List<Task.ScratchTraining> done = new ArrayList<>();
@@ -61,6 +65,10 @@ class FinalsTest {
                 Objectives.PERPLEXITY,
                 PLAN)
             .orElseThrow();
+    return play(finals, seed, perplexity);
+  }
+
+  private Finals play(Finals finals, long seed, ToDoubleFunction<Task.ScratchTraining> perplexity) {
     long next = finals.plan(0).size();
     Random random = new Random(seed);
     while (!finals.openTasks().isEmpty()) {
@@ -307,5 +315,47 @@ class FinalsTest {
     assertThat(finals.plan(0))
         .extracting(task -> ((Task.ScratchTraining) task).finalist().number())
         .containsExactly(2L, 3L, 0L);
+  }
+
+  private static Variant variant(int number, int decisions, double rate) {
+    return new Variant(number, decisions, List.of(new Report.NamedNumber("rate", rate)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void variants_are_halved_and_the_yardstick_chooses_among_the_same_settings(long seed) {
+    Variants variants =
+        new Variants(
+            List.of(
+                variant(0, 1, 1),
+                variant(1, 1, 1),
+                variant(2, 2, 1),
+                variant(3, 1, 2),
+                variant(4, 1, 3)),
+            1);
+    List<Trial> scored = List.of(candidate(0, 7, 0), candidate(1, 7, 1), candidate(2, 8, 0));
+
+    Finals finals =
+        play(
+            Finals.among(scored, List.of(), Objectives.PERPLEXITY, PLAN, pace(variants))
+                .orElseThrow(),
+            seed,
+            task ->
+                10
+                    + Math.abs(
+                        task.work().settings().get(0).value()
+                            - (task.finalist().yardstick() ? 3 : 2.1))
+                    + task.finalist().variant().orElseThrow().number() / 100.0);
+
+    Finals.Result result = finals.result().orElseThrow();
+    assertThat(result.numbers().models())
+        .extracting(one -> one.architecture() + ":" + one.minibatches())
+        .containsExactly("7:1000", "7:200", "7:100", "8:50", "7 0:50", ":1000", ":200", ":100");
+    assertThat(result.winner().variant()).contains(variants.of(3));
+    assertThat(result.yardstick().orElseThrow().variant()).contains(variants.of(4));
+    assertThat(done)
+        .extracting(task -> task.work().name() + "-" + task.until())
+        .doesNotHaveDuplicates();
+    assertThat(finals.total()).isEqualTo(2700);
   }
 }

@@ -11,7 +11,7 @@ public enum Remedy {
   SHORT_POLICY_TRAINING("raise nas.search.epochs or nas.search.controller-steps"),
   COLLAPSED_POLICY("raise nas.policy.entropy-weight or lower nas.policy.learning-rate"),
   DIVERGED_TRAINING(
-      "lower nas.from-scratch.learning-rate.initial or nas.from-scratch.initial-range"),
+      "lower nas.from-scratch.learning-rate.initial or nas.from-scratch.initial-range, and with AdamW nas.from-scratch.adamw.learning-rate"),
   SHORT_TRAINING("raise nas.from-scratch.epochs"),
   SMALL_VOCABULARY(
       "raise nas.corpus.vocabulary.max-size, or use training text that resembles the other splits (a text without spaces between its words needs nas.corpus.tokens = characters)");

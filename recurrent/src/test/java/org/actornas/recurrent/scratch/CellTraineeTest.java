@@ -35,6 +35,7 @@ class CellTraineeTest {
   @TempDir private Path run;
   private final AtomicLong tokens = new AtomicLong();
   private float rate = 2;
+  private Map<String, Double> chosen = Map.of();
 
   private Report train(String name, boolean lstm, int restarts, long from, long until) {
     CellTrainee.Recipe recipe =
@@ -42,7 +43,7 @@ class CellTraineeTest {
             new FinalsPlan.Limits(1, 0, 1, 1),
             LstmSize.SAME_PARAMETERS,
             List.of(),
-            SmallTraining.settings(8, rate, 0),
+            chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
             1,
             hash -> new Identity(hash, Map.of()));
     Workload.Seat seat =
@@ -55,7 +56,14 @@ class CellTraineeTest {
             () -> 0)
         .run(
             new Work.TrainFromScratch(
-                List.of(Architecture.of(0, 0, 1)), name, lstm, restarts, from, until, 150),
+                List.of(Architecture.of(0, 0, 1)),
+                name,
+                lstm,
+                restarts,
+                from,
+                until,
+                150,
+                Report.NamedNumber.all(chosen)),
             () -> {})
         .reports()
         .get(0);
@@ -97,5 +105,20 @@ class CellTraineeTest {
     } finally {
       assertThat(Thread.interrupted()).isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_variant_fills_the_bound_and_keeps_its_moments_between_leases(boolean lstm) {
+    chosen = Map.of("embedding_size", 4.0, "learning_rate", 0.03125, "dropout", 0.1);
+    Report whole = train("finals-1", lstm, 0, 0, 150);
+    train("finals-2", lstm, 0, 0, 50);
+
+    assertThat(whole.numbersByName())
+        .containsAllEntriesOf(train("finals-2", lstm, 0, 50, 150).numbersByName())
+        .containsAllEntriesOf(chosen)
+        .containsEntry("hidden_size", lstm ? 9.0 : 10.0)
+        .containsEntry("parameters", 600.0);
+    assertThat(whole.number(CellTrainee.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
   }
 }

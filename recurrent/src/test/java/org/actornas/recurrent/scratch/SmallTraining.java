@@ -15,6 +15,7 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.model.AdamRecipe;
 import org.actornas.tensorflow.SessionSettings;
 
 /** A training run of a few dozen steps on a text in which most words determine the next one. */
@@ -51,6 +52,18 @@ public final class SmallTraining {
             0.5f),
         new ScratchSettings.Descent(learningRate, 0.9f, 2, true, averageAfter),
         new ScratchSettings.Limits(epochs, 0, Optional.empty()),
+        3,
+        7);
+  }
+
+  /** Settings with AdamW, memory and a bound of 600 parameters. */
+  public static ScratchSettings bounded() {
+    return new ScratchSettings(
+        new ScratchSettings.Sizes(0, 0, 4, 6, 600, true),
+        0.3f,
+        Regularization.none(1, 0.5f),
+        new ScratchSettings.Descent(0.02f, new AdamRecipe(0.1f, 5)),
+        new ScratchSettings.Limits(3, 0, Optional.empty()),
         3,
         7);
   }

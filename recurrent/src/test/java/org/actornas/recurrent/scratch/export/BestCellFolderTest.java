@@ -170,7 +170,8 @@ class BestCellFolderTest {
             "unigram_valid_perplexity",
             "quality",
             "unknown_words",
-            "parameters");
+            "parameters",
+            "memory");
     assertThat(result.get("max_hidden_norm").isNull()).isTrue();
     assertThat(result.get("valid_perplexity").asDouble())
         .isEqualTo(trained.scores().valid().perplexity());

@@ -19,6 +19,11 @@ import org.actornas.recurrent.corpus.Reading.Tokens;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.ScratchTrainer;
+import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +73,7 @@ class TorchSourceTest {
     export(cell(EACH_ACTIVATION, CellOutput.ALL), NodeForm.PLAIN, 7, 0.5f, Tokens.ASCII_WORDS);
     export(cell("0", CellOutput.LEAVES), NodeForm.PLAIN, 5, NO_LIMIT, Tokens.WORDS);
 
+    exportBounded();
     python("-c", SCORE);
 
     for (Path best : exports) {
@@ -96,6 +102,28 @@ class TorchSourceTest {
     BestCellFolder.write(
         best, BestCellFolderTest.trained(corpus, form, cell, embedding, maxHiddenNorm), corpus);
     exports.add(best);
+  }
+
+  /** Exports a cell with memory and projection, and its LSTM. */
+  private void exportBounded() throws IOException {
+    Corpus corpus = CorpusFolder.load(dir, Reading.words(0));
+    CellShape cell =
+        SmallTraining.bounded().shape(RecurrentCell.of(2, 0, 1, 0, 0), NodeForm.HIGHWAY, corpus);
+    for (CellShape shape : List.of(cell, cell.asLstm(6))) {
+      try (ScratchTrainer trainer =
+          new ScratchTrainer(
+              SmallTraining.bounded(),
+              shape,
+              step -> 1,
+              corpus,
+              SessionSettings.singleThreaded(),
+              () -> 0)) {
+        trainer.train(TrainingListener.NONE, null, () -> false);
+        Path best = dir.resolve("best-" + exports.size());
+        BestCellFolder.write(best, trainer.finish(), corpus);
+        exports.add(best);
+      }
+    }
   }
 
   private void python(String... arguments) throws IOException, InterruptedException {

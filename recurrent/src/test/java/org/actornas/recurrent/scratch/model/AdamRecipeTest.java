@@ -1,0 +1,96 @@
+package org.actornas.recurrent.scratch.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.scratch.model.CellModel.Weights;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.Test;
+
+class AdamRecipeTest {
+  private static final AdamRecipe RECIPE = new AdamRecipe(0.3f, 3);
+  private static final CellShape SHAPE =
+      new CellShape(
+          RecurrentCell.of(0, 0, 2),
+          new WeightsShape(SmallTraining.WORDS, 3, 5, 2, NodeForm.HIGHWAY).projecting(3, 5));
+  private static final Minibatch TEXT = SmallTraining.CORPUS.streams(Split.TRAIN, 4).at(0, 6);
+
+  private static CellModel model(Optional<AdamRecipe> recipe) {
+    CellModel model =
+        new CellModel(
+            SHAPE,
+            4,
+            Regularization.none(25, 0.1f),
+            recipe,
+            new SessionSettings(Device.CPU, 1, 2),
+            new CounterRandom(1));
+    model.write(Weights.CURRENT, drawn(1, 0.9f));
+    return model;
+  }
+
+  private static WeightSet drawn(int seed, float range) {
+    return SHAPE.initialWeights(new CounterRandom(seed), range);
+  }
+
+  @Test
+  void a_step_follows_the_formula_with_the_clipped_gradient() {
+    WeightSet first = drawn(2, 0.01f);
+    WeightSet second = drawn(3, 0);
+    second.arrays().values().forEach(array -> Arrays.fill(array.values(), 1e-5f));
+    try (CellModel sgd = model(Optional.empty());
+        CellModel adam = model(Optional.of(RECIPE))) {
+      WeightSet before = sgd.read(Weights.CURRENT);
+      adam.writeMoments(List.of(first, second));
+      assertThat(sgd.train(TEXT, new float[20], 1, 2).gradientNorm()).isGreaterThan(0.1f);
+      adam.train(TEXT, new float[20], 0.05f, 2);
+      for (String name : SHAPE.weights().keySet()) {
+        float[] expected = before.get(name).values();
+        float[] descended = sgd.read(Weights.CURRENT).get(name).values();
+        for (int i = 0; i < expected.length; i++) {
+          double g = expected[i] - descended[i];
+          double m = (0.8 * first.get(name).values()[i] + 0.2 * g) / (1 - Math.pow(0.8, 3));
+          double v = (0.99 * 1e-5 + 0.01 * g * g) / (1 - Math.pow(0.99, 3));
+          expected[i] =
+              (float)
+                  (expected[i] * (1 - 0.05 * RECIPE.decay(name))
+                      - 0.05 * AdamRecipe.scale(SHAPE, name) * m / Math.sqrt(v));
+        }
+        assertThat(adam.read(Weights.CURRENT).get(name).values())
+            .as(name)
+            .containsExactly(expected, within(1e-5f));
+      }
+    }
+  }
+
+  @Test
+  void a_step_that_is_not_finite_changes_neither_weights_nor_moments() {
+    List<WeightSet> moments = List.of(drawn(2, 0.01f), drawn(3, 0));
+    float[] state = new float[20];
+    state[0] = Float.NaN;
+    try (CellModel adam = model(Optional.of(RECIPE))) {
+      adam.writeMoments(moments);
+      assertThat(adam.train(TEXT, state, 0.05f, 0).applied()).isFalse();
+      assertThat(adam.moments()).usingRecursiveComparison().isEqualTo(moments);
+      assertThat(adam.read(Weights.CURRENT)).usingRecursiveComparison().isEqualTo(drawn(1, 0.9f));
+    }
+  }
+
+  @Test
+  void the_rate_rises_in_a_straight_line() {
+    assertThat(LongStream.range(0, 5).mapToDouble(RECIPE::warming))
+        .containsExactly(0.25, 0.5, 0.75, 1.0, 1.0);
+  }
+}
