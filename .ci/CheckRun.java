@@ -82,7 +82,10 @@ final class CheckRun {
   private String architecture() throws IOException {
     JsonNode file = JSON.readTree(run.resolve("best/architecture.json").toFile());
     int[] decisions = JSON.treeToValue(file.get("decisions"), int[].class);
-    require(decisions.length == 2 * config.getInt("search-space.nodes") - 1, file.toString());
+    int nodes = file.get("nodes").asInt();
+    require(
+        decisions.length == 2 * nodes - 1 && nodes <= config.getInt("search-space.nodes"),
+        file.toString());
     requireCell(decisions);
     return decisions.length + " decisions";
   }
@@ -131,8 +134,7 @@ final class CheckRun {
     String found =
         "in training %.1f to %.1f; best cell %.1f, mean of candidates %.1f, word frequencies %.1f"
             .formatted(first, last, best, mean, unigram);
-    require(
-        last < 0.75 * first && best > 1 && median() < unigram && best < 0.95 * unigram, found);
+    require(last < 0.75 * first && best > 1 && median() < unigram && best < 0.95 * unigram, found);
     return found;
   }
 
@@ -155,8 +157,7 @@ final class CheckRun {
     JsonNode best = winners.get(0);
     JsonNode file = JSON.readTree(run.resolve("best/architecture.json").toFile());
     require(best.get("decisions").equals(file.get("decisions")), "" + best);
-    require(
-        best.get("perplexity").equals(summary(output).get("best_valid_perplexity")), "" + best);
+    require(best.get("perplexity").equals(summary(output).get("best_valid_perplexity")), "" + best);
     return "candidate " + best.get("step");
   }
 
@@ -167,7 +168,10 @@ final class CheckRun {
     double lstm = summary.requiredAt("/finals/yardstick/test_perplexity").asDouble();
     String found = "test perplexity %.1f, LSTM %.1f".formatted(cell, lstm);
     require(cell == result.get("test_perplexity").asDouble(), found + ", but " + result);
-    require(Math.max(cell, lstm) < 0.75 * summary.get("unigram_valid_perplexity").asDouble(), found);
+    require(
+        Math.max(cell, lstm) < 0.75 * summary.get("unigram_valid_perplexity").asDouble(), found);
+    require(
+        result.get("parameters").asInt() <= config.getInt("from-scratch.parameters"), "" + result);
     require(!Files.readString(run.resolve("best/samples.txt")).isBlank(), "no samples");
     return found;
   }
@@ -204,7 +208,10 @@ final class CheckRun {
     return root.getElementsByTagName("path").getLength() + " paths";
   }
 
-  /** Walks through the records. A record is a length, the length's checksum, the bytes and their checksum, all little-endian. */
+  /**
+   * Walks through the records. A record is a length, the length's checksum, the bytes and their
+   * checksum, all little-endian.
+   */
   private String events() throws IOException {
     List<Path> files = new ArrayList<>();
     try (Stream<Path> all = Files.list(run.resolve("tensorboard"))) {

@@ -812,6 +812,36 @@ components:
             stage: {enum: [controller, derivation, retraining, finals]}
             result: {$ref: "#/components/schemas/Result"}
             value: {$ref: "#/components/schemas/Number", description: of the objective}
+        finals:
+          type: [object, "null"]
+          description: the models of the finals, for display; null unless the finals have tried several settings
+          required: [chosen, caption, head, rows, charts]
+          properties:
+            chosen: {type: string}
+            caption: {type: string}
+            head: {type: array, items: {type: string}}
+            rows: {type: array, items: {type: array, items: {type: string}}}
+            charts:
+              type: array
+              items:
+                type: object
+                properties:
+                  title: {type: string}
+                  x: {type: string, description: the title of the horizontal axis}
+                  y: {type: string, description: the title of the vertical axis}
+                  groups:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        name: {type: string}
+                        yardstick: {type: boolean}
+                        chosen: {type: boolean}
+                        dots:
+                          type: array
+                          items:
+                            type: object
+                            properties: {x: {type: number}, y: {type: number}, label: {type: string}}
         trained:
           type: [object, "null"]
           description: the best architecture after training from scratch. A cell has the perplexities, a user's supernet the other keys

@@ -24,6 +24,7 @@ enum Part {
   NODES,
   RANKING,
   WORTH,
+  GAINS,
   RACE,
   SEARCH,
   OPTUNA,
@@ -58,7 +59,8 @@ enum Part {
               .flatMap(seed -> Stream.of("1;4500;", "4;1250;", "16;560;").map(team -> team + seed))
               .toList();
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH -> List.of("2", "3", "4", "5"); // the defaults are tuned on seed 1
+      case WORTH -> List.of("2", "3", "4"); // the defaults are tuned on seed 1
+      case GAINS -> List.of("2");
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH,
           OPTUNA,
@@ -121,6 +123,7 @@ enum Part {
       case NODES -> NodesProcess.measure();
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case WORTH -> WorthProcess.measure(Integer.parseInt(variant), directory);
+      case GAINS -> GainsProcess.measure(Integer.parseInt(variant), directory);
       case RACE -> {
         String[] words = variant.split(" ");
         yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));

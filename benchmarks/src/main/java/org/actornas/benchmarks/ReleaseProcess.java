@@ -11,9 +11,9 @@ import java.util.List;
 import org.actornas.checkpoint.RunFile;
 
 /**
- * Runs the default search with another build of nas and with this one, in turns. It compares the
- * time up to the final samples and their perplexity. The runs stay, so that nas report can compare
- * the controllers.
+ * Runs a search with fixed sizes with another build of nas and with this one, in turns. It compares
+ * the time up to the final samples and their perplexity. The runs stay, so that nas report can
+ * compare the controllers.
  */
 final class ReleaseProcess {
   private static final int SEEDS = 3;
@@ -48,6 +48,7 @@ final class ReleaseProcess {
             nas,
             "run",
             "--json",
+            "--set=model.hidden-size=64", // fixed sizes, which every build has
             // a race would only estimate most perplexities
             "--set=search.race-size=1",
             "--set=search.final-samples=" + CANDIDATES,
@@ -69,8 +70,7 @@ final class ReleaseProcess {
             .mapToDouble(line -> line.path("perplexity").asDouble(Double.POSITIVE_INFINITY))
             .toArray();
     return Result.of(
-            "The default search on %d cores".formatted(Runtime.getRuntime().availableProcessors()),
-            subject)
+            "A search on %d cores".formatted(Runtime.getRuntime().availableProcessors()), subject)
         .with("seconds up to the final samples", seconds)
         .with("share of the other build's", share)
         .with("median perplexity of the candidates", Spread.of(candidates).median())

@@ -6,20 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.search.config.ConfigSources;
-import org.actornas.search.config.InvalidConfigException;
-import org.actornas.search.config.SearchConfig;
 
 /**
- * Compares the model of the default search with its LSTM, and with random cells whose finals also
- * get the time of the search. Both winners are trained for the same number of minibatches.
+ * Compares the model of the default search with its LSTM, and with random cells whose finals get
+ * the whole time of the search.
  */
 final class WorthProcess {
 
-  private static final int RANDOM_CELLS = 16;
+  private static final int RANDOM_CELLS = 12;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private WorthProcess() {}
@@ -36,77 +31,31 @@ final class WorthProcess {
             .with("random cells", test(random, "winner"))
             .with("search against LSTM, %", 100 * (found / test(search, "yardstick") - 1))
             .with("search against random, %", 100 * (found / test(random, "winner") - 1))
+            .with("minibatches of the search", search.requiredAt("/finals/minibatches").asDouble())
+            .with(
+                "minibatches of random cells", random.requiredAt("/finals/minibatches").asDouble())
             .with("seconds of the search", search.required("elapsed_seconds").asDouble())
             .with("seconds of random cells", random.required("elapsed_seconds").asDouble()));
   }
 
   private static JsonNode random(Path runs, int seed, JsonNode search)
       throws IOException, InterruptedException {
-    SearchConfig config = settings(runs.resolve("search"));
-    JsonNode phases = search.required("phase_seconds");
-    double searching =
-        search.required("elapsed_seconds").asDouble()
-            - phases.required("preparing").asDouble()
-            - phases.required("finals").asDouble();
-    long length = search.requiredAt("/finals/minibatches").asLong();
-    long trainings = 2 * length;
-    double perSecond =
-        tokensOfFinals(runs.resolve("search"))
-            / config.scratch().sizes().tokens()
-            / phases.required("finals").asDouble();
-    long shared = (long) config.search().epochs() * config.search().shared().minibatches();
-    double wanted = minibatches(config.finals(), shared, length) + searching * perSecond;
-    long halving =
-        LongStream.rangeClosed(1, RANDOM_CELLS * length)
-            .filter(some -> minibatches(limits(some, trainings), 1, length) >= wanted)
-            .findFirst()
-            .orElse(RANDOM_CELLS * length);
-    FinalsPlan.Limits limits = limits(halving, trainings);
-    // With one minibatch of shared training, the budget counts minibatches.
     return run(
         runs,
         "random",
         "--seed=" + seed,
         "--strategy=random",
         "--epochs=1",
-        "--set=search.shared-minibatches=1",
+        "--parameters=240k",
+        "--time=" + search.required("elapsed_seconds").asLong() + "s",
+        // This shared training only measures the speed.
+        "--set=search.shared-minibatches=200",
+        "--set=search.learning-rate.initial=1e-9",
         "--set=search.controller-steps=1",
-        "--set=search.final-samples=" + RANDOM_CELLS,
-        "--set=finals.candidates=" + RANDOM_CELLS,
-        "--set=finals.budget=" + limits.budget(),
-        "--set=finals.halving-share=" + limits.halvingShare());
+        "--set=search.final-samples=" + RANDOM_CELLS);
   }
 
-  private static SearchConfig settings(Path run) throws IOException {
-    try {
-      return new ConfigSources().file(run.resolve("config.conf")).resolve().settings();
-    } catch (InvalidConfigException e) {
-      throw new IOException(e);
-    }
-  }
-
-  private static FinalsPlan.Limits limits(long halving, long trainings) {
-    float budget = halving + trainings;
-    return new FinalsPlan.Limits(budget, halving / budget, RANDOM_CELLS, Integer.MAX_VALUE);
-  }
-
-  private static long minibatches(FinalsPlan.Limits limits, long shared, long length) {
-    return FinalsPlan.of(limits, (double) shared, length).orElseThrow().minibatches();
-  }
-
-  /** Includes the trainings that diverged, because they took time too. */
-  private static double tokensOfFinals(Path run) throws IOException {
-    double tokens = 0;
-    for (String line : Files.readAllLines(run.resolve("logs/local.jsonl"))) {
-      JsonNode event = JSON.readTree(line);
-      if (event.path("work").asText().equals("train-finalist")) {
-        tokens += event.path("tokens").asDouble();
-      }
-    }
-    return tokens;
-  }
-
-  private static JsonNode run(Path runs, String name, String... options)
+  static JsonNode run(Path runs, String name, String... options)
       throws IOException, InterruptedException {
     Stream<String> command =
         Stream.of(NasCommand.OWN, "run", "--json", "--out=" + runs, "--run-id=" + name);
@@ -115,7 +64,7 @@ final class WorthProcess {
     return JSON.readTree(lines.get(lines.size() - 1));
   }
 
-  private static double test(JsonNode summary, String model) {
+  static double test(JsonNode summary, String model) {
     return summary.requiredAt("/finals/" + model + "/test_perplexity").asDouble();
   }
 }

@@ -18,7 +18,8 @@ public record LanguageModelSettings(
     int bpttSteps,
     float initialRange,
     Normalization normalization,
-    boolean memory) {
+    boolean memory,
+    boolean sharesDepth) {
   /** Converts an architecture to a cell. */
   public RecurrentCell cell(Architecture architecture) {
     return cells.cell(architecture);

@@ -122,7 +122,8 @@ public record RecurrentProblem(
             validation.batch(),
             validation.splitStreams(),
             validation.gradients(),
-            schedule.controller().rewardScale());
+            schedule.controller().rewardScale(),
+            model.sharesDepth());
     Supernet supernet =
         new RecurrentSupernet(
             settings.model(),

@@ -72,9 +72,8 @@ public record TextRules(int tokens, double work) {
     return Math.round(100 * Math.min(0.6, 0.1 * Math.log(pressure))) / 100.0;
   }
 
-  /** The weight decay at which a model forgets in about one pass, within what is safe. */
-  public double weightDecay() {
-    return rounded(Math.max(0.02, Math.min(1, 150_000.0 / tokens)));
+  public double weightDecay(int parameters) {
+    return rounded(0.05 + 0.3 * dropout(parameters));
   }
 
   private static double rounded(double value) {

@@ -124,6 +124,7 @@ public final class SettingNotes {
           !config.searchesCells(),
           CELLS,
           "with search-space.decisions, but only on recurrent cells");
+      addRecipe();
     }
     idle(
         kind.reads(Keys.RETRAINING) && config.finals().budget() == 0,
@@ -151,6 +152,24 @@ public final class SettingNotes {
     notes.addAll(TuningNotes.of(config));
   }
 
+  private void addRecipe() {
+    boolean hasAdamW = config.scratch().descent().adamW().isPresent();
+    idle(
+        hasAdamW,
+        "from-scratch.learning-rate from-scratch.average-after from-scratch.initial-range",
+        "with from-scratch.optimizer = adamw");
+    idle(!hasAdamW, "from-scratch.adamw", "with from-scratch.optimizer = sgd");
+    if (config.text().isPresent()
+        && config.scratch().sizes().parameters() > 0
+        && config.scratch().sizes().hidden() > 0) {
+      notes.add(
+          new SettingNote(
+              "from-scratch.parameters",
+              "the hidden size is set (%s), so the model may not fill the bound. from-scratch.hidden-size = 0 lets it"
+                  .formatted(resolved.source("nas.from-scratch.hidden-size"))));
+    }
+  }
+
   private void addSupernet(String withKind) {
     idle(
         true,
@@ -158,7 +177,7 @@ public final class SettingNotes {
         withKind + ", because the program has its own model and data");
     idle(
         true,
-        "search-space.nodes search-space.node search-space.output search.reward-scale search.race-size finals.yardstick",
+        "search-space.nodes search-space.node search-space.output search.reward-scale search.race-size finals.yardstick finals.choose",
         withKind + ", but only on recurrent cells");
     idle(
         true,

@@ -31,6 +31,8 @@ public final class TextFit {
   /** A guess, because small recurrent steps leave most of a GPU idle. */
   private static final int CORES_OF_GPU = 20;
 
+  private static final int LEAST_PER_WORD = 40;
+
   private ResolvedConfig config;
 
   private TextFit(ResolvedConfig config) {
@@ -48,6 +50,7 @@ public final class TextFit {
       throws SearchFailedException {
     SearchConfig settings = written.settings();
     TextFit fit = new TextFit(written);
+    WarmStart.nodes(settings).ifPresent(nodes -> fit.set("nas.search-space.nodes", nodes));
     if (settings.problem() instanceof RecurrentProblem problem
         && settings.scratch().sizes().parameters() > 0
         && settings.finals().budget() > 0) {
@@ -67,8 +70,11 @@ public final class TextFit {
     if (plan.isEmpty()) {
       return Optional.empty();
     }
+    // A vocabulary that is given needs room for a useful embedding.
+    int least = fitsVocabulary ? 0 : LEAST_PER_WORD * text.vocabulary().size();
     TextRules rules;
     if (time.isZero()) {
+      set(PARAMETERS, Math.max(least, parameters()));
       rules =
           new TextRules(
               tokens,
@@ -76,8 +82,7 @@ public final class TextFit {
     } else {
       int cores = given.workers().device(0).isGpu() ? CORES_OF_GPU : 1;
       rules = TextRules.within(tokens, time, workers > 1 ? cores : cores / 2.0);
-      // a vocabulary that is given needs room too
-      int least = fitsVocabulary ? 0 : 20 * text.vocabulary().size();
+
       set(PARAMETERS, Math.max(least, rules.parameters()));
     }
     int words = text.vocabulary().size();
@@ -100,7 +105,7 @@ public final class TextFit {
               rates.output())
           .forEach((place, rate) -> set(DROPOUT + place, Double.valueOf(rate.toString())));
     }
-    set(DECAY, rules.weightDecay());
+    set(DECAY, rules.weightDecay(parameters()));
     ScratchSettings fitted = config.settings().scratch();
     return Optional.of(
         String.format(

@@ -84,6 +84,21 @@ public final class WarmStart {
         : config;
   }
 
+  /**
+   * The number of cell nodes that the earlier search had; empty if it is unknown or has no meaning.
+   */
+  static Optional<Integer> nodes(SearchConfig config) {
+    Path earlier = config.run().warmStart();
+    if (earlier.toString().isEmpty() || config.text().isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(settings(earlier).model().cells().nodes());
+    } catch (IOException e) {
+      return Optional.empty(); // require reports it
+    }
+  }
+
   private static boolean isUsable(Path earlier) {
     return Files.isRegularFile(earlier) || Files.isRegularFile(RunFile.CONFIG.in(earlier));
   }

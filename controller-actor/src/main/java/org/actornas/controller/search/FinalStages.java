@@ -66,7 +66,7 @@ final class FinalStages {
                     plan ->
                         Finals.among(
                             scored(),
-                            subject.startWith().stream().map(StartingPoint::architecture).toList(),
+                            subject.startWith().stream().map(StartingPoint::trained).toList(),
                             subject.objectives(),
                             plan,
                             pace));

@@ -21,7 +21,11 @@ public record Finalist(
     Trial trial, boolean yardstick, int restarts, long done, Optional<Variant> variant) {
   static Finalist entering(Trial candidate, boolean yardstick, Optional<Variant> variant) {
     return new Finalist(
-        variant.map(one -> one.shorten(candidate)).orElse(candidate), yardstick, 0, 0, variant);
+        variant.map(one -> candidate.shortened(one.decisions())).orElse(candidate),
+        yardstick,
+        0,
+        0,
+        variant);
   }
 
   Finalist trained(Trial result, long minibatches) {

@@ -3,11 +3,13 @@ package org.actornas.controller.search;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
@@ -16,7 +18,6 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Variants;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says. A
@@ -108,7 +109,8 @@ public final class Finals {
   /**
    * Chooses the finalists. Returns nothing if no candidate has a value and meets the constraints.
    *
-   * @param starts the architectures that enter whatever their rank is
+   * @param starts the architectures that enter whatever their rank is. Each is a candidate or its
+   *     beginning
    */
   static Optional<Finals> among(
       List<Trial> scored,
@@ -124,19 +126,18 @@ public final class Finals {
     if (ranked.isEmpty()) {
       return Optional.empty();
     }
+    Set<Architecture> wanted = new HashSet<>(starts);
     List<Trial> given =
         objectives.rank(scored).all().stream()
             .map(Ranking.Entry::trial)
-            .filter(trial -> starts.contains(trial.architecture()) && !trial.result().hasFailed())
+            .filter(trial -> !trial.result().hasFailed())
             .filter(trial -> objectives.violation(trial.result()) == 0)
+            .flatMap(trial -> starts.stream().map(start -> trial.shortened(start.size())))
+            .filter(trial -> wanted.remove(trial.architecture()))
             .toList();
     List<Trial> found =
         ranked.stream().filter(trial -> !starts.contains(trial.architecture())).toList();
-    Variants variants = pace.variants();
-    int models = given.size() + found.size() * Math.max(1, variants.all().size());
-    FinalsPlan plan = pace.begin(usual, given.size() + Math.min(1, found.size()), models);
-    List<Finalist> all = FinalsField.of(given, found, plan, variants);
-    return Optional.of(new Finals(objectives, pace, new Snapshot(plan, all, List.of(), 0)));
+    return Optional.of(new Finals(objectives, pace, FinalsField.of(given, found, usual, pace)));
   }
 
   /**
@@ -217,8 +218,8 @@ public final class Finals {
             ? before.trained(trial, task.until())
             : before.restarted(failsIfDiverged ? earlier : trial);
     all.replaceAll(one -> one.is(after) ? after : one);
-    if (round >= plan.halvings() && !after.yardstick() && after.done() == 0) {
-      contenders()
+    if (round >= plan.halvings() && after.done() == 0) {
+      (after.yardstick() ? yardsticks() : contenders())
           .limit(2)
           .filter(second -> second.restarts() < after.restarts())
           .findFirst()

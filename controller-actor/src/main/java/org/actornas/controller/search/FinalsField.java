@@ -1,7 +1,10 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,52 +19,66 @@ final class FinalsField {
   /** Finalists should differ in at least this share of their decisions. */
   private static final double DIVERSITY = 0.25;
 
+  /** The highest value of {@code finals.candidates}. */
+  private static final int MOST = 1024;
+
   private FinalsField() {}
 
   /**
-   * Returns the finalists, and then the yardsticks.
+   * Returns the state in which finals begin.
    *
-   * @param given the candidates that enter whole, whatever their rank is
+   * @param given the candidates that enter as they are, whatever their rank is
    * @param found the other candidates, best first
    */
-  static List<Finalist> of(
-      List<Trial> given, List<Trial> found, FinalsPlan plan, Variants variants) {
+  static Finals.Snapshot of(
+      List<Trial> given, List<Trial> found, FinalsPlan usual, FinalsPace pace) {
+    int least = given.size() + Math.min(1, found.size());
     List<Finalist> all = new ArrayList<>();
-    int places = plan.finalists() - given.size();
-    if (variants.all().isEmpty()) {
-      Stream.concat(given.stream(), diverse(found, places).stream())
+    if (pace.variants().all().isEmpty()) {
+      FinalsPlan plan = pace.begin(usual, least, given.size() + found.size(), Variants.NONE);
+      Stream.concat(given.stream(), diverse(found, plan.finalists() - given.size()).stream())
           .forEach(trial -> all.add(Finalist.entering(trial, false, Optional.empty())));
       if (plan.yardsticks() > 0) {
         all.add(Finalist.entering(all.get(0).trial(), true, Optional.empty()));
       }
-      return all;
+      return new Finals.Snapshot(plan, all, List.of(), 0);
     }
-    for (Trial trial : given) {
-      Variant whole = new Variant(0, trial.architecture().size(), variants.of(0).settings());
-      all.add(Finalist.entering(trial, false, Optional.of(whole)));
-    }
-    for (int place = 0; place < places; place++) {
-      all.add(next(found, variants.of(place), all));
-    }
-    for (Variant variant : variants.ofYardstick(plan.finalists())) {
+    List<Finalist> models = models(given, found, pace.variants().all());
+    Variants tried =
+        new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1);
+    FinalsPlan plan = pace.begin(usual, Math.min(least, models.size()), models.size(), tried);
+    all.addAll(models.subList(0, plan.finalists()));
+    for (Variant variant : tried.ofYardstick(plan.finalists())) {
       all.add(Finalist.entering(all.get(0).trial(), true, Optional.of(variant)));
     }
-    return all;
+    return new Finals.Snapshot(plan, all, List.of(), 0);
   }
 
-  /** Returns the best candidate that gives a new model with a variant, or else the best of all. */
-  private static Finalist next(List<Trial> found, Variant variant, List<Finalist> taken) {
-    List<Architecture> known =
-        taken.stream()
-            .filter(one -> one.settings().equals(variant.settings()))
-            .map(one -> one.trial().architecture())
-            .toList();
-    Trial best =
-        found.stream()
-            .filter(one -> !known.contains(variant.shorten(one).architecture()))
-            .findFirst()
-            .orElse(found.get(0));
-    return Finalist.entering(best, false, Optional.of(variant));
+  /** Lets the variants take turns. Each takes the best candidate that gives a new model with it. */
+  private static List<Finalist> models(
+      List<Trial> given, List<Trial> found, List<Variant> variants) {
+    Map<List<Object>, Finalist> models = new LinkedHashMap<>();
+    for (Trial trial : given) {
+      enter(trial, new Variant(0, trial.architecture().size(), variants.get(0).settings()), models);
+    }
+    List<Iterator<Trial>> untried = variants.stream().map(any -> found.iterator()).toList();
+    while (untried.stream().anyMatch(Iterator::hasNext) && models.size() < MOST) {
+      for (int i = 0; i < variants.size(); i++) {
+        for (int before = models.size(); models.size() == before && untried.get(i).hasNext(); ) {
+          enter(untried.get(i).next(), variants.get(i), models);
+        }
+      }
+    }
+    return List.copyOf(models.values());
+  }
+
+  private static void enter(Trial candidate, Variant variant, Map<List<Object>, Finalist> models) {
+    Finalist one =
+        Finalist.entering(
+            candidate,
+            false,
+            Optional.of(new Variant(models.size(), variant.decisions(), variant.settings())));
+    models.putIfAbsent(List.of(one.trial().architecture(), one.settings()), one);
   }
 
   /** Takes the best candidates. One that is like a better one only fills a place that is left. */

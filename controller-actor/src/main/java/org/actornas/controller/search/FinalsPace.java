@@ -45,16 +45,16 @@ final class FinalsPace {
    *
    * @param usual the plan without a budget of time
    * @param least the number of finalists that must take part
+   * @param tried the variant of each candidate
    */
-  FinalsPlan begin(FinalsPlan usual, int least, int candidates) {
+  FinalsPlan begin(FinalsPlan usual, int least, int candidates, Variants tried) {
     if (budget() == 0) {
-      return usual.withRoomFor(least).among(candidates).trying(variants);
+      return usual.withRoomFor(least).among(candidates).trying(tried);
     }
     for (int count = Math.max(least, Math.min(limits.finalists(), candidates)); ; count--) {
       FinalsPlan plan =
           extend(
-              new FinalsPlan(count, List.of(), usual.lease(), usual.yardsticks(), 0)
-                  .trying(variants));
+              new FinalsPlan(count, List.of(), usual.lease(), usual.yardsticks(), 0).trying(tried));
       if (count == least || plan.goal(0) >= FinalsPlan.SHORTEST_ROUND) {
         return plan;
       }

@@ -9,9 +9,13 @@ import org.actornas.protocol.architecture.SearchSpace;
  *
  * @param given the JSON values that the user has written, as the architecture has them
  * @param architecture an architecture with these values
+ * @param decisions how many of its first decisions the finals train
  */
 public record StartingPoint(
-    SearchSpace space, Map<String, Object> given, Architecture architecture) {
+    SearchSpace space, Map<String, Object> given, Architecture architecture, int decisions) {
+  Architecture trained() {
+    return architecture.first(decisions);
+  }
 
   /** Whether an architecture has all the given values. */
   boolean isMetBy(Architecture other) {

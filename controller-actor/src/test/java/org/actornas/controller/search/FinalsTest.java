@@ -351,8 +351,8 @@ class FinalsTest {
     assertThat(result.numbers().models())
         .extracting(one -> one.architecture() + ":" + one.minibatches())
         .containsExactly("7:1000", "7:200", "7:100", "8:50", "7 0:50", ":1000", ":200", ":100");
-    assertThat(result.winner().variant()).contains(variants.of(3));
-    assertThat(result.yardstick().orElseThrow().variant()).contains(variants.of(4));
+    assertThat(result.winner().variant()).contains(variants.all().get(3));
+    assertThat(result.yardstick().orElseThrow().variant()).contains(variants.all().get(4));
     assertThat(done)
         .extracting(task -> task.work().name() + "-" + task.until())
         .doesNotHaveDuplicates();

@@ -39,6 +39,12 @@ final class ResumeCommand implements Callable<Integer> {
   @Option(names = "--epochs", paramLabel = "N", description = "Extend the run to N epochs.")
   private @Nullable String epochs;
 
+  @Option(
+      names = "--parameters",
+      paramLabel = "N",
+      description = "Most weights of the language model in the next finals.")
+  private @Nullable String parameters;
+
   @Mixin private BudgetOptions budget = new BudgetOptions();
 
   @Option(
@@ -160,6 +166,7 @@ final class ResumeCommand implements Callable<Integer> {
     List<String> options = new ArrayList<>();
     add(options, "--epochs", epochs);
     budget.given().forEach((name, value) -> add(options, "--" + name, value));
+    add(options, "--parameters", parameters);
     add(options, "--config", config);
 
     assignments.forEach(assignment -> add(options, "--set", assignment));

@@ -71,7 +71,10 @@ class SourceOptions {
    * options. If the user names a configuration file, that file replaces config.conf.
    */
   final ConfigSources sourcesOver(Path run) {
-    return over(file == null ? new ConfigSources().run(run) : new ConfigSources().file(file));
+    return over(
+        file == null
+            ? new ConfigSources().run(run)
+            : new ConfigSources().withModelOf(run).file(file));
   }
 
   /** Adds the command-line overrides to the sources. */

@@ -145,7 +145,7 @@ final class TrainCommand implements Callable<Integer> {
     }
     ConfigSources sources =
         run == null
-            ? config.sources().continuingNamedRun()
+            ? config.sources().withoutFinals().continuingNamedRun()
             : config.sourcesOver(RunDirectory.config(run));
     ResolvedConfig wanted = sources.resolve();
     String given = String.valueOf(isBest() ? run : architecture);

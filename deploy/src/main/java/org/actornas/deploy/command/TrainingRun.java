@@ -112,10 +112,11 @@ final class TrainingRun {
     }
     ScratchSettings now = wanted.scratch();
     ScratchSettings before = GivenRun.settings(run).scratch();
-    if (!now.sizes().equals(before.sizes())) {
+    if (now.sizes().parameters() != before.sizes().parameters()
+        || now.sizes().embedding() != before.sizes().embedding()) {
       chosen.remove(Choice.EMBEDDING_SIZE.key());
     }
-    if (!now.descent().equals(before.descent())) {
+    if (now.descent().learningRate() != before.descent().learningRate()) {
       chosen.remove(Choice.LEARNING_RATE.key());
     }
     if (!now.regularization().dropouts().equals(before.regularization().dropouts())) {

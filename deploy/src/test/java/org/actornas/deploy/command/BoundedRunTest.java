@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +35,17 @@ class BoundedRunTest {
 
   @BeforeAll
   static void searchOnce() throws IOException {
+    assertThat(search(shared).err()).contains("at most 500 parameters");
+  }
+
+  private static Ended search(Path in, String... more) throws IOException {
     List<String> words =
         new ArrayList<>(
             List.of(
                 "run",
                 "--run-id=run",
-                "--out=" + shared,
-                "--data=" + SmallRuns.corpus(shared),
+                "--out=" + in,
+                "--data=" + SmallRuns.corpus(in),
                 "--parameters=0.5k",
                 "--strategy=darts",
                 "--set=finals.minibatches=200",
@@ -50,7 +55,8 @@ class BoundedRunTest {
     SmallRuns.settings().stream()
         .filter(key -> !key.matches(".*(nodes|hidden-size|initial|budget|scratch.epochs)=.*"))
         .forEach(key -> words.add("--set=" + key));
-    assertThat(nas(words.toArray(String[]::new)).err()).contains("at most 500 parameters");
+    words.addAll(List.of(more));
+    return nas(words.toArray(String[]::new));
   }
 
   @Test
@@ -83,7 +89,9 @@ class BoundedRunTest {
     Path run = SmallRuns.copy(shared.resolve("run"), folder.resolve("run"));
     TrainingResult before = TrainedResult.whole(run).orElseThrow();
 
-    assertThat(nas("train", run.toString(), "--epochs=30").err()).contains("training-resumed");
+    Path file = Files.writeString(folder.resolve("first.conf"), "nas.run.seed = 1");
+    assertThat(nas("train", run.toString(), "--epochs=30", "--config=" + file).err())
+        .contains("training-resumed");
 
     TrainingResult after = TrainedResult.whole(run).orElseThrow();
     assertThat(after.parameters()).isEqualTo(before.parameters());
@@ -128,5 +136,27 @@ class BoundedRunTest {
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(ended.err()).contains("is 3,000", "Raise --parameters");
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void the_next_search_starts_warm_and_with_a_short_cell() throws IOException {
+    search(
+        folder,
+        "--warm-start=" + shared.resolve("run"),
+        "--set=start-with=[{cell = \"3\"}]",
+        "--set=finals.minibatches=20");
+
+    assertThat(FinalsResult.read(folder.resolve("run")).orElseThrow().models())
+        .extracting(FinalsResult.Model::architecture)
+        .contains("3");
+  }
+
+  @Test
+  void a_size_for_nas_train_lifts_the_bound() throws IOException {
+    Path run = SmallRuns.copy(shared.resolve("run"), folder.resolve("run"));
+
+    nas("train", run.toString(), "--epochs=1", "--set=from-scratch.hidden-size=20");
+
+    assertThat(run.resolve("best/model.py")).content().contains("EMBEDDING = 20", "HIDDEN = 20");
   }
 }

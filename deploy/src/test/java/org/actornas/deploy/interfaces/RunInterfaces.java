@@ -50,6 +50,8 @@ final class RunInterfaces {
             "--strategy",
             "enas-memory",
             "--set=finals.budget=3",
+            "--parameters=1k",
+            "--set=from-scratch.hidden-size=0",
             "--run-id",
             CELLS));
     addLines(inventory, "json nas train", SmallSearch.plain("train", "--json", "--run", cells));

@@ -70,6 +70,11 @@ public final class Architecture {
     return decisions[step];
   }
 
+  /** Returns the architecture of at most this many first decisions. */
+  public Architecture first(int count) {
+    return of(Arrays.copyOf(decisions, Math.min(count, size())));
+  }
+
   /** All decisions, in a new array. */
   public int[] decisions() {
     return decisions.clone();

@@ -49,6 +49,11 @@ public record Trial(Position position, Architecture architecture, Report result,
     return result.reward();
   }
 
+  /** Returns a copy whose architecture has only its first decisions. */
+  public Trial shortened(int decisions) {
+    return new Trial(position, architecture.first(decisions), result, origin);
+  }
+
   /** Returns a copy with another result. */
   public Trial with(Report other) {
     return new Trial(position, architecture, other, origin);

@@ -67,8 +67,14 @@ public final class ArchitectureInput implements Wiring {
     this.addedSlots = Scalars.create(tf, nodes - 1);
   }
 
-  public Feeds feed(Feeds feeds, RecurrentCell cell) {
-    int[] averagedNodes = cell.averaged();
+  /**
+   * Feeds a cell.
+   *
+   * @param depth the number of its first nodes that count. The others get no gradient
+   */
+  public Feeds feed(Feeds feeds, RecurrentCell cell, int depth) {
+    int[] averagedNodes =
+        new RecurrentCell(cell.architecture().first(2 * depth - 1), cell.output()).averaged();
     int[] slots = IntStream.range(0, nodes).toArray();
     for (int node : averagedNodes) {
       slots[node] = nodes;

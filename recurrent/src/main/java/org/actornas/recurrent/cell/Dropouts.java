@@ -19,4 +19,19 @@ public record Dropouts(float embedding, float input, float state, float output, 
     float main = (float) rate;
     return new Dropouts(main / 4, main, main / 2, main, 0);
   }
+
+  /** Moves the output's rate to another one, and the other rates in their usual proportions. */
+  public Dropouts shiftedTo(double rate) {
+    Dropouts by = around((float) rate - output);
+    return new Dropouts(
+        sum(embedding, by.embedding),
+        sum(input, by.input),
+        sum(state, by.state),
+        (float) rate,
+        weights);
+  }
+
+  private static float sum(float rate, float change) {
+    return change == 0 ? rate : Math.max(0, Math.min(0.9f, rate + change));
+  }
 }

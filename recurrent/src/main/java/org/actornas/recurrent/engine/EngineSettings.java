@@ -13,6 +13,7 @@ import org.actornas.recurrent.model.ModelSettings;
  * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
  *     Some strategies need these gradients
  * @param rewardScale the reward of a cell in a controller step is this divided by its perplexity
+ * @param sharesDepth whether the minibatches take turns with the depths of a cell
  */
 public record EngineSettings(
     ModelSettings model,
@@ -20,4 +21,14 @@ public record EngineSettings(
     int evaluationStreams,
     int scoringStreams,
     boolean evaluatesChoices,
-    float rewardScale) {}
+    float rewardScale,
+    boolean sharesDepth) {
+  /** The nodes that count in a minibatch. Most finalists have two, so every other minibatch has. */
+  int depthAt(long minibatch) {
+    int nodes = model.shape().nodes();
+    if (!sharesDepth || nodes <= 2) {
+      return nodes;
+    }
+    return minibatch % 2 == 0 ? 2 : 3 + (int) (minibatch / 2 % (nodes - 2));
+  }
+}

@@ -117,6 +117,7 @@ public final class WorkerEngine implements Engine {
         position = 0;
         carry = zeroState(training);
       }
+      model.limitDepth(settings.depthAt(step));
       TrainingStep done =
           model.train(
               new RecurrentCell(architecture, settings.output()),
@@ -142,6 +143,7 @@ public final class WorkerEngine implements Engine {
     // Use only full minibatches, because the shorter last one would give noisier rewards.
     int index = (int) (work.minibatch() % (validation.length() / steps));
     Minibatch minibatch = validation.at(index * steps, steps);
+    model.limitDepth(settings.depthAt(work.minibatch()));
     List<Report> reports = new ArrayList<>();
     List<Double> gradients = new ArrayList<>();
     for (Architecture architecture : work.architectures()) {
@@ -212,6 +214,7 @@ public final class WorkerEngine implements Engine {
       // Copies of a cell have the same state at the same minibatch.
       Map<List<Object>, MinibatchScore> known = new HashMap<>();
       for (int cell : round) {
+        model.limitDepth(settings.depthAt(race.next(cell)));
         MinibatchScore evaluation =
             known.computeIfAbsent(
                 List.of(cells.get(cell), race.next(cell)),

@@ -41,6 +41,7 @@ public final class SharedModel implements AutoCloseable {
   private @Nullable ChoiceGraph choices;
 
   private @Nullable DeviceDeltas deltas;
+  private int depth = RecurrentCell.MAX_NODES;
 
   /**
    * Builds the graph and opens a session on it.
@@ -156,6 +157,11 @@ public final class SharedModel implements AutoCloseable {
     }
   }
 
+  /** Lets only the first nodes of each cell count from now on. */
+  public void limitDepth(int nodes) {
+    depth = nodes;
+  }
+
   /** Prepares a session run with the cell as input. */
   private Feeds fed(RecurrentCell cell) {
     if (cell.nodes() != settings.shape().nodes()) {
@@ -163,7 +169,7 @@ public final class SharedModel implements AutoCloseable {
           "a cell of %d nodes does not fit weights for %d"
               .formatted(cell.nodes(), settings.shape().nodes()));
     }
-    return architecture.feed(new Feeds(session), cell);
+    return architecture.feed(new Feeds(session), cell, depth);
   }
 
   /**

@@ -3,7 +3,6 @@ package org.actornas.recurrent.scratch;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Corpus;
@@ -57,7 +56,7 @@ public record ScratchSettings(
         return embedding;
       }
       // A large vocabulary takes two thirds of the bound. With a small one, E grows as H does.
-      double balanced = parameters / (1.5 * vocabulary + 4 * Math.sqrt(parameters));
+      double balanced = parameters / (1.5 * vocabulary + 2.6 * Math.sqrt(parameters));
       return (int) Math.max(1, Math.min(balanced, vocabulary / 2.0));
     }
 
@@ -176,7 +175,10 @@ public record ScratchSettings(
             sizes.memory()),
         weightsRange,
         new Regularization(
-            Choice.DROPOUT.in(chosen).map(Dropouts::around).orElse(regularization.dropouts()),
+            Choice.DROPOUT
+                .in(chosen)
+                .map(regularization.dropouts()::shiftedTo)
+                .orElse(regularization.dropouts()),
             regularization.penalties(),
             regularization.maxHiddenNorm(),
             regularization.maxGradientNorm()),

@@ -85,9 +85,9 @@ public final class CellTrainee implements Trainee {
       ScratchSettings settings,
       int retrainingEpochs,
       Function<String, Identity> identity) {
-    /** Returns the LSTM for a cell. If the cell fills a bound, so does the LSTM. */
+    /** Returns the LSTM for a cell. If there is a bound, the LSTM fills it. */
     CellShape lstmBeside(CellShape cell) {
-      return lstm == LstmSize.SAME_PARAMETERS && settings.sizes().hidden() == 0
+      return lstm == LstmSize.SAME_PARAMETERS && settings.sizes().parameters() > 0
           ? cell.asLstm(1).filling(cell.sizes().embedding(), settings.sizes().parameters())
           : lstm.beside(cell);
     }
@@ -214,6 +214,10 @@ public final class CellTrainee implements Trainee {
 
   /** Compares by a {@link Preview}, because the training loss depends on the settings. */
   private Report competeAsVariant() {
+    int bound = settings.sizes().parameters();
+    if (bound > 0 && trainer.shape().parameters() > bound && !work.yardstick()) {
+      return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
+    }
     trainUntil(Math.max(work.from(), work.until() - Math.min(PREVIEWED, work.until() / 4)));
     trainer.beginPreview();
     trainUntil(work.until());

@@ -27,23 +27,29 @@ public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabular
    */
   private record Departure(int nodes, double embedding, double rate, double dropout) {}
 
+  private static final Departure USUAL = new Departure(2, 1, 1, 0);
+
   /** The most promising first. A repeated row gets the next best wiring. */
   private static final List<Departure> DEPARTURES =
       List.of(
-          new Departure(2, 1, 1, 0),
-          new Departure(2, 1, 1, 0),
+          USUAL,
+          USUAL,
           new Departure(3, 1, 1, 0),
           new Departure(2, 1, 1.5, 0),
-          new Departure(2, 0.8, 1, 0),
+          USUAL,
+          USUAL,
+          new Departure(2, 0.85, 1, 0),
           new Departure(2, 1, 1, 0.1),
-          new Departure(2, 1, 1, 0),
+          USUAL,
+          USUAL,
           new Departure(RecurrentCell.MAX_NODES, 1, 1, 0),
-          new Departure(2, 1.2, 1, 0),
           new Departure(2, 1, 0.6, 0),
-          new Departure(3, 1, 1, 0),
+          new Departure(2, 1.2, 1, 0),
           new Departure(1, 1, 1, 0));
 
   /**
+   * Returns the variants that keep the bound.
+   *
    * @param sharedWork the weights of a cell in shared training, times the tokens of its minibatch
    */
   public Variants all(double sharedWork) {

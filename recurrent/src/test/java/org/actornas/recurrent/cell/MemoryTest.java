@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.FloatArray;
 import org.actornas.tensorflow.SessionSettings;
@@ -49,6 +55,33 @@ class MemoryTest {
             .containsExactly(fixed.read().get().get(i), within(1e-5f))
             .isNotEqualTo(weights.get(i));
       }
+    }
+  }
+
+  @Test
+  void the_first_nodes_of_a_shared_cell_are_a_cell_and_the_others_stay_untrained() {
+    Map<BlockName, float[]> shallow = trained(RecurrentCell.parse("2 0 1"));
+    Map<BlockName, float[]> deep = trained(RecurrentCell.parse("2 0 1 1 0"));
+
+    shallow.forEach(
+        (block, values) -> assertThat(deep.get(block)).containsExactly(values, within(1e-6f)));
+    float[] unused = Objects.requireNonNull(deep.get(CellBlocks.edge(1, 2)));
+    assertThat(unused).isEqualTo(Drawn.weights(1, unused.length));
+    assertThat(deep.get(CellBlocks.edge(0, 1))).isNotEqualTo(unused);
+  }
+
+  private static Map<BlockName, float[]> trained(RecurrentCell cell) {
+    WeightsShape shape = Drawn.shape(NodeForm.HIGHWAY, cell.nodes(), true).withMemory(true);
+    try (SharedModel model =
+        new SharedModel(
+            new ModelSettings(shape, Drawn.BATCH, Drawn.STEPS, Regularization.none(25, 1)),
+            SessionSettings.singleThreaded(),
+            Drawn.RANDOM)) {
+      shape.blocks().forEach((block, size) -> model.write(block, Drawn.weights(1, size.size())));
+      model.limitDepth(2);
+      model.train(cell, Drawn.minibatch(1), new float[Drawn.BATCH * shape.state()], 1, 0);
+      return shape.blocks().keySet().stream()
+          .collect(Collectors.toMap(block -> block, model::read));
     }
   }
 }

@@ -442,7 +442,7 @@ class WorkerEngineTest {
 
   private static EngineSettings settings(CellOutput output, int scoringStreams) {
 
-    return new EngineSettings(MODEL, output, 4, scoringStreams, false, 80);
+    return new EngineSettings(MODEL, output, 4, scoringStreams, false, 80, false);
   }
 
   private CellTrainee.Bench bench(Corpus corpus) {

@@ -1,9 +1,6 @@
 package org.actornas.runs.plan;
 
-import java.util.Arrays;
 import java.util.List;
-import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -16,12 +13,5 @@ import org.actornas.protocol.work.Report;
 public record Variant(int number, int decisions, List<Report.NamedNumber> settings) {
   public Variant {
     settings = List.copyOf(settings);
-  }
-
-  /** Returns a candidate without its later decisions. */
-  public Trial shorten(Trial candidate) {
-    Architecture first =
-        Architecture.of(Arrays.copyOf(candidate.architecture().decisions(), decisions));
-    return new Trial(candidate.position(), first, candidate.result(), candidate.origin());
   }
 }

@@ -18,12 +18,6 @@ public record Variants(List<Variant> all, double cost) {
     all = List.copyOf(all);
   }
 
-  /** Returns the variant of a finalist. After the last variant, the first follows again. */
-  public Variant of(int finalist) {
-    Variant one = all.get(finalist % all.size());
-    return new Variant(finalist, one.decisions(), one.settings());
-  }
-
   /** Returns a variant for each of the settings that this many finalists have. */
   public List<Variant> ofYardstick(int finalists) {
     Set<Object> seen = new HashSet<>();

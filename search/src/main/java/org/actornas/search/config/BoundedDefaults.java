@@ -2,6 +2,8 @@ package org.actornas.search.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +24,7 @@ record BoundedDefaults(Config given, SettingsReader reader) {
   private static final String OF_SGD =
       "from-scratch.learning-rate from-scratch.average-after from-scratch.initial-range from-scratch.l2";
 
-  /** Keys that name cells with a certain number of nodes. */
-  private static final String OF_WHOLE_CELLS = "start-with run.warm-start";
+  private static final String NODES = "nas.search-space.nodes";
 
   /** Returns the defaults; none if the model has fixed sizes. */
   Config values() {
@@ -34,6 +35,7 @@ record BoundedDefaults(Config given, SettingsReader reader) {
     List<String> choices = new ArrayList<>(values.getStringList("nas.finals.choose"));
     if (sets("search-space.nodes") || countsTime()) {
       choices.remove("nodes");
+      values = values.withoutPath("nas.model.share-depth");
     }
     if (sets(SIZES) || countsTime()) {
       choices.remove("embedding-size");
@@ -43,7 +45,6 @@ record BoundedDefaults(Config given, SettingsReader reader) {
     }
     if (sets("from-scratch.dropout")) {
       choices.remove("dropout");
-      values = values.withoutPath("nas.from-scratch.dropout");
     }
     if (sets(HIDDEN)) {
       values = values.withoutPath("nas.from-scratch.hidden-size");
@@ -51,17 +52,42 @@ record BoundedDefaults(Config given, SettingsReader reader) {
     if (sets(OF_SGD)) {
       values = values.withoutPath("nas.from-scratch.optimizer");
     }
-    if (sets(OF_WHOLE_CELLS)) {
-      values = values.withoutPath("nas.search-space");
+    for (ConfigObject entry : StartWith.KEY.read(reader).orElse(List.of())) {
+      int needed = StartWith.nodes(entry).orElse(ConfigSources.REFERENCE.getInt(NODES));
+      values =
+          values.withValue(
+              NODES, ConfigValueFactory.fromAnyRef(Math.max(needed, values.getInt(NODES)), FILE));
     }
     return values.withValue("nas.finals.choose", ConfigValueFactory.fromAnyRef(choices, FILE));
+  }
+
+  /** Lets a size on the command line lift the bound of a stored run, and the other way round. */
+  static Config reconciled(Config merged, Config commandLine) {
+    String bound = "nas." + ScratchKeys.PARAMETERS.path();
+    String hidden = "nas.from-scratch.hidden-size";
+    boolean setsBound = ProgramDefaults.sets(commandLine, bound);
+    if (setsBound == ProgramDefaults.sets(commandLine, hidden)
+        || !merged.hasPath(hidden)
+        || !merged.hasPath(bound)) {
+      return merged;
+    }
+    ConfigValue zero = ConfigValueFactory.fromAnyRef(0, FILE);
+    if (!setsBound) {
+      return merged.withValue(bound, zero);
+    }
+    if (!merged.getAnyRef(bound).toString().equals("0")) {
+      return merged.withValue(hidden, zero);
+    }
+    return merged.getAnyRef(hidden).equals(0)
+        ? merged.withValue(hidden, merged.getValue("nas.model.hidden-size"))
+        : merged;
   }
 
   private boolean applies() {
     if (sets(ScratchKeys.PARAMETERS.path())) {
       return ScratchKeys.PARAMETERS.read(reader).orElse(1) > 0;
     }
-    return !sets(SIZES + " model.embedding-size " + OF_SGD)
+    return !sets(SIZES + " model.embedding-size finals.yardstick " + OF_SGD)
         && !countsTime()
         && SearchKeys.KIND.read(reader).orElseThrow().reads(ProblemKind.Keys.SHARED_WEIGHTS)
         && Key.real("finals.budget", Key.Range.POSITIVE).read(reader).isPresent();

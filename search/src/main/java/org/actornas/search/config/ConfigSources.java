@@ -266,6 +266,21 @@ public final class ConfigSources {
   }
 
   /**
+   * Takes from a run's config.conf what its first file did not say: whether it has a bound, and if
+   * so, all that was chosen for it. Takes nothing if that file cannot be read.
+   */
+  public ConfigSources withModelOf(Path path) {
+    Config run = new ConfigSources().continuing(path).stored;
+    if (ScratchKeys.PARAMETERS
+            .read(new SettingsReader(run.withFallback(AddedKeys.VALUES), new ArrayList<>()))
+            .orElse(0)
+        > 0) {
+      stored = run;
+    }
+    return withoutFinals();
+  }
+
+  /**
    * {@linkplain #continuing Continues} the run that {@code run.directory} and {@code run.id} name,
    * if it exists. Call this method after adding all other sources.
    */
@@ -376,7 +391,7 @@ public final class ConfigSources {
     return this;
   }
 
-  /** Chooses the defaults for searches that will have no finals, as those of a study. */
+  /** Chooses the defaults for work without finals: a study or a training run. */
   public ConfigSources withoutFinals() {
     hasFinals = false;
     return this;
@@ -501,6 +516,9 @@ public final class ConfigSources {
   }
 
   private Config withProgramDefaults(Config merged) {
+    if (isOfRun) {
+      merged = BoundedDefaults.reconciled(merged, options.withFallback(assignments));
+    }
     return new ProgramDefaults(options.withFallback(assignments), file.withFallback(preset), stored)
         .over(merged);
   }

@@ -129,7 +129,8 @@ final class ScratchKeys {
     keys.compare(
         SCRATCH_HIDDEN.path(),
         PARAMETERS.path(),
-        (Integer hidden, Integer bound) -> hidden > 0 || bound > 0,
+        (Integer hidden, Integer bound) ->
+            hidden > 0 || bound > 0 || !keys.isValid("model.hidden-size"),
         "expected at least 1 with nas.from-scratch.parameters = %s");
     for (String goals : List.of("objectives", "constraints")) {
       keys.compare(

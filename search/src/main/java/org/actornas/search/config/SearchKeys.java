@@ -110,7 +110,8 @@ final class SearchKeys {
           whole("model.bptt-steps", 1, MAX_SIZE),
           real("model.initial-range", Range.POSITIVE),
           choice("model.normalization", Normalization.class),
-          flag("model.memory"));
+          flag("model.memory"),
+          flag("model.share-depth"));
 
   private static final Setting<Regularization> REGULARIZATION =
       record(

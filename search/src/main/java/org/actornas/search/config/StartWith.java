@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.Choice;
 import org.actornas.runs.results.NamedChoices;
 import org.actornas.runs.results.NamedResult;
 import org.actornas.search.text.Printable;
@@ -46,6 +48,7 @@ final class StartWith {
   private final List<List<Place>> places = new ArrayList<>();
 
   private int attempts;
+  private int decisions = Integer.MAX_VALUE;
 
   private record Place(int step, int level) {}
 
@@ -91,7 +94,9 @@ final class StartWith {
         entry.forEach(
             (name, value) -> {
               if (config.searchesCells() && name.equals("cell")) {
-                start.addCell(String.valueOf(value.unwrapped()));
+                start.addCell(
+                    String.valueOf(value.unwrapped()),
+                    config.finalsChoose().contains(Choice.NODES));
               } else {
                 start.add(name, value);
               }
@@ -127,14 +132,27 @@ final class StartWith {
     return point.architecture();
   }
 
-  private void addCell(String text) {
+  /** The number of nodes of an entry's cell; empty if the entry has no cell that can be read. */
+  static Optional<Integer> nodes(ConfigObject entry) {
+    try {
+      return Optional.ofNullable(entry.get("cell"))
+          .map(
+              cell ->
+                  ArchitectureText.parse(String.valueOf(cell.unwrapped())).architecture().nodes());
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // check reports it
+    }
+  }
+
+  private void addCell(String text, boolean mayBeShort) {
     RecurrentCell cell = ArchitectureText.parse(text).architecture();
     int nodes = (space.size() + 1) / 2;
-    if (cell.nodes() != nodes) {
+    if (mayBeShort ? cell.nodes() > nodes : cell.nodes() != nodes) {
       throw new IllegalArgumentException(
           "the cell has %d nodes, but nas.search-space.nodes is %d".formatted(cell.nodes(), nodes));
     }
-    for (int step = 0; step < space.size(); step++) {
+    decisions = cell.architecture().size();
+    for (int step = 0; step < decisions; step++) {
       places.add(List.of(new Place(step, cell.architecture().decision(step))));
     }
   }
@@ -204,7 +222,7 @@ final class StartWith {
       levels[place.step] = place.level;
       given.put(space.name(place.step), space.decisions().get(place.step).value(place.level));
     }
-    return new StartingPoint(space, given, space.architecture(levels));
+    return new StartingPoint(space, given, space.architecture(levels), decisions);
   }
 
   /** Adds a place for each further value, so that all can be active at once. */

@@ -46,8 +46,9 @@ public record AdamRecipe(float weightDecay, int warmUp) {
         : gain(name) * Math.min(1, USUAL_WIDTH / inputs(shape, name));
   }
 
+  /** Rare words get few gradients, so a strong decay would erase them. */
   float decay(String name) {
-    return isBias(name) ? 0 : isOfWords(name) ? gain(name) * weightDecay : weightDecay;
+    return isBias(name) ? 0 : isOfWords(name) ? weightDecay / 2 : weightDecay;
   }
 
   /** The matrices outside the recurrence need large values, and large steps do them no harm. */
