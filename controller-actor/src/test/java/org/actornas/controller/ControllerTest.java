@@ -37,6 +37,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Metric;
 import org.actornas.tensorflow.NativeCalls;
 import org.junit.jupiter.api.AfterEach;
@@ -246,7 +247,8 @@ class ControllerTest {
                     Optional.empty(),
                     List.of(),
                     false,
-                    new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                    new ControllerSettings.FinalsRules(
+                        new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
                 new LeaseDesk.Rules(
                     "corpus-1", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),

@@ -281,6 +281,7 @@ class ArchitectureRulesTest {
   private static final Set<String> FORMATS =
       Set.of(
           "TrainingResult",
+          "Work",
           "CellRow",
           "ClusterStatus",
           "CorpusFacts",

@@ -17,9 +17,10 @@ public record LanguageModelSettings(
     int batch,
     int bpttSteps,
     float initialRange,
-    Normalization normalization,
-    boolean memory,
-    boolean sharesDepth) {
+    Extras extras) {
+  /** What the shared model has beyond that of the paper. */
+  public record Extras(Normalization normalization, boolean memory, boolean sharesDepth) {}
+
   /** Converts an architecture to a cell. */
   public RecurrentCell cell(Architecture architecture) {
     return cells.cell(architecture);
@@ -28,7 +29,7 @@ public record LanguageModelSettings(
   /** The sizes of the shared weights for a vocabulary of V words. */
   public WeightsShape shape(int vocabulary) {
     return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm())
-        .with(normalization)
-        .withMemory(memory);
+        .with(extras.normalization())
+        .withMemory(extras.memory());
   }
 }

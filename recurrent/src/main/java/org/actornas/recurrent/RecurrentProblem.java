@@ -123,7 +123,7 @@ public record RecurrentProblem(
             validation.splitStreams(),
             validation.gradients(),
             schedule.controller().rewardScale(),
-            model.sharesDepth());
+            model.extras().sharesDepth());
     Supernet supernet =
         new RecurrentSupernet(
             settings.model(),
@@ -208,7 +208,9 @@ public record RecurrentProblem(
     RecurrentCell any = RecurrentCell.of(new int[space().size()]);
     double weights = (double) new CellShape(any, model.shape(text.vocabulary())).parameters();
     return new CellVariants(recipe, model.cells(), text.vocabulary())
-        .all(weights * model.batch() * model.bpttSteps());
+        .all(
+            weights * model.batch() * model.bpttSteps(),
+            2.0 * text.validTokens() + text.testTokens());
   }
 
   @Override

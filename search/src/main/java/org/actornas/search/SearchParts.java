@@ -204,8 +204,8 @@ public final class SearchParts {
             corpusFacts().flatMap(problem::finals).or(problem::finals),
             config.startingPoints(),
             problem.hasUsersModel(),
-            config.finals(),
-            corpusFacts().map(problem::variants).orElse(Variants.NONE)),
+            new ControllerSettings.FinalsRules(
+                config.finals(), corpusFacts().map(problem::variants).orElse(Variants.NONE))),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),

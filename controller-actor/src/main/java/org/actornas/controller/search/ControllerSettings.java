@@ -51,7 +51,6 @@ public record ControllerSettings(
    * @param guessing the value of the objective that mere guessing reaches; empty if it is unknown
    * @param hasUsersModel whether the shared weights are those of a user's model. Its rewards have
    *     no known scale, and the user can mend its failures
-   * @param limits shape the finals if a budget of time replaces their plan
    */
   public record Subject(
       Objectives objectives,
@@ -60,20 +59,14 @@ public record ControllerSettings(
       Optional<FinalsPlan> finals,
       List<StartingPoint> startWith,
       boolean hasUsersModel,
-      FinalsPlan.Limits limits,
-      Variants variants) {
-    /** A problem whose finalists all have the same settings. */
-    public Subject(
-        Objectives objectives,
-        IntFunction<StreamCursor> starts,
-        OptionalDouble guessing,
-        Optional<FinalsPlan> finals,
-        List<StartingPoint> startWith,
-        boolean hasUsersModel,
-        FinalsPlan.Limits limits) {
-      this(objectives, starts, guessing, finals, startWith, hasUsersModel, limits, Variants.NONE);
-    }
-  }
+      FinalsRules finalsRules) {}
+
+  /**
+   * How the finals are held.
+   *
+   * @param limits shape the finals if a budget of time replaces their plan
+   */
+  public record FinalsRules(FinalsPlan.Limits limits, Variants variants) {}
 
   /**
    * When a search is saved.

@@ -45,7 +45,7 @@ final class FinalsField {
     }
     List<Finalist> models = models(given, found, pace.variants().all());
     Variants tried =
-        new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1);
+        new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1, 0);
     FinalsPlan plan = pace.begin(usual, Math.min(least, models.size()), models.size(), tried);
     all.addAll(models.subList(0, plan.finalists()));
     for (Variant variant : tried.ofYardstick(plan.finalists())) {

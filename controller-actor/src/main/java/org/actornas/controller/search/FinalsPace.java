@@ -66,7 +66,8 @@ final class FinalsPace {
     int round = plan.rounds().size();
     long done = plan.goal(round - 1);
     double pace = Math.max(1e-6, pace(plan));
-    double left = budget() == 0 ? pace * turns(plan, plan.halvings(), done, plan.total()) : left();
+    double left =
+        budget() == 0 ? pace * turns(plan, plan.halvings(), done, plan.total()) : left(pace);
     double share = round < plan.halvings() ? limits.halvingShare() / plan.halvings() : 0;
     // the minibatches that fit into the rounds of the winner, one after another
     double room = left / pace * (1 - share * (plan.halvings() - round));
@@ -110,10 +111,10 @@ final class FinalsPace {
   }
 
   /** The time for training. Afterwards the winner passes over the validation and the test data. */
-  private double left() {
-    double pass =
-        variants.cost() * spent(Phase.DERIVATION) / Math.max(1, settings.candidates().passes());
-    return budget() - spent() - Math.min(START_AND_END + 3 * pass, 0.2 * budget());
+  private double left(double pace) {
+    double pass = spent(Phase.DERIVATION) / Math.max(1, settings.candidates().passes());
+    double tests = variants.closing() > 0 ? variants.closing() * pace : 3 * pass;
+    return budget() - spent() - Math.min(START_AND_END + tests, 0.2 * budget());
   }
 
   private double budget() {

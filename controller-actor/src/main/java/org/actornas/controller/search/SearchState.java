@@ -78,7 +78,8 @@ public final class SearchState {
       Optional<ControllerSettings.Distinct> distinct) {
     this.coverage = new Coverage(distinct, subject.startWith(), settings.usesSharedWeights());
     this.spending = new Spending(settings, subject.finals().isPresent());
-    this.pace = new FinalsPace(settings, subject.limits(), subject.variants());
+    this.pace =
+        new FinalsPace(settings, subject.finalsRules().limits(), subject.finalsRules().variants());
     this.settings = settings;
     this.objectives = subject.objectives();
     this.usesMemory = usesMemory;

@@ -27,6 +27,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
@@ -826,7 +827,8 @@ class ControllerCoreTest {
                 Optional.empty(),
                 List.of(),
                 false,
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                new ControllerSettings.FinalsRules(
+                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             new LeaseDesk.Rules(
                 "corpus-1", TIMEOUT, new Team(0, 0, false, 1000), MAX_ATTEMPTS, STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),

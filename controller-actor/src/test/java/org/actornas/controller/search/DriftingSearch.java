@@ -24,6 +24,7 @@ import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.runs.plan.Variants;
 import org.actornas.tensorflow.SessionSettings;
 
 /** A search with a real strategy under shared weights, whose results a formula gives. */
@@ -104,7 +105,8 @@ final class DriftingSearch implements AutoCloseable {
                 Optional.empty(),
                 List.of(),
                 true,
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                new ControllerSettings.FinalsRules(
+                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             Optional.empty());
     state.learnFrom(stepsPerUpdate);
     return state;

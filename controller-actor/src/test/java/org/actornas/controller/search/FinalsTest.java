@@ -332,7 +332,8 @@ class FinalsTest {
                 variant(2, 2, 1),
                 variant(3, 1, 2),
                 variant(4, 1, 3)),
-            1);
+            1,
+            0);
     List<Trial> scored = List.of(candidate(0, 7, 0), candidate(1, 7, 1), candidate(2, 8, 0));
 
     Finals finals =

@@ -16,6 +16,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,7 +113,8 @@ class PolicyScheduleTest {
                         Optional.empty(),
                         List.of(),
                         false,
-                        new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                        new ControllerSettings.FinalsRules(
+                            new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
                     Optional.empty()),
                 1)
             .play();

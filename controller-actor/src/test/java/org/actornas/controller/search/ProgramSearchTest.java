@@ -25,6 +25,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,8 @@ class ProgramSearchTest {
                 Optional.empty(),
                 List.of(),
                 false,
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                new ControllerSettings.FinalsRules(
+                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
             Optional.empty()),

@@ -22,6 +22,7 @@ import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.PolicyUpdate;
 
@@ -95,7 +96,8 @@ public final class ScriptedSearch {
             finals,
             List.of(),
             false,
-            new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+            new ControllerSettings.FinalsRules(
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
         Optional.empty());
   }
 

@@ -26,6 +26,7 @@ import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
 import org.slf4j.helpers.NOPLogger;
 
@@ -124,7 +125,8 @@ final class TableSearch {
             Optional.empty(),
             startWith,
             false,
-            new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+            new ControllerSettings.FinalsRules(
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
         new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)

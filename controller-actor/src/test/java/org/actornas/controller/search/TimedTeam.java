@@ -30,6 +30,7 @@ import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.PolicyUpdate;
 import org.slf4j.helpers.NOPLogger;
@@ -112,7 +113,8 @@ final class TimedTeam {
                         .filter(any -> !budget.equals(Budget.NONE)),
                     List.of(),
                     false,
-                    new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                    new ControllerSettings.FinalsRules(
+                        new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
                 new LeaseDesk.Rules("", Duration.ofHours(1), team, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofHours(1), Duration.ofHours(2)),
                 Optional.empty()),

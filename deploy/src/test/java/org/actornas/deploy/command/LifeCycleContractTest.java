@@ -67,7 +67,7 @@ class LifeCycleContractTest {
     Files.writeString(folder.resolve("token"), TOKEN);
     Files.writeString(
         folder.resolve("p.sh"),
-        "case $(cat \"$2\") in broken) exit 1;; slow) sleep 1.8;; esac; echo \"{\\\"loss\\\": $1}\"");
+        "case $(cat \"$2\") in broken) exit 1;; slow) sleep 3;; esac; echo \"{\\\"loss\\\": $1}\"");
     http = TestMachine.freePort();
     int port = TestMachine.freePort();
     ConfigSources sources = new ConfigSources();
@@ -254,7 +254,7 @@ class LifeCycleContractTest {
               if (mode.equals("broken")) {
                 throw new IOException(mode);
               }
-              Thread.sleep(mode.equals("slow") ? 1800 : 0);
+              Thread.sleep(mode.equals("slow") ? 3000 : 0);
               return Evaluation.of(Map.of("loss", choices.number("x")));
             });
     builder.workers(1).set("run.directory", runs(Door.JAVA).toString());

@@ -323,7 +323,7 @@ class NasTest {
     assertThat(nas("validate", "--json", "--set=policy.learning-rate=1e-3", "--seed=9")).isZero();
 
     JsonNode json = new ObjectMapper().readTree(console.out()).get("nas");
-    assertThat(json.at("/search-space/nodes").asInt()).isEqualTo(12);
+    assertThat(json.at("/search-space/nodes").asInt()).isEqualTo(4);
     assertThat(json.at("/policy/learning-rate").isNumber()).isTrue();
     assertThat(json.at("/run/seed").isNumber()).isTrue();
   }

@@ -26,7 +26,7 @@ class TrainCommandTest {
 
     ResolvedConfig search = sources.resolve();
     assertThat(search.settings().scratch().sizes().hidden()).isEqualTo(24);
-    assertThat(search.runText()).contains("same size.\n    hidden-size = 24\n");
+    assertThat(search.runText()).contains("bound allows.\n    hidden-size = 24\n");
 
     ResolvedConfig other = sources.assignment("from-scratch.hidden-size=40").resolve();
     assertThat(other.settings().scratch().sizes().hidden()).isEqualTo(40);

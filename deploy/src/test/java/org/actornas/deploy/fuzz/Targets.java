@@ -66,6 +66,7 @@ import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochStatistics;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.EpochsFile;
@@ -258,7 +259,8 @@ final class Targets {
                 Optional.empty(),
                 List.of(),
                 false,
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                new ControllerSettings.FinalsRules(
+                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             Optional.empty());
     var unused = search.apply(new SearchEvent.TrainingSampled(CELLS, 1));
     Path manifest;

@@ -25,10 +25,6 @@ import org.actornas.recurrent.form.RecurrentCell;
  *     2H or H columns
  * @param isLstm whether an LSTM takes the place of the cell. It has the blocks of a cell of one
  *     node, with 4H columns
- * @param projected whether a matrix [H, E] maps the output to the size of the embedding, which the
- *     softmax then uses. Shared weights have no such matrix
- * @param memory whether the highway of node 0 starts at that node's previous value, and not at the
- *     previous output. The state then has both
  */
 public record WeightsShape(
     int vocabulary,
@@ -37,9 +33,9 @@ public record WeightsShape(
     int nodes,
     NodeForm nodeForm,
     boolean isLstm,
-    Normalization normalization,
-    boolean projected,
-    boolean memory) {
+    Extras extras) {
+  /** What a model has beyond the equations of the paper. */
+  public record Extras(Normalization normalization, boolean projected, boolean memory) {}
 
   /** The longest array that every JVM allows. */
   private static final int MAX_VALUES = Integer.MAX_VALUE - 8;
@@ -58,12 +54,45 @@ public record WeightsShape(
 
   /** The sizes for cells. */
   public WeightsShape(int vocabulary, int embedding, int hidden, int nodes, NodeForm nodeForm) {
-    this(vocabulary, embedding, hidden, nodes, nodeForm, false, Normalization.NONE, false, false);
+    this(
+        vocabulary,
+        embedding,
+        hidden,
+        nodes,
+        nodeForm,
+        false,
+        new Extras(Normalization.NONE, false, false));
+  }
+
+  public Normalization normalization() {
+    return extras.normalization();
+  }
+
+  /**
+   * Whether a matrix [H, E] maps the output to the size of the embedding, which the softmax then
+   * uses. Shared weights have no such matrix.
+   */
+  public boolean projected() {
+    return extras.projected();
+  }
+
+  /**
+   * Whether the highway of node 0 starts at that node's previous value, and not at the previous
+   * output. The state then has both.
+   */
+  public boolean memory() {
+    return extras.memory();
   }
 
   public WeightsShape with(Normalization other) {
     return new WeightsShape(
-        vocabulary, embedding, hidden, nodes, nodeForm, isLstm, other, projected, memory);
+        vocabulary,
+        embedding,
+        hidden,
+        nodes,
+        nodeForm,
+        isLstm,
+        new Extras(other, projected(), memory()));
   }
 
   /** Plain nodes have no highway, and so no memory. */
@@ -75,9 +104,7 @@ public record WeightsShape(
         nodes,
         nodeForm,
         isLstm,
-        normalization,
-        projected,
-        wanted && nodeForm == NodeForm.HIGHWAY);
+        new Extras(normalization(), projected(), wanted && nodeForm == NodeForm.HIGHWAY));
   }
 
   /** Returns the projected shape with other sizes. */
@@ -89,14 +116,12 @@ public record WeightsShape(
         nodes,
         nodeForm,
         isLstm,
-        normalization,
-        true,
-        memory);
+        new Extras(normalization(), true, memory()));
   }
 
   /** The number of values that a stream carries from one time step to the next. */
   public int state() {
-    return isLstm || memory ? 2 * hidden : hidden;
+    return isLstm || memory() ? 2 * hidden : hidden;
   }
 
   /** Names the first block that would have more values than an array can hold, if there is one. */
@@ -119,7 +144,7 @@ public record WeightsShape(
 
   /** Whether the softmax uses the embedding as its matrix. */
   public boolean tied() {
-    return projected || embedding == hidden;
+    return projected() || embedding == hidden;
   }
 
   /**

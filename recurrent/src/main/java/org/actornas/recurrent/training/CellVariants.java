@@ -51,8 +51,10 @@ public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabular
    * Returns the variants that keep the bound.
    *
    * @param sharedWork the weights of a cell in shared training, times the tokens of its minibatch
+   * @param tested the tokens that a trained model reads in its last tests, at twice the speed of
+   *     training
    */
-  public Variants all(double sharedWork) {
+  public Variants all(double sharedWork, double tested) {
     ScratchSettings settings = recipe.settings();
     List<Variant> all = new ArrayList<>();
     for (Departure one : recipe.choices().isEmpty() ? List.<Departure>of() : DEPARTURES) {
@@ -66,7 +68,9 @@ public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabular
       }
     }
     return new Variants(
-        all, shape(settings, fewestNodes()).parameters() * settings.sizes().tokens() / sharedWork);
+        all,
+        shape(settings, fewestNodes()).parameters() * settings.sizes().tokens() / sharedWork,
+        tested / 2 / settings.sizes().tokens());
   }
 
   /** The fewest nodes that a finalist may have. */

@@ -49,7 +49,11 @@ final class ScratchKeys {
               label -> !choices(List.of(label)).isEmpty())
           .as(ScratchKeys::choices);
 
-  private static final Key<Integer> SCRATCH_HIDDEN = whole("from-scratch.hidden-size", 0, MAX_SIZE);
+  /** Only a bound gives 0 a meaning. */
+  private static final Setting<Integer> SCRATCH_HIDDEN =
+      reader ->
+          whole("from-scratch.hidden-size", PARAMETERS.read(reader).orElse(1) > 0 ? 0 : 1, MAX_SIZE)
+              .read(reader);
 
   static final Setting<ScratchSettings> ALL =
       record(
@@ -126,12 +130,7 @@ final class ScratchKeys {
   }
 
   static void check(SettingsReader keys) {
-    keys.compare(
-        SCRATCH_HIDDEN.path(),
-        PARAMETERS.path(),
-        (Integer hidden, Integer bound) ->
-            hidden > 0 || bound > 0 || !keys.isValid("model.hidden-size"),
-        "expected at least 1 with nas.from-scratch.parameters = %s");
+
     for (String goals : List.of("objectives", "constraints")) {
       keys.compare(
           "finals.choose",

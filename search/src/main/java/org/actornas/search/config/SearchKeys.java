@@ -109,9 +109,11 @@ final class SearchKeys {
           whole("model.batch-size", 1, MAX_SIZE),
           whole("model.bptt-steps", 1, MAX_SIZE),
           real("model.initial-range", Range.POSITIVE),
-          choice("model.normalization", Normalization.class),
-          flag("model.memory"),
-          flag("model.share-depth"));
+          record(
+              LanguageModelSettings.Extras.class,
+              choice("model.normalization", Normalization.class),
+              flag("model.memory"),
+              flag("model.share-depth")));
 
   private static final Setting<Regularization> REGULARIZATION =
       record(

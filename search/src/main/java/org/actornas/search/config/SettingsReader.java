@@ -130,11 +130,6 @@ final class SettingsReader {
     report(name(path), mistake);
   }
 
-  /** Whether a key that has been read has an allowed value. */
-  boolean isValid(String path) {
-    return values.containsKey(name(path));
-  }
-
   private static String name(String path) {
     return ROOT + "." + path;
   }

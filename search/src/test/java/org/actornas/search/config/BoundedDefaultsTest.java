@@ -59,7 +59,7 @@ class BoundedDefaultsTest {
   @CsvSource({
     "from-scratch.parameters=3MB, 1.5M",
     "from-scratch.parameters=2.5, 1.5M",
-    "from-scratch.hidden-size=0, at least 1",
+    "from-scratch.hidden-size=0, from 1 to",
     "finals.choose=[depth], embedding-size"
   })
   void a_wrong_value_names_a_right_one(String assignment, String right) {

@@ -102,7 +102,7 @@ class ProgramKeysTest {
   @CsvSource({
     "budget.time=1h, 15, 100",
     "budget.time=1m, 15, 20",
-    "budget.evaluations=401, 3, 100",
+    "budget.evaluations=161, 3, 100",
     "start-with=[{}], 15, 100"
   })
   void shared_weights_take_both(String assignment, int epochs, int samples) throws Exception {

@@ -27,6 +27,7 @@ import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 
 /**
  * Defines a small simulated search: its settings, the cells that it samples and their perplexities.
@@ -68,7 +69,8 @@ record SearchPlan(ControllerSettings settings) {
                 Optional.empty(),
                 List.of(),
                 false,
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+                new ControllerSettings.FinalsRules(
+                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             new LeaseDesk.Rules(
                 CORPUS,
                 Duration.ofNanos(World.TIMEOUT),

@@ -53,6 +53,7 @@ import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.weights.block.SharedWeights;
 import org.actornas.weights.block.StalenessScaling;
@@ -87,7 +88,8 @@ final class StepwiseSearch implements AutoCloseable {
               Optional.empty(),
               List.of(),
               false,
-              new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+              new ControllerSettings.FinalsRules(
+                  new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
           new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), new Team(2, 2, true, 1000), 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
           Optional.empty());

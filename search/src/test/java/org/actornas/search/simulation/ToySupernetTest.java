@@ -56,6 +56,7 @@ import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Variants;
 import org.actornas.weights.WeightsStore;
 import org.actornas.weights.block.SharedWeights;
 import org.actornas.weights.block.StalenessScaling;
@@ -267,7 +268,8 @@ class ToySupernetTest {
             Optional.empty(),
             List.of(),
             false,
-            new FinalsPlan.Limits(1, 0.2f, 8, 1000)),
+            new ControllerSettings.FinalsRules(
+                new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
         Optional.empty());
   }
 

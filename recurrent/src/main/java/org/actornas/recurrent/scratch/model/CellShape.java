@@ -52,9 +52,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
             1,
             NodeForm.PLAIN,
             true,
-            Normalization.NONE,
-            sizes.projected(),
-            false));
+            new WeightsShape.Extras(Normalization.NONE, sizes.projected(), false)));
   }
 
   /** Returns the name of a node's [H, C] weight matrix. */
