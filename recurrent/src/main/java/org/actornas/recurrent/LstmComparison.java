@@ -66,7 +66,10 @@ record LstmComparison(FinalsResult finals) {
             ? lstm(CellTrainee.SCORING_MICROSECONDS)
             : 1e6 * cell(CellTrainee.LSTM_SECONDS_PER_TOKEN),
         estimate(),
-        lstmWins() ? " The LSTM wins. Its model is in the run's folder best/yardstick." : "");
+        lstmWins()
+            ? " The LSTM wins%s. Its model is in the run's folder best/yardstick."
+                .formatted(gain() > -NOISE ? ", but within the noise" : "")
+            : "");
   }
 
   /** Whether the finals chose the settings. Their table then shows the rates and the times. */

@@ -165,7 +165,7 @@ public final class SettingNotes {
       notes.add(
           new SettingNote(
               "from-scratch.parameters",
-              "the hidden size is set (%s), so the model may not fill the bound. from-scratch.hidden-size = 0 lets it"
+              "the hidden size is set (%s), so it does not follow from the bound. from-scratch.hidden-size = 0 lets it"
                   .formatted(resolved.source("nas.from-scratch.hidden-size"))));
     }
   }

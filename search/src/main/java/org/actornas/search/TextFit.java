@@ -32,6 +32,7 @@ public final class TextFit {
   private static final int CORES_OF_GPU = 20;
 
   private static final int LEAST_PER_WORD = 40;
+  private static final int USEFUL_PASSES = 100;
 
   private ResolvedConfig config;
 
@@ -55,6 +56,12 @@ public final class TextFit {
         && settings.scratch().sizes().parameters() > 0
         && settings.finals().budget() > 0) {
       fit.apply(problem, workers).ifPresent(lines);
+    } else if (settings.problem() instanceof RecurrentProblem
+        && !settings.search().budget().time().isZero()
+        && !settings.corpus().isGlosses()
+        && fit.isDefault(VOCABULARY)) {
+      lines.accept(
+          "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/finals.md");
     }
     return fit.config;
   }
@@ -110,18 +117,17 @@ public final class TextFit {
     return Optional.of(
         String.format(
             Locale.ROOT,
-            "for %,d tokens and about %.1f passes: at most %,d parameters, %,d %s, dropout %s%s",
+            "the model for %,d tokens and about %.1f passes: at most %,d parameters, %,d %s, dropout %s%s%s",
             tokens,
             rules.passes(parameters()),
             parameters(),
             words,
             text.lexicon().hasCharacters() ? "characters" : "words",
             fitted.regularization().dropouts().output(),
-            fitted
-                .descent()
-                .adamW()
-                .map(adam -> ", weight decay " + adam.weightDecay())
-                .orElse("")));
+            fitted.descent().adamW().map(adam -> ", weight decay " + adam.weightDecay()).orElse(""),
+            !time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
+                ? ". A text this short needs less --time"
+                : ""));
   }
 
   private int parameters() {

@@ -37,6 +37,7 @@ final class ScratchKeys {
                       config
                           .getString(key)
                           .strip()
+                          .replaceAll("[,_](?=\\d{3}(\\D|$))", "")
                           .replaceFirst("(?i) ?k$", "e3")
                           .replaceFirst("(?i) ?m$", "e6"))
                   .intValueExact(),

@@ -19,6 +19,7 @@ class BoundedDefaultsTest {
   @CsvSource({
     "run.seed=1, 240000, 0, 4, true, NODES EMBEDDING_SIZE LEARNING_RATE DROPOUT",
     "from-scratch.parameters=1.5M, 1500000, 0, 4, true, NODES EMBEDDING_SIZE LEARNING_RATE DROPOUT",
+    "'from-scratch.parameters=3,000,000', 3000000, 0, 4, true, NODES EMBEDDING_SIZE LEARNING_RATE DROPOUT",
     "search-space.nodes=9, 240000, 0, 9, true, EMBEDDING_SIZE LEARNING_RATE DROPOUT",
     "from-scratch.dropout.input=0.3 from-scratch.adamw.learning-rate=0.01, 240000, 0, 4, true, NODES EMBEDDING_SIZE",
     "from-scratch.parameters=300k model.hidden-size=90, 300000, 90, 4, true, NODES LEARNING_RATE DROPOUT",
