@@ -49,8 +49,9 @@ final class GainsProcess {
     Corpus corpus = ProductSettings.preset("demo").resolve().corpus().load();
     List<Result> results = new ArrayList<>();
     results.add(
-        Result.of(TITLE, "fixed sizes, SGD")
-            .with(TEST, WorthProcess.test(fixed, "winner"))
+        Result.of(TITLE, "fixed sizes, SGD").with(TEST, WorthProcess.test(fixed, "winner")));
+    results.add(
+        Result.of("The search with fixed sizes", "seed " + seed)
             .with("seconds", fixed.required("elapsed_seconds").asDouble()));
     results.addAll(
         STEPS.parallelStream()
