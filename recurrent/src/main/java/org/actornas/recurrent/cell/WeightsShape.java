@@ -85,38 +85,25 @@ public record WeightsShape(
   }
 
   public WeightsShape with(Normalization other) {
-    return new WeightsShape(
-        vocabulary,
-        embedding,
-        hidden,
-        nodes,
-        nodeForm,
-        isLstm,
-        new Extras(other, projected(), memory()));
+    return copy(embedding, hidden, new Extras(other, projected(), memory()));
   }
 
   /** Plain nodes have no highway, and so no memory. */
   public WeightsShape withMemory(boolean wanted) {
-    return new WeightsShape(
-        vocabulary,
+    return copy(
         embedding,
         hidden,
-        nodes,
-        nodeForm,
-        isLstm,
         new Extras(normalization(), projected(), wanted && nodeForm == NodeForm.HIGHWAY));
   }
 
   /** Returns the projected shape with other sizes. */
   public WeightsShape projecting(int otherEmbedding, int otherHidden) {
+    return copy(otherEmbedding, otherHidden, new Extras(normalization(), true, memory()));
+  }
+
+  private WeightsShape copy(int otherEmbedding, int otherHidden, Extras other) {
     return new WeightsShape(
-        vocabulary,
-        otherEmbedding,
-        otherHidden,
-        nodes,
-        nodeForm,
-        isLstm,
-        new Extras(normalization(), true, memory()));
+        vocabulary, otherEmbedding, otherHidden, nodes, nodeForm, isLstm, other);
   }
 
   /** The number of values that a stream carries from one time step to the next. */
