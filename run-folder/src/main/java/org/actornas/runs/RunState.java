@@ -1,11 +1,7 @@
 package org.actornas.runs;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.cluster.SearchStage;
@@ -46,21 +42,6 @@ public enum RunState implements Labelled {
         case NONE, FAILED -> FAILED;
       };
     }
-    return isLocked(run) ? RUNNING : UNFINISHED;
-  }
-
-  /**
-   * Whether a command is using a folder. Synchronized, because the check briefly takes the lock,
-   * which would mislead a concurrent caller.
-   */
-  public static synchronized boolean isLocked(Path folder) {
-    try (FileChannel channel = FileChannel.open(RunFile.LOCK.in(folder), StandardOpenOption.READ);
-        FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
-      return free == null;
-    } catch (OverlappingFileLockException e) {
-      return true; // this process has the lock
-    } catch (IOException e) {
-      return false;
-    }
+    return LockFile.isLocked(run) ? RUNNING : UNFINISHED;
   }
 }

@@ -1,17 +1,13 @@
 package org.actornas.search;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
+import org.actornas.runs.LockFile;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.text.FailureText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives one command exclusive use of a folder. The operating system releases the lock when the
@@ -19,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FolderLock implements AutoCloseable {
 
-  private final FileChannel channel;
+  private final LockFile file;
 
-  private FolderLock(FileChannel channel) {
-    this.channel = channel;
+  private FolderLock(LockFile file) {
+    this.file = file;
   }
 
   /**
@@ -34,14 +30,12 @@ public final class FolderLock implements AutoCloseable {
   public static FolderLock take(Path folder) throws SearchFailedException {
     try {
       RunFile.requireOnlyFiles(folder);
-      FileChannel channel =
-          FileChannel.open(
-              RunFile.LOCK.in(folder), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      if (locked(channel) == null) {
-        channel.close();
-        throw new SearchFailedException(Reason.CONFIGURATION, "another command is using " + folder);
-      }
-      return new FolderLock(channel);
+      return new FolderLock(
+          LockFile.take(folder)
+              .orElseThrow(
+                  () ->
+                      new SearchFailedException(
+                          Reason.CONFIGURATION, "another command is using " + folder)));
     } catch (UnfitFilesException e) {
       throw new SearchFailedException(Reason.FILES, String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
@@ -50,16 +44,8 @@ public final class FolderLock implements AutoCloseable {
     }
   }
 
-  private static @Nullable FileLock locked(FileChannel channel) throws IOException {
-    try {
-      return channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      return null; // this process has the lock
-    }
-  }
-
   @Override
   public void close() throws IOException {
-    channel.close(); // releases the lock
+    file.close();
   }
 }

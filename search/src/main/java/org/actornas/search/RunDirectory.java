@@ -309,7 +309,7 @@ public record RunDirectory(String id, Path path) {
     Objectives objectives = stored.problem().objectives();
     List<Budget.Part> spent = new ArrayList<>();
     try {
-      // not through Run, whose look at the lock file would release the lock of this process
+
       List<Trial> history = HistoryFile.read(file, stored.space()).lines();
       if (history.stream().anyMatch(objectives::succeeded)) {
         return;

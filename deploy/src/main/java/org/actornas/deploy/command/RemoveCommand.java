@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.checkpoint.Disk;
+import org.actornas.runs.LockFile;
 import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.RunDirectory;
@@ -63,7 +64,7 @@ final class RemoveCommand implements Callable<Integer> {
           "%s waits in the queue of a cluster, so it was not deleted. Stop the search first"
               .formatted(run));
     }
-    if (RunState.isLocked(run) || state == RunState.RUNNING || state == RunState.PAUSED) {
+    if (LockFile.isLocked(run) || state == RunState.RUNNING || state == RunState.PAUSED) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
           "a process is using %s, so it was not deleted. Stop the search or the training first"

@@ -16,7 +16,7 @@ import org.actornas.programs.supernet.SupernetResult;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
-import org.actornas.runs.RunState;
+import org.actornas.runs.LockFile;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.LocalTraining;
@@ -106,7 +106,7 @@ record SupernetTraining(PrintStream out, PrintStream err, boolean json, boolean 
       rows.add(List.of("result", Printable.of(result.get().text())));
       rows.add(List.of("weights", RunFile.WINNER_WEIGHTS.in(run).toString()));
     } else {
-      rows.add(List.of("state", RunState.isLocked(run) ? "running" : "unfinished"));
+      rows.add(List.of("state", LockFile.isLocked(run) ? "running" : "unfinished"));
       rows.add(List.of("to continue after a stop", SuggestedCommand.of("resume", run.toString())));
     }
     return TextTable.lines(rows);

@@ -30,8 +30,8 @@ import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.CellTraining;
 import org.actornas.recurrent.training.TrainingPlan;
+import org.actornas.runs.LockFile;
 import org.actornas.runs.Run;
-import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.FolderLock;
 import org.actornas.search.FoundDevices;
@@ -249,7 +249,7 @@ final class TrainCommand implements Callable<Integer> {
    * may still be training the same cell.
    */
   private FolderLock lock(Path folder) throws SearchFailedException, InterruptedException {
-    while (json && RunState.isLocked(folder)) {
+    while (json && LockFile.isLocked(folder)) {
       Thread.sleep(LOCK_CHECK.toMillis());
     }
     return FolderLock.take(folder);

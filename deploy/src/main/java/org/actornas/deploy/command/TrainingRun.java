@@ -21,7 +21,7 @@ import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.KeptModel;
-import org.actornas.runs.RunState;
+import org.actornas.runs.LockFile;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
@@ -84,7 +84,7 @@ final class TrainingRun {
     if (summary.isPresent()) {
       return summary.get().lines(probe);
     }
-    boolean running = RunState.isLocked(run);
+    boolean running = LockFile.isLocked(run);
     return TextTable.lines(
         List.of(
             List.of("state", running ? "running" : "unfinished"),
