@@ -92,12 +92,12 @@ public final class FinishedRun {
     if (ended.how() instanceof SearchEnd.Failed end) {
       throw new SearchFailedException(Reason.SEARCH, "the search failed: " + end.reason());
     }
-    Summary summary = summary(ended, preparing);
     if (ended.how() instanceof SearchEnd.Completed end
         && parts.supernet().isPresent()
         && problem.schedule().budget().has(Budget.Part.TIME)) {
       writePlan(ended.epochs(), end.finals().map(Finals.Result::plan));
     }
+    Summary summary = summary(ended, preparing);
     writeFacts(summary, started, workers, devices);
     if (summary.run().complete()) {
       new WinnerFiles(fence).deleteStates();
