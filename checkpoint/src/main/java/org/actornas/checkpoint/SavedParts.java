@@ -66,7 +66,7 @@ public final class SavedParts {
   }
 
   /** The manifest and the files of all parts. */
-  List<Path> files() {
+  public List<Path> files() {
     return Stream.concat(
             Stream.of(manifest),
             hashes.values().stream()

@@ -13,6 +13,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -71,6 +72,18 @@ public final class PolicyFile {
    * @throws DamagedFileException if a file is damaged
    */
   public PolicySnapshot read() throws IOException {
+    Stored stored = stored();
+    return new PolicySnapshot(stored.version(), variables(stored.parts(), VARIABLES));
+  }
+
+  /** Returns the files that {@link #read} needs. */
+  public List<Path> files() throws IOException {
+    return stored().parts().files();
+  }
+
+  private record Stored(long version, SavedParts parts) {}
+
+  private Stored stored() throws IOException {
     Keys keys;
     try {
       keys = JSON.readValue(Files.readString(file), Keys.class);
@@ -89,9 +102,7 @@ public final class PolicyFile {
       throw new DamagedFileException(
           file, "it should have a number 'policy_version' and a SHA-256 'variables'");
     }
-    return new PolicySnapshot(
-        keys.policyVersion,
-        variables(new SavedParts(file, Map.of(VARIABLES, keys.variables)), VARIABLES));
+    return new Stored(keys.policyVersion, new SavedParts(file, Map.of(VARIABLES, keys.variables)));
   }
 
   static byte[] bytes(PolicySnapshot policy) {
