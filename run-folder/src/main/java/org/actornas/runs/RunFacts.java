@@ -39,6 +39,7 @@ import org.actornas.protocol.trial.Objectives;
  * @param objectives what the search wanted; empty in the files of earlier versions
  * @param corpus the facts about the corpus; empty if the problem has none
  * @param seconds the wall time of each phase, in seconds
+ * @param amounts the {@linkplain Presentation#amounts work}, by its unit
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record RunFacts(
@@ -53,7 +54,8 @@ public record RunFacts(
     Optional<CorpusFacts> corpus,
     MachineFacts machine,
     String started,
-    Map<String, Double> seconds) {
+    Map<String, Double> seconds,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> amounts) {
   /** The version of the format that this program writes and reads. */
   public static final int VERSION = 1;
 
@@ -111,6 +113,7 @@ public record RunFacts(
       }
       if (json instanceof ObjectNode object) {
         List.of("objectives", "corpus").forEach(key -> object.putIfAbsent(key, object.nullNode()));
+        object.putIfAbsent("amounts", object.objectNode());
       }
       if (json.path("objectives") instanceof ObjectNode wanted) {
         List.of("others", "constraints")

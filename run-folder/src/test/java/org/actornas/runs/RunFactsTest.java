@@ -56,6 +56,7 @@ class RunFactsTest {
             Optional.empty(),
             new RunFacts.MachineFacts("", 1, "", "", 1, "cpu"),
             "",
+            Map.of(),
             Map.of()));
   }
 

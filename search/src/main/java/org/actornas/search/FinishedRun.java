@@ -331,7 +331,8 @@ public final class FinishedRun {
                 workers,
                 String.join(", ", devices)),
             started.truncatedTo(ChronoUnit.SECONDS).toString(),
-            seconds);
+            seconds,
+            summary.cost().amounts());
     try {
       facts.write(fence.run(), fence);
     } catch (IOException e) {

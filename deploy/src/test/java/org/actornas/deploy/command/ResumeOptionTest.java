@@ -257,6 +257,7 @@ class ResumeOptionTest {
         Optional.of(new CorpusFacts("text", "hash", 1, 1, 1, 3, 2.5, UnknownWords.NOT_RECORDED)),
         new RunFacts.MachineFacts("system", 1, "17", "2.18", 1, "cpu"),
         "2026-01-02T03:04:05Z",
+        Map.of(),
         Map.of());
   }
 }
