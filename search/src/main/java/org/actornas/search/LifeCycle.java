@@ -264,6 +264,16 @@ public final class LifeCycle {
         .equals(stored.settings().values());
   }
 
+  /** Checks that a cluster's run takes these changes and then has work left. Writes nothing. */
+  public static void requireAmendable(RunDirectory run, ConfigSources.Changes changes)
+      throws SearchFailedException, InvalidConfigException {
+    ResolvedConfig stored = stored(run.path());
+    ResolvedConfig wanted =
+        new ConfigSources().amending(RunFile.CONFIG.in(run.path()), changes).resolve();
+    run.requireResumable(
+        stored.settings(), here(allowed(run, stored, wanted, OF_A_NEW_RUN)).settings());
+  }
+
   /** Returns the new settings, unless they change a key that determines the results. */
   private static ResolvedConfig allowed(
       RunDirectory run, ResolvedConfig stored, ResolvedConfig now, Set<String> alsoFixed)

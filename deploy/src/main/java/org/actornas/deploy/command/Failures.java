@@ -52,18 +52,29 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
       Exception failure, CommandLine command, @Nullable ParseResult parsed) {
     PrintWriter err = command.getErr();
     ExitCode code = report(failure, err);
-    String reasonFile = System.getenv("NAS_REASON_FILE");
-    if (reasonFile != null
-        && !reasonFile.isEmpty()
-        && failure instanceof SearchFailedException search) {
+    if (failure instanceof SearchFailedException search) {
+      writeReason(search, err);
+    }
+    err.flush();
+    return code.code();
+  }
+
+  /** The file in which a calling program wants the reason for a failure. */
+  static Optional<Path> reasonFile() {
+    return Optional.ofNullable(System.getenv("NAS_REASON_FILE"))
+        .filter(name -> !name.isEmpty())
+        .map(Path::of);
+  }
+
+  static void writeReason(SearchFailedException failure, PrintWriter err) {
+    Optional<Path> file = reasonFile();
+    if (file.isPresent()) {
       try {
-        Files.writeString(Path.of(reasonFile), Labelled.labelOf(search.reason()) + "\n");
+        Files.writeString(file.get(), Labelled.labelOf(failure.reason()) + "\n");
       } catch (IOException e) {
         err.println("warning: NAS_REASON_FILE can't be written: " + FailureText.of(e));
       }
     }
-    err.flush();
-    return code.code();
   }
 
   private static ExitCode report(Exception failure, PrintWriter err) {
