@@ -415,10 +415,72 @@ paths:
   /api/best:
     get:
       summary: The folder best/ of a search that has ended, as a ZIP file without symbolic links
-      description: With several objectives, it also has pareto.csv. The server breaks the connection if the folder changes during the download.
+      description: The files of the best trial are in best/trial/. With several objectives, it also has pareto.csv. The server breaks the connection if the folder changes during the download.
       parameters: [{$ref: "#/components/parameters/run"}]
       responses:
         "200": {description: OK, content: {application/zip: {}}}
+        "404": {$ref: "#/components/responses/Message"}
+  /api/front:
+    get:
+      summary: The files of each trial of the Pareto front, as a ZIP file without symbolic links
+      description: Trial N is in front/N/. After the search, there is also front/pareto.csv.
+      parameters: [{$ref: "#/components/parameters/run"}]
+      responses:
+        "200": {description: OK, content: {application/zip: {}}}
+        "404": {$ref: "#/components/responses/Message"}
+        "422": {$ref: "#/components/responses/Message"}
+  /api/trial:
+    get:
+      summary: The files of a trial, as a ZIP file without symbolic links
+      description: They are in trial-N/. The search and the trial may still be running.
+      parameters: [{$ref: "#/components/parameters/run"}, {$ref: "#/components/parameters/trial"}]
+      responses:
+        "200": {description: OK, content: {application/zip: {}}}
+        "400": {$ref: "#/components/responses/Message"}
+        "404": {$ref: "#/components/responses/Message"}
+        "422": {$ref: "#/components/responses/Message"}
+  /api/record:
+    get:
+      summary: The files that nas show and nas report read, as a ZIP file
+      description: The folder record/ has the settings, the results and the policy, but no code, model, output or log.
+      parameters: [{$ref: "#/components/parameters/run"}]
+      responses:
+        "200": {description: OK, content: {application/zip: {}}}
+        "404": {$ref: "#/components/responses/Message"}
+  /api/printed:
+    get:
+      summary: The next MiB of a trial's stdout and stderr, also while it runs
+      parameters:
+        - {$ref: "#/components/parameters/run"}
+        - {$ref: "#/components/parameters/trial"}
+        - name: from
+          in: query
+          description: "where to begin in a file, as in 120:stdout.txt. Other files, and shorter ones, begin at byte 0"
+          schema: {type: array, items: {type: string}}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                unevaluatedProperties: false
+                required: [files, message]
+                properties:
+                  message: {type: string, description: why there are no files; else empty}
+                  files:
+                    type: array
+                    description: links are not followed
+                    items:
+                      type: object
+                      additionalProperties: false
+                      required: [path, text, next, more]
+                      properties:
+                        path: {type: string, description: in the trial's folder}
+                        text: {type: string, description: without colours}
+                        next: {type: integer, description: the byte at which the next part begins}
+                        more: {type: boolean, description: whether the limit has cut the text}
+        "400": {$ref: "#/components/responses/Message"}
         "404": {$ref: "#/components/responses/Message"}
   /api/controller:
     get:
@@ -558,6 +620,8 @@ components:
       schema: {type: string}
     objective:
       {name: objective, in: query, schema: {type: string}, description: one of the run's objectives; by default the first}
+    trial:
+      {name: trial, in: query, required: true, schema: {type: integer}, description: "its step in history.jsonl, from 0"}
     line:
       {name: line, in: query, schema: {type: integer}, description: "of history.jsonl, from 1; by default the best trial"}
     decisions:
@@ -740,6 +804,8 @@ components:
           description: >-
             all objectives, as people see them. If none is configured and the program prints only losses, this has the
             loss, while objective and its values are the reward
+        trials_done: {type: integer, description: the trials of a program without their repeats; 0 with shared weights}
+        best_is_of_supernet: {type: boolean, description: whether best_value comes from the shared weights of a user's supernet}
         by_program: {type: boolean, description: whether a program evaluates the architectures without shared weights}
         objective:
           description: null if the run can't be read

@@ -87,12 +87,8 @@ record OutputView(List<Printed> files, String message) {
 
   private static List<Printed> files(Path run, Path folder) throws IOException {
     List<Printed> files = new ArrayList<>();
-    for (String name : List.of("stdout.txt", "stderr.txt")) {
-      Path file = folder.resolve(name);
-      // programs write to these folders, so any part of the path may be a link out of the run
-      if (Files.isRegularFile(file) && file.toRealPath().equals(file)) {
-        files.add(end(run, file));
-      }
+    for (Path file : TrialOutput.filesIn(folder)) {
+      files.add(end(run, file));
     }
     return files;
   }
@@ -101,8 +97,15 @@ record OutputView(List<Printed> files, String message) {
     try (SeekableByteChannel channel = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
       long omitted = Math.max(0, channel.size() - MOST_BYTES);
       byte[] bytes = Channels.newInputStream(channel.position(omitted)).readNBytes(MOST_BYTES);
-      String text = TERMINAL_CODE.matcher(new String(bytes, StandardCharsets.UTF_8)).replaceAll("");
-      return new Printed(run.relativize(file).toString(), omitted, text.replaceAll("\r\n?", "\n"));
+      return new Printed(
+          run.relativize(file).toString(),
+          omitted,
+          plain(new String(bytes, StandardCharsets.UTF_8)));
     }
+  }
+
+  /** Removes colours, and gives each state of a progress bar its own line. */
+  static String plain(String output) {
+    return TERMINAL_CODE.matcher(output).replaceAll("").replaceAll("\r\n?", "\n");
   }
 }

@@ -254,7 +254,7 @@ record RunDetails(
             .anyMatch(mean -> mean.evaluations() > 1),
         record.problem().schedule().candidates().count() > 0,
         presentation.forms().stream().anyMatch(form -> form.name().equals(RunPages.DRAWING)),
-        BestDownload.isReady(run.folder(), record.state()),
+        RunDownloads.isReady(run.folder(), record.state()),
         presentation.forms(),
         record.plan().strategy().hasPolicy(),
         record.history().size(),

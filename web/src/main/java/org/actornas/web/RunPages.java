@@ -8,12 +8,12 @@ import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.PathMatchers;
 import akka.http.javadsl.server.Route;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.actornas.analysis.measure.Importance;
-import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 import org.actornas.protocol.transfer.DaemonThreads;
@@ -35,7 +34,6 @@ import org.actornas.runs.RunsFolder;
 import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.config.Runs;
-import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.RecordedLog;
 import org.actornas.web.Requests.MissingException;
 
@@ -107,12 +105,11 @@ public final class RunPages extends AllDirectives {
     return concat(
         requests.json("place", parameters -> place),
         requests.json("runs", parameters -> list(parameters.all("run"))),
-        requests.json(
-            "run", parameters -> RunDetails.of(run(parameters.required("run")), clock.instant())),
+        requests.json("run", parameters -> RunDetails.of(run(parameters), clock.instant())),
         ofRun("cells", (record, parameters) -> new CellQuery(parameters, record).result()),
         ofRun("cell", RunPages::cell),
         ofRun("controller", (record, parameters) -> ControllerView.of(record)),
-        requests.json("memory", parameters -> MemoryView.of(run(parameters.required("run")))),
+        requests.json("memory", parameters -> MemoryView.of(run(parameters))),
         ofRun(
             "effects",
             (record, parameters) ->
@@ -129,7 +126,13 @@ public final class RunPages extends AllDirectives {
         requests.json("log", this::log),
         path("drawing", () -> requests.response(this::drawing)),
         path("export", () -> requests.response(this::export)),
-        path("best", () -> requests.response(this::best)),
+        path("best", () -> requests.response(asked -> RunDownloads.best(run(asked)))),
+        path("front", () -> requests.response(asked -> RunDownloads.front(run(asked)))),
+        path(
+            "trial",
+            () -> requests.response(asked -> RunDownloads.trial(run(asked), trial(asked)))),
+        path("record", () -> requests.response(asked -> RunDownloads.record(run(asked)))),
+        requests.json("printed", this::printed),
         // reports are slow, so they have no timeout. They are generated one at a time to limit
         // memory use.
         path("report", () -> withoutRequestTimeout(() -> requests.response(this::report, reports))),
@@ -143,8 +146,7 @@ public final class RunPages extends AllDirectives {
   }
 
   private Route ofRun(String path, RunAnswer answer) {
-    return requests.json(
-        path, parameters -> answer.of(run(parameters.required("run")).read(), parameters));
+    return requests.json(path, parameters -> answer.of(run(parameters).read(), parameters));
   }
 
   /**
@@ -182,6 +184,10 @@ public final class RunPages extends AllDirectives {
       return new Presentation() {}; // the list still shows the run, and its overview shows the
       // error
     }
+  }
+
+  private Run run(Parameters parameters) throws MissingException {
+    return run(parameters.required("run"));
   }
 
   private Run run(String name) throws MissingException {
@@ -244,7 +250,7 @@ public final class RunPages extends AllDirectives {
   }
 
   private OutputView output(Parameters parameters) throws Exception {
-    Run run = run(parameters.required("run"));
+    Run run = run(parameters);
     RunSnapshot record = run.read();
     if (!record.ranksAllTrials() && record.presentation().program().isPresent()) {
       return OutputView.ofWorkers(run.folder());
@@ -253,7 +259,7 @@ public final class RunPages extends AllDirectives {
   }
 
   private HttpResponse csv(Parameters parameters) throws Exception {
-    Run run = run(parameters.required("run"));
+    Run run = run(parameters);
     return Requests.file("text/csv; charset=UTF-8", TrialsCsv.of(run.read()))
         .addHeader(Requests.attachment(run.name() + "-trials.csv"));
   }
@@ -285,12 +291,12 @@ public final class RunPages extends AllDirectives {
   }
 
   private HttpResponse drawing(Parameters parameters) throws Exception {
-    RunSnapshot record = run(parameters.required("run")).read();
+    RunSnapshot record = run(parameters).read();
     return Requests.file("image/svg+xml", written(record, parameters, DRAWING));
   }
 
   private HttpResponse export(Parameters parameters) throws Exception {
-    RunSnapshot record = run(parameters.required("run")).read();
+    RunSnapshot record = run(parameters).read();
     String form = parameters.required("form");
     String text = written(record, parameters, form);
     String type = form.endsWith("json") ? "json" : form.equals("svg") ? "svg" : "txt";
@@ -299,13 +305,22 @@ public final class RunPages extends AllDirectives {
             Requests.attachment("%s-%s.%s".formatted(record.presentation().noun(), form, type)));
   }
 
-  private HttpResponse best(Parameters parameters) throws IOException, MissingException {
-    String name = parameters.required("run");
-    // a cluster's search is among the runs only after its first turn
-    boolean isSubmitted =
-        SearchConfig.Run.isId(name)
-            && Files.exists(RunFile.CLUSTER_SEARCH.in(folder.resolve(name)));
-    return BestDownload.of(isSubmitted ? Runs.at(folder.resolve(name)) : run(name));
+  private static long trial(Parameters parameters) {
+    return Parameters.parsed(
+        "trial", parameters.required("trial"), Long::valueOf, "a whole number");
+  }
+
+  private TrialOutput printed(Parameters parameters) throws Exception {
+    Map<String, Long> from = new HashMap<>();
+    for (String place : parameters.all("from")) {
+      if (!place.matches("[0-9]{1,18}:.+")) {
+        throw new IllegalArgumentException(
+            "from is '%s'; expected a byte and a file, such as 120:stdout.txt".formatted(place));
+      }
+      String[] parts = place.split(":", 2);
+      from.put(parts[1], Long.valueOf(parts[0]));
+    }
+    return TrialOutput.of(run(parameters), trial(parameters), from);
   }
 
   private HttpResponse report(Parameters parameters) throws Exception {

@@ -15,7 +15,7 @@ import org.actornas.runs.json.ObjectiveRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run in the page's list.
+ * A run in the list of the page and of {@code nas ls}.
  *
  * @param problem why the run can't be read; empty if it can
  * @param epochs the number of finished epochs
@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param byProgram whether a program evaluates the architectures
  * @param objectives all objectives as people see them. The first is a loss if the rewards are
  *     negated losses
+ * @param trialsDone the trials of a program, without repeats; 0 with shared weights
+ * @param bestIsOfSupernet whether the best value comes from the shared weights of a user's supernet
  */
-record RunSummary(
+public record RunSummary(
     String run,
     String state,
     String problem,
@@ -47,9 +49,11 @@ record RunSummary(
     double meanValue,
     double bestValue,
     boolean byProgram,
-    List<ObjectiveRow> objectives) {
+    List<ObjectiveRow> objectives,
+    long trialsDone,
+    boolean bestIsOfSupernet) {
 
-  static RunSummary of(Run run, Instant now) {
+  public static RunSummary of(Run run, Instant now) {
     try {
       return of(run, run.outline(now));
     } catch (UnreadableRunException e) {
@@ -71,7 +75,9 @@ record RunSummary(
           unknown,
           unknown,
           false,
-          List.of());
+          List.of(),
+          0,
+          false);
     }
   }
 
@@ -94,7 +100,12 @@ record RunSummary(
         run.mean(),
         run.best(),
         byProgram,
-        ObjectiveRow.each(run.shown()));
+        ObjectiveRow.each(run.shown()),
+        byProgram ? run.reached().trials() : 0,
+        !byProgram
+            && !run.objectives().main().ofPaper()
+            && !run.reached().isTrained()
+            && !Double.isNaN(run.best()));
   }
 
   /** The mean and the best value under the names of the two objectives that have such keys. */

@@ -220,9 +220,11 @@ class RunPagesTest {
     for (String path : description.paths()) {
       // skips /api/changes, because its response is an endless stream
       if (path.startsWith("/api/") && !path.equals("/api/changes")) {
-        HttpResponse<String> answer = get(path + "?run=run-enas&decisions=0,0,1,0,1&form=json");
+        HttpResponse<String> answer =
+            get(path + "?run=run-enas&decisions=0,0,1,0,1&form=json&trial=0");
         description.require(path, answer.statusCode(), answer.body());
-        assertThat(answer.statusCode()).as(path).isEqualTo(200);
+        boolean needsProgram = path.equals("/api/trial") || path.equals("/api/front");
+        assertThat(answer.statusCode()).as(path).isEqualTo(needsProgram ? 404 : 200);
       }
     }
   }
