@@ -2,6 +2,7 @@ package org.actornas.runs;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -99,6 +100,44 @@ public record Summary(
 
   public Summary {
     doubts = List.copyOf(doubts);
+  }
+
+  /** Restores the summary from the files of a search that has ended. It lists no files. */
+  public static Summary of(RunFacts facts, RunSnapshot stored, Path folder) {
+    RunSnapshot result =
+        RunSnapshot.of(
+                stored.state(),
+                stored.plan(),
+                stored.corpus(),
+                stored.epochs(),
+                deciding(stored),
+                stored.epochEnded())
+            .with(stored.finals());
+    Map<ShownPhase, Duration> phases = new LinkedHashMap<>();
+    for (ShownPhase phase : ShownPhase.values()) {
+      phases.put(
+          phase,
+          Duration.ofMillis(Math.round(1000 * facts.seconds().getOrDefault(phase.key(), 0.0))));
+    }
+    return new Summary(
+        new Run(facts.id(), facts.epochs(), facts.complete(), folder, Map.of()),
+        result,
+        Samples.of(result),
+        new Cost(facts.amounts(), phases),
+        Note.doubts(result));
+  }
+
+  /** With shared weights, the result rests only on the candidates and the winner. */
+  private static List<Trial> deciding(RunSnapshot stored) {
+    if (stored.ranksAllTrials()) {
+      return stored.history();
+    }
+    List<Trial> trials = new ArrayList<>(stored.candidates().toList());
+    stored
+        .best()
+        .filter(best -> trials.isEmpty() || stored.objectives().isWinner(best))
+        .ifPresent(trials::add);
+    return trials;
   }
 
   /** The main objective {@linkplain RunSnapshot#shown for people}, to which all values refer. */

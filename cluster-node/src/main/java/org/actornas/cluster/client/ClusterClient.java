@@ -24,7 +24,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.actornas.cluster.client.CommandBody.Answer;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.json.ObjectiveRow;
@@ -94,8 +93,24 @@ public final class ClusterClient {
 
   /** Returns the means of a run. Only core nodes answer this request. */
   public Means means(String run) throws ClusterException, InterruptedException {
-    String name = URLEncoder.encode(run, StandardCharsets.UTF_8);
-    return read(send(HttpRequest.newBuilder(node.resolve("/api/run?run=" + name))), Means.class);
+    return get("run", List.of(Map.entry("run", run)), Means.class);
+  }
+
+  /** Returns the answer to {@code GET /api/PATH}, which only core nodes give. */
+  public <T extends Record> T get(String path, List<Map.Entry<String, String>> query, Class<T> type)
+      throws ClusterException, InterruptedException {
+    return read(send(HttpRequest.newBuilder(api(path, query))), type);
+  }
+
+  private URI api(String path, List<Map.Entry<String, String>> query) {
+    return node.resolve(
+        query.stream()
+            .map(
+                pair ->
+                    pair.getKey()
+                        + "="
+                        + URLEncoder.encode(pair.getValue(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&", "/api/" + path + "?", "")));
   }
 
   /** The answer to {@code GET /api/log}. */
@@ -104,33 +119,25 @@ public final class ClusterClient {
   /** Returns {@link RecordedLog#newest} of a core node, which limits the number of lines. */
   public List<RecordedLog.Line> log(RecordedLog.Filter filter, int limit, Instant after)
       throws ClusterException, InterruptedException {
-    String query =
-        Stream.of(
-                Map.entry("run", filter.run()),
-                Map.entry("level", filter.least().name()),
-                Map.entry("event", filter.event()),
-                Map.entry("worker", filter.worker()),
-                Map.entry("text", filter.text()),
-                Map.entry("limit", Integer.toString(limit)),
-                Map.entry("after", after.equals(Instant.MIN) ? "" : after.toString()))
-            .map(
-                pair ->
-                    pair.getKey()
-                        + "="
-                        + URLEncoder.encode(pair.getValue(), StandardCharsets.UTF_8))
-            .collect(Collectors.joining("&"));
-    Log log = read(send(HttpRequest.newBuilder(node.resolve("/api/log?" + query))), Log.class);
-    return log.lines().stream()
+    List<Map.Entry<String, String>> query =
+        List.of(
+            Map.entry("run", filter.run()),
+            Map.entry("level", filter.least().name()),
+            Map.entry("event", filter.event()),
+            Map.entry("worker", filter.worker()),
+            Map.entry("text", filter.text()),
+            Map.entry("limit", Integer.toString(limit)),
+            Map.entry("after", after.equals(Instant.MIN) ? "" : after.toString()));
+    return get("log", query, Log.class).lines().stream()
         .map(line -> new RecordedLog.Line(Instant.parse(line.path("time").asText()), line))
         .filter(line -> line.time().isAfter(after)) // earlier releases ignore the parameter
         .toList();
   }
 
-  /** Downloads the folder best/ of a run as a ZIP file. After a failure, the file is useless. */
-  public void downloadBest(String run, Path zip)
+  /** Saves the ZIP file of {@code GET /api/PATH}. After a failure, the file is useless. */
+  public void download(String path, List<Map.Entry<String, String>> query, Path zip)
       throws ClusterException, IOException, InterruptedException {
-    URI address = node.resolve("/api/best?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8));
-    HttpResponse<Path> response = download(address, Files.createFile(zip));
+    HttpResponse<Path> response = download(api(path, query), Files.createFile(zip));
     String type = response.headers().firstValue("Content-Type").orElse("");
     if (response.statusCode() != OK && type.startsWith("application/json")) {
       throw rejection(response.statusCode(), read(Files.readString(zip), Answer.class).message());

@@ -1,9 +1,13 @@
 package org.actornas.deploy.command;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -14,15 +18,23 @@ import org.actornas.cluster.client.ClusterStatus.SearchRow;
 import org.actornas.deploy.terminal.QueueView;
 import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.runs.RunFacts;
+import org.actornas.runs.Summary;
+import org.actornas.runs.UnreadableRunException;
+import org.actornas.search.config.Runs;
 
-/** Follows the searches of {@code nas submit --wait} until all have ended. */
+/** Follows the searches of {@code --wait} until all have ended. */
 final class AwaitedSearches {
+  static final String HELP =
+      "Show the progress and the result. Exit with 0 if the search finishes, 5 if it fails, and 12 if a user stops it.";
+
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ClusterClient client;
   private final ClusterOptions cluster;
   private final WaitScreen screen;
   private final List<String> open;
+  private final Map<String, AwaitedFailures> failures = new HashMap<>();
   private final Set<ExitCode> ends = EnumSet.noneOf(ExitCode.class);
 
   AwaitedSearches(
@@ -31,6 +43,18 @@ final class AwaitedSearches {
     this.cluster = cluster;
     this.screen = screen;
     this.open = new ArrayList<>(runs);
+  }
+
+  /** Leaves out the failures so far. Call it before the searches are resumed. */
+  void skipEarlierFailures() throws InterruptedException {
+    for (String run : open) {
+      failuresOf(run).skipTrials();
+    }
+  }
+
+  private AwaitedFailures failuresOf(String run) {
+    return failures.computeIfAbsent(
+        run, name -> new AwaitedFailures(client, cluster, screen, name));
   }
 
   /** Returns the exit code of the worst end, or of the signal that ended the waiting. */
@@ -56,28 +80,32 @@ final class AwaitedSearches {
   }
 
   /** Checks all searches each time, because a status lists only the latest ended ones. */
-  private void update(ClusterStatus status) {
+  private void update(ClusterStatus status) throws InterruptedException {
     for (String run : List.copyOf(open)) {
       Optional<SearchRow> row =
           status.searches().stream().filter(search -> search.run().equals(run)).findFirst();
       if (row.isEmpty() || QueueView.isOver(row.get().stage())) {
-        ends.add(row.map(this::report).orElseGet(() -> reportMissing(run)));
         open.remove(run);
+        ends.add(row.isPresent() ? report(row.get()) : reportMissing(run));
       }
     }
     if (open.contains(status.run())) {
-      screen.progress(status);
+      failuresOf(status.run()).update(status);
+      screen.progress(status, failuresOf(status.run()).failedTrials());
     }
   }
 
-  private ExitCode report(SearchRow search) {
+  private ExitCode report(SearchRow search) throws InterruptedException {
     String run = search.run();
+    failuresOf(run).updateTrials();
     screen.print("search %s: %s".formatted(run, search.stage()), search.message());
     if (search.stage().equals(SearchStage.FINISHED.label())) {
+      summarize(run);
       screen.print("To download the result: " + cluster.suggest("fetch", run));
       return ExitCode.OK;
     }
     if (search.stage().equals(SearchStage.STOPPED.label())) {
+      summarize(run);
       screen.print(
           "To download any result so far: " + cluster.suggest("fetch", run),
           "To continue the search: " + cluster.suggest("resume", run));
@@ -85,6 +113,29 @@ final class AwaitedSearches {
     }
     screen.print("After you have removed the cause: " + cluster.suggest("resume", run));
     return ExitCode.SEARCH_FAILED;
+  }
+
+  private void summarize(String run) throws InterruptedException {
+    ClusterRuns remote = new ClusterRuns(cluster);
+    try (remote) {
+      Path copy = remote.download(run);
+      if (!RunFacts.exist(copy)) {
+        return; // the search was stopped before it began
+      }
+      Summary summary = Summary.of(RunFacts.read(copy), Runs.at(copy).read(), copy);
+      List<String> doubts =
+          summary.doubts().stream().map(AwaitedFailures::withoutNodeFolders).toList();
+      screen.summary(
+          new Summary(summary.run(), summary.result(), summary.samples(), summary.cost(), doubts));
+      if (summary.run().complete()) {
+        screen.print("To write a report: " + cluster.suggestRemote("report", run));
+      }
+      if (summary.result().ranksAllTrials() && summary.result().front().size() > 1) {
+        screen.print("To download the Pareto front: " + cluster.suggest("fetch", run, "--front"));
+      }
+    } catch (CommandException | ClusterException | UnreadableRunException | IOException e) {
+      screen.print("There is no summary: " + remote.named(String.valueOf(e.getMessage())));
+    }
   }
 
   private ExitCode reportMissing(String run) {

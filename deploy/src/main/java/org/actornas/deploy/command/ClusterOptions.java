@@ -3,6 +3,7 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,10 +74,39 @@ final class ClusterOptions {
     return Files.exists(DEFAULT_TOKEN);
   }
 
+  URI address() {
+    return core;
+  }
+
+  /**
+   * Whether a command that also takes local runs must ask the cluster. The environment alone never
+   * redirects a path, or the name of a run on this machine.
+   */
+  boolean holds(GivenRun run) {
+    Path folder = Path.of(run.text());
+    return isOnCommandLine()
+        || (isNamed()
+            && run.isSearchName()
+            && !folder.equals(GivenRun.RUNS)
+            && !Files.exists(GivenRun.RUNS.resolve(folder), LinkOption.NOFOLLOW_LINKS)
+            && !GivenRun.isRun(folder)
+            && !GivenRun.hasSearches(folder));
+  }
+
   /** Formats a command about a search, with the options by which the user named this cluster. */
-  String suggest(String command, String run) {
+  String suggest(String command, String run, String... options) {
+    return suggestion(false, command, run, options);
+  }
+
+  /** Formats a command that also takes local runs, so that it means the search on this cluster. */
+  String suggestRemote(String command, String run, String... options) {
+    return suggestion(!holds(new GivenRun(run)), command, run, options);
+  }
+
+  private String suggestion(boolean needsAddress, String command, String run, String... options) {
     List<String> words = new ArrayList<>(List.of(command, run));
-    if (spec.commandLine().getParseResult().hasMatchedOption("--core")) {
+    words.addAll(List.of(options));
+    if (needsAddress || spec.commandLine().getParseResult().hasMatchedOption("--core")) {
       words.addAll(List.of("--core", core.toString()));
     }
     if (tokenFile != null) {

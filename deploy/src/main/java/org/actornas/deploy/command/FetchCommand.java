@@ -2,14 +2,19 @@ package org.actornas.deploy.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.zip.ZipException;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.search.text.FailureText;
+import org.actornas.search.text.Printable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,8 +23,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(description = "Download the result of a search, its folder best/, from a cluster.")
+@Command(
+    description =
+        "Download the result of a search from a cluster: its folder best/, and the files that the best trial wrote.")
 final class FetchCommand implements Callable<Integer> {
+  /** The file in a trial's folder that says what was too large to leave the worker's node. */
+  private static final String LEFT = "left-on-node.txt";
+
+  private static final int MOST_LEFT_LINES = 10;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "RUN", description = "Name or folder of the search to download.")
@@ -28,8 +40,19 @@ final class FetchCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "New or empty folder for the files (NAME/best).")
+      description = "New or empty folder for the files (NAME/best, NAME/front or NAME/trial-N).")
   private @Nullable Path out;
+
+  @Option(
+      names = "--front",
+      description = "Download the files of each trial of the Pareto front instead.")
+  private boolean front;
+
+  @Option(
+      names = "--trial",
+      paramLabel = "N",
+      description = "Download the files of this trial instead, also while the search runs.")
+  private @Nullable Long trial;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
@@ -39,15 +62,37 @@ final class FetchCommand implements Callable<Integer> {
         this::fetch, () -> spec.commandLine().getErr().println("nas: the download is cancelled"));
   }
 
-  private ExitCode fetch() throws CommandException, ClusterException, InterruptedException {
+  private ExitCode fetch()
+      throws CommandException, ClusterException, IOException, InterruptedException {
+    if (front && trial != null) {
+      throw new CommandException(ExitCode.USAGE, "--front and --trial exclude each other");
+    }
     String run = given.search();
-    Path target = out == null ? RunFile.BEST.in(Path.of(run)) : out;
+    Map.Entry<String, String> named = Map.entry("run", run);
+    PrintWriter printed = spec.commandLine().getOut();
+    Path target;
+    if (trial != null) {
+      target =
+          download("trial", List.of(named, Map.entry("trial", trial.toString())), "trial-" + trial);
+      printed.printf("the files of trial %d of %s are in %s%n", trial, run, target);
+    } else if (front) {
+      target = download("front", List.of(named), "front");
+      printed.printf(
+          "the Pareto front of %s is in %s, with a folder for each trial%n", run, target);
+    } else {
+      target = download("best", List.of(named), "best");
+      describeBest(run, target, printed);
+    }
+    warnOfLeftFiles(target);
+    return ExitCode.OK;
+  }
+
+  private Path download(String path, List<Map.Entry<String, String>> query, String top)
+      throws CommandException, ClusterException, InterruptedException {
+    Path target = out == null ? Path.of(given.search(), top) : out;
     try (FetchedFolder folder = FetchedFolder.at(target)) {
-      cluster.client().downloadBest(run, folder.zip());
-      folder.unpack();
-    } catch (ZipException e) {
-      throw new CommandException(
-          ExitCode.UNREADABLE_RUN, "the download is damaged: " + e.getMessage(), e);
+      folder.fetch(cluster.client(), path, query, top);
+      return target;
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
@@ -55,8 +100,34 @@ final class FetchCommand implements Callable<Integer> {
               .formatted(target, FailureText.of(e)),
           e);
     }
-    PrintWriter printed = spec.commandLine().getOut();
+  }
+
+  private void warnOfLeftFiles(Path target) throws IOException {
+    PrintWriter err = spec.commandLine().getErr();
+    try (Stream<Path> files = Files.walk(target, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path note :
+          files
+              .filter(file -> file.endsWith(LEFT) && Files.isRegularFile(file))
+              .sorted()
+              .toList()) {
+        List<String> lines =
+            new String(Files.readAllBytes(note), StandardCharsets.UTF_8).lines().toList();
+        err.println("warning: " + Printable.of(note.toString()) + " says:");
+        lines.stream()
+            .limit(MOST_LEFT_LINES)
+            .forEach(line -> err.println("  " + Printable.of(line)));
+        if (lines.size() > MOST_LEFT_LINES) {
+          err.printf("  and %d more%n", lines.size() - MOST_LEFT_LINES);
+        }
+      }
+    }
+  }
+
+  private static void describeBest(String run, Path target, PrintWriter printed) {
     printed.printf("the result of %s is in %s%n", run, target);
+    if (Files.isDirectory(target.resolve("trial"))) {
+      printed.println("the files of the best trial are in " + target.resolve("trial"));
+    }
     if (Files.exists(RunFile.FRONT.in(target))) {
       printed.println("the Pareto front is in " + RunFile.FRONT.in(target));
     }
@@ -66,6 +137,5 @@ final class FetchCommand implements Callable<Integer> {
     } else if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
       printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
     }
-    return ExitCode.OK;
   }
 }

@@ -7,17 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.actornas.checkpoint.Disk;
-import org.actornas.checkpoint.RunFile;
+import org.actornas.cluster.client.ClusterClient;
+import org.actornas.cluster.client.ClusterException;
 
 /**
- * The destination of {@code nas fetch}. Files arrive in a hidden folder on the same file system,
- * and move to the destination when all are complete. No file is ever replaced.
+ * The destination of a download. Files arrive in a hidden folder on the same file system, and move
+ * to the destination when all are complete. No file is ever replaced.
  */
 final class FetchedFolder implements Closeable {
   private final Path target;
@@ -47,31 +50,42 @@ final class FetchedFolder implements Closeable {
     return new FetchedFolder(target, Files.createTempDirectory(existing, ".nas-fetch-"));
   }
 
-  /** The path for the download. */
-  Path zip() {
-    return staging.resolve("download.zip");
+  /**
+   * Downloads a ZIP file, and unpacks it to the destination.
+   *
+   * @param top the one folder in the ZIP file
+   */
+  void fetch(ClusterClient client, String path, List<Map.Entry<String, String>> query, String top)
+      throws IOException, CommandException, ClusterException, InterruptedException {
+    Path zip = staging.resolve("download.zip");
+    client.download(path, query, zip);
+    try {
+      unpack(zip, top);
+    } catch (ZipException e) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN, "the download is damaged: " + e.getMessage(), e);
+    }
   }
 
-  /** Unpacks the folder best/ of the download to the destination. */
-  void unpack() throws IOException {
-    Path best = Files.createDirectory(RunFile.BEST.in(staging)).toRealPath();
-    try (ZipFile zip = new ZipFile(zip().toFile())) {
+  private void unpack(Path download, String top) throws IOException {
+    Path unpacked = Files.createDirectory(staging.resolve(top)).toRealPath();
+    try (ZipFile zip = new ZipFile(download.toFile())) {
       for (ZipEntry entry : zip.stream().toList()) {
-        Path path = best.resolveSibling(entry.getName()).normalize();
-        if (!path.startsWith(best)) {
-          throw new ZipException(entry.getName() + " is outside best/");
+        Path path = unpacked.resolveSibling(entry.getName()).normalize();
+        if (!path.startsWith(unpacked)) {
+          throw new ZipException(entry.getName() + " is outside " + top + "/");
         }
         extract(zip, entry, path);
       }
     }
     if (Files.isDirectory(target)) {
       // the folder itself must stay, because it may be a working directory or a mount point
-      for (Path file : Disk.list(best)) {
-        Files.move(file, target.resolve(best.relativize(file)));
+      for (Path file : Disk.list(unpacked)) {
+        Files.move(file, target.resolve(unpacked.relativize(file)));
       }
     } else {
       createParent(target);
-      Files.move(best, target);
+      Files.move(unpacked, target);
     }
   }
 
@@ -88,6 +102,7 @@ final class FetchedFolder implements Closeable {
     if (checksum.getValue() != entry.getCrc()) {
       throw new ZipException(entry.getName() + " has a wrong checksum");
     }
+    Files.setLastModifiedTime(path, entry.getLastModifiedTime()); // the remaining time rests on it
   }
 
   private static void createParent(Path path) throws IOException {

@@ -8,22 +8,24 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.Numbers;
+import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TextTable;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.runs.Run;
-import org.actornas.runs.RunOutline;
-import org.actornas.runs.UnreadableRunException;
+import org.actornas.runs.json.ObjectiveRow;
+import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.config.Runs;
+import org.actornas.web.RunSummary;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(
     description = {
-      "List the searches in a folder, the latest one last.",
+      "List the searches in a folder or on a cluster, the latest one last.",
       "MEAN is that of the last epoch, and BEST the best architecture."
     })
 final class ListCommand implements Callable<Integer> {
@@ -38,21 +40,56 @@ final class ListCommand implements Callable<Integer> {
       description = "Folder of runs (${DEFAULT-VALUE}), or name of a run or a study.")
   private GivenRun given = GivenRun.NONE;
 
+  @Mixin private ClusterOptions cluster = new ClusterOptions();
+
   @Override
-  public Integer call() throws CommandException {
+  public Integer call() throws CommandException, ClusterException, InterruptedException {
+    boolean isGiven = spec.commandLine().getParseResult().hasMatchedPositional(0);
+    if (cluster.isOnCommandLine()) {
+      return print(
+          isGiven ? List.of(ClusterRuns.find(cluster, given)) : ClusterRuns.list(cluster),
+          "on the cluster at " + cluster.address());
+    }
     Path folder = given.folderOfRuns();
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(
-        List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE", "TRIALS"));
+    List<RunSummary> local = local(folder);
+    if (!isGiven && cluster.isNamed()) {
+      PrintWriter err = spec.commandLine().getErr();
+      if (local.isEmpty()) {
+        try {
+          return print(
+              ClusterRuns.list(cluster),
+              "in %s, or on the cluster at %s".formatted(folder, cluster.address()));
+        } catch (ClusterException e) {
+          err.println("warning: " + e.getMessage());
+        }
+      } else {
+        err.println(
+            "note: these runs are on this machine. For those of the cluster: "
+                + SuggestedCommand.of("ls", "--core", cluster.address().toString()));
+      }
+    }
+    return print(local, "in " + folder);
+  }
+
+  private static List<RunSummary> local(Path folder) throws CommandException {
     try {
-      Runs.below(folder).runs().forEach(run -> rows.add(row(run)));
+      return Runs.below(folder).runs().stream()
+          .map(run -> RunSummary.of(run, Instant.now()))
+          .toList();
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.USAGE, "%s can't be read: %s".formatted(folder, e.getMessage()), e);
     }
+  }
+
+  private int print(List<RunSummary> runs, String place) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE", "TRIALS"));
+    runs.forEach(run -> rows.add(row(run)));
     PrintWriter console = spec.commandLine().getOut();
-    if (rows.size() == 1) {
-      console.println("no searches in " + folder);
+    if (runs.isEmpty()) {
+      console.println("no searches " + place);
     } else {
       TextTable.lines(rows).forEach(console::println);
     }
@@ -60,40 +97,33 @@ final class ListCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private static List<String> row(Run run) {
-    String age = Numbers.duration(Duration.between(run.changed(), Instant.now()));
-    try {
-      RunOutline outline = run.outline(Instant.now());
-      return List.of(
-          run.name(),
-          outline.state().label(),
-          outline.plan().strategy(),
-          Long.toString(outline.plan().seed()),
-          outline.epochs().size() + "/" + outline.plan().epochs(),
-          result(outline, outline.mean()),
-          result(outline, outline.best()) + (isOfSupernet(outline) ? " (shared weights)" : ""),
-          age,
-          outline.objectives().span() == Objectives.Span.SEARCH
-              ? Long.toString(outline.reached().trials())
-              : "");
-    } catch (UnreadableRunException e) {
-      return List.of(
-          run.name(), "unreadable", UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, age, "");
+  private static List<String> row(RunSummary run) {
+    Duration since = Duration.between(Instant.parse(run.changed()), Instant.now());
+    String age = Numbers.duration(since.isNegative() ? Duration.ZERO : since); // clocks differ
+    if (run.objective() == null) {
+      return List.of(run.run(), run.state(), UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, age, "");
     }
+    Objectives ranked = run.objective().objectives();
+    Objectives shown =
+        run.objectives().stream().findFirst().map(ObjectiveRow::objectives).orElse(ranked);
+    return List.of(
+        run.run(),
+        run.state(),
+        run.strategy(),
+        Long.toString(run.seed()),
+        run.epochs() + "/" + run.epochsPlanned(),
+        result(ranked, shown, run.meanValue()),
+        result(ranked, shown, run.bestValue())
+            + (run.bestIsOfSupernet() ? " (shared weights)" : ""),
+        age,
+        run.byProgram() ? Long.toString(run.trialsDone()) : "");
   }
 
-  private static String result(RunOutline outline, double value) {
-    Objective objective = outline.shown().main();
+  private static String result(Objectives ranked, Objectives shown, double value) {
     return Double.isNaN(value)
         ? UNKNOWN
-        : objective.name() + " " + objective.text(outline.shownValue(value));
-  }
-
-  /** Whether the best value comes from a user's supernet, and could be taken for a trained one. */
-  private static boolean isOfSupernet(RunOutline outline) {
-    return outline.objectives().span() == Objectives.Span.STAGE
-        && !outline.objectives().main().ofPaper()
-        && !outline.reached().isTrained()
-        && !Double.isNaN(outline.best());
+        : shown.main().name()
+            + " "
+            + shown.main().text(ShownObjectives.value(ranked, shown, value));
   }
 }

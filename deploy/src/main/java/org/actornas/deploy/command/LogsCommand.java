@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
@@ -19,15 +20,17 @@ import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.logging.ConsoleLine;
 import org.actornas.search.logging.RecordedLog;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-@Command(description = "Show the newest lines of a log.")
+@Command(description = "Show the newest lines of a log, or the output of a trial.")
 final class LogsCommand implements Callable<Integer> {
   private static final int INTERVAL_MS = 500;
 
@@ -68,6 +71,13 @@ final class LogsCommand implements Callable<Integer> {
       description = "Lowest level: error, warn, info (the default), debug or trace.")
   private Level level = Level.INFO;
 
+  @Option(
+      names = "--trial",
+      paramLabel = "N",
+      description =
+          "Show the stdout and stderr of this trial instead: all lines, unless you give --lines.")
+  private @Nullable Long trial;
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   /** Reads the newest matching lines, the oldest of them first. */
@@ -78,10 +88,13 @@ final class LogsCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CommandException, IOException, InterruptedException {
+  public Integer call() throws Exception {
     if (lines < 0) {
       throw new CommandException(
           ExitCode.USAGE, "--lines %d: expected at least 0".formatted(lines));
+    }
+    if (trial != null) {
+      return showTrial(trial);
     }
     Source source =
         cluster.isOnCommandLine()
@@ -97,6 +110,41 @@ final class LogsCommand implements Callable<Integer> {
       while (follow && !end.await(INTERVAL_MS, TimeUnit.MILLISECONDS)) {
         last = print(source.newest(Integer.MAX_VALUE, last), form, last);
       }
+    }
+    return ExitCode.OK.code();
+  }
+
+  private int showTrial(long number) throws Exception {
+    ParseResult given = spec.commandLine().getParseResult();
+    if (Stream.of("--event", "--worker", "--level").anyMatch(given::hasMatchedOption)) {
+      throw new CommandException(
+          ExitCode.USAGE, "--trial excludes --event, --worker and --level, which filter a log");
+    }
+    if (run.equals(GivenRun.NONE) && cluster.isOnCommandLine()) {
+      throw new CommandException(ExitCode.USAGE, "--trial needs the name of a search");
+    }
+    GivenRun named = run.equals(GivenRun.NONE) ? new GivenRun(latest().toString()) : run;
+    TrialPrinter printer =
+        new TrialPrinter(
+            cluster.isOnCommandLine() || (named.isSearchName() && !GivenRun.isRun(named.folder()))
+                ? TrialPrinter.onCluster(cluster, named, number)
+                : TrialPrinter.in(named.folder(), number),
+            spec.commandLine().getOut());
+    CountDownLatch end = new CountDownLatch(1);
+    try (Interruption interruption = Interruption.listen(end::countDown)) {
+      String missing =
+          printer.printNew(given.hasMatchedOption("--lines") ? lines : Integer.MAX_VALUE);
+      if (!missing.isEmpty()) {
+        if (!follow) {
+          throw new CommandException(ExitCode.UNREADABLE_RUN, missing);
+        }
+        spec.commandLine().getErr().println("waiting: " + missing);
+      }
+      while (follow && !end.await(INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+        printer.printNew(Integer.MAX_VALUE);
+      }
+    } finally {
+      printer.endLine();
     }
     return ExitCode.OK.code();
   }

@@ -133,7 +133,7 @@ public final class Nas {
       SearchRunner runner, PrintStream out, PrintStream err) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
     commands.put("run", () -> new RunCommand(runner, out, err));
-    commands.put("resume", () -> new ResumeCommand(words -> execute(runner, out, err, words)));
+    commands.put("resume", () -> new ResumeCommand(words -> execute(runner, out, err, words), out));
     commands.put("study", () -> new StudyCommand(runner, out, err));
     commands.put("ls", ListCommand::new);
     commands.put("show", ShowCommand::new);

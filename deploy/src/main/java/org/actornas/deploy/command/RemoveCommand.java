@@ -7,8 +7,11 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.RunState;
@@ -17,12 +20,15 @@ import org.actornas.search.RunDirectory;
 import org.actornas.search.config.Runs;
 import org.actornas.search.text.FailureText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(description = "Delete the folders of runs. A run that a process is using is not deleted.")
+@Command(
+    description =
+        "Delete the folders of runs, here or on a cluster. A run that a process is using is not deleted.")
 final class RemoveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -34,24 +40,59 @@ final class RemoveCommand implements Callable<Integer> {
       description = "Do not ask.")
   private boolean yes;
 
+  @Mixin private ClusterOptions cluster = new ClusterOptions();
+
   @Override
-  public Integer call() throws CommandException, SearchFailedException, IOException {
-    List<Path> runs = given.stream().map(GivenRun::folder).distinct().toList();
-    for (Path run : runs) {
-      requireIdle(run);
+  public Integer call() throws Exception {
+    // the side of each run is settled first, because a deletion changes what a name means
+    Set<Path> runs = new LinkedHashSet<>();
+    Set<String> searches = new LinkedHashSet<>();
+    for (GivenRun run : given) {
+      if (cluster.holds(run)) {
+        requireEnded(run);
+        searches.add(run.text());
+      } else {
+        requireIdle(run.folder());
+        runs.add(run.folder());
+      }
     }
     PrintWriter console = spec.commandLine().getOut();
     BufferedReader answers =
         new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
     for (Path run : runs) {
-      if (yes || isConfirmed(run, console, answers)) {
+      if (yes || isConfirmed(run.toString(), console, answers)) {
         requireIdle(run); // another process may have opened the run in the meantime
         delete(run);
         console.println("deleted " + run);
         console.flush();
       }
     }
+    for (String search : searches) {
+      String shown = "%s on the cluster at %s".formatted(search, cluster.address());
+      if (yes || isConfirmed(shown, console, answers)) {
+        cluster.client().command("remove", search);
+        console.println("deleted " + shown);
+        console.flush();
+      }
+    }
     return ExitCode.OK.code();
+  }
+
+  private void requireEnded(GivenRun run) throws CommandException, InterruptedException {
+    if (!run.isSearchName()) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "'%s' is not the name of a search. To delete a folder on this machine, leave out --core and --token-file"
+              .formatted(run.text()));
+    }
+    String state = ClusterRuns.find(cluster, run).state();
+    if (Stream.of(RunState.QUEUED, RunState.RUNNING, RunState.PAUSED)
+        .anyMatch(open -> open.label().equals(state))) {
+      throw new CommandException(
+          ExitCode.CLUSTER_REJECTED,
+          "search %s is %s, so it was not deleted. Stop it first: %s"
+              .formatted(run.text(), state, cluster.suggest("stop", run.text())));
+    }
   }
 
   private static void requireIdle(Path run)
@@ -72,7 +113,7 @@ final class RemoveCommand implements Callable<Integer> {
     }
   }
 
-  private static boolean isConfirmed(Path run, PrintWriter console, BufferedReader answers)
+  private static boolean isConfirmed(String run, PrintWriter console, BufferedReader answers)
       throws IOException {
     console.print("delete " + run + "? [y/N] ");
     console.flush();

@@ -16,6 +16,7 @@ import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -40,7 +41,7 @@ final class ReportCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Folder of the report (default: the run's own folder; for several runs ./report).")
+          "Folder of the report (default: the run's own folder; for a cluster's run ./NAME; for several runs ./report).")
   private @Nullable Path out;
 
   @Option(
@@ -50,15 +51,47 @@ final class ReportCommand implements Callable<Integer> {
       description = "Permutations of each Mantel test (${DEFAULT-VALUE}).")
   private int permutations = MeasureSettings.DEFAULT.permutations();
 
+  @Mixin private ClusterOptions cluster = new ClusterOptions();
+
   @Override
-  public Integer call() throws CommandException, UnreadableRunException, IncomparableRunsException {
+  public Integer call() throws Exception {
     if (permutations < 1) {
       throw new CommandException(
           ExitCode.USAGE, "--permutations %d: expected at least 1".formatted(permutations));
     }
+    ClusterRuns remote = new ClusterRuns(cluster);
+    try (remote) {
+      List<Path> runs = new ArrayList<>();
+      for (GivenRun run : given) {
+        runs.add(cluster.holds(run) ? remote.copy(run) : run.folderOfRuns());
+      }
+      return write(runs, out != null ? out : usualFolder(), remote);
+    } catch (UnreadableRunException | IncomparableRunsException e) {
+      throw remote.named(e);
+    }
+  }
+
+  private Path usualFolder() throws CommandException {
+    if (given.size() > 1) {
+      return Path.of("report");
+    }
+    GivenRun run = given.get(0);
+    if (!cluster.holds(run)) {
+      return run.folderOfRuns();
+    }
+    Path folder = Path.of(run.search());
+    if (GivenRun.isRun(folder)) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "./%s is a run on this machine, which has its own report. Choose a folder by --out."
+              .formatted(folder));
+    }
+    return folder;
+  }
+
+  private int write(List<Path> runs, Path directory, ClusterRuns remote)
+      throws CommandException, UnreadableRunException, IncomparableRunsException {
     PrintWriter err = spec.commandLine().getErr();
-    List<Path> runs = given.stream().map(GivenRun::folderOfRuns).toList();
-    Path directory = out != null ? out : runs.size() == 1 ? runs.get(0) : Path.of("report");
     RunReport report;
     try {
       report =
@@ -68,7 +101,7 @@ final class ReportCommand implements Callable<Integer> {
               Runs.PLANS,
               new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed()),
               warning -> {
-                err.println("nas: " + warning);
+                err.println("nas: " + remote.named(warning));
                 err.flush();
               });
     } catch (IOException e) {

@@ -1,16 +1,30 @@
 package org.actornas.deploy.command;
 
+import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
+import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
+import org.actornas.cluster.client.ClusterStatus.SearchRow;
+import org.actornas.deploy.terminal.QueueView;
 import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.deploy.terminal.WaitScreen;
+import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunState;
 import org.actornas.runs.SearchBook;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.LifeCycle;
+import org.actornas.search.RunDirectory;
+import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.Runs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,6 +41,7 @@ import picocli.CommandLine.Spec;
     })
 final class ResumeCommand implements Callable<Integer> {
   private final ToIntFunction<String[]> nas;
+  private final PrintStream out;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -71,18 +86,21 @@ final class ResumeCommand implements Callable<Integer> {
   @Option(names = "--quiet", description = "Write only the warnings and the result of a local run.")
   private boolean quiet;
 
+  @Option(names = "--wait", description = AwaitedSearches.HELP)
+  private boolean waits;
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   /**
    * @param nas runs another command and returns its exit code
    */
-  ResumeCommand(ToIntFunction<String[]> nas) {
+  ResumeCommand(ToIntFunction<String[]> nas, PrintStream out) {
     this.nas = nas;
+    this.out = out;
   }
 
   @Override
-  public Integer call()
-      throws CommandException, ClusterException, InvalidConfigException, InterruptedException {
+  public Integer call() throws Exception {
     List<String> changes = changes();
     List<String> options = localOptions();
     Path folder = run.folder();
@@ -135,19 +153,13 @@ final class ResumeCommand implements Callable<Integer> {
     }
   }
 
-  private int onCluster(Path folder, List<String> changes)
-      throws CommandException, ClusterException, InvalidConfigException, InterruptedException {
+  private int onCluster(Path folder, List<String> changes) throws Exception {
     try {
-      SearchOptions given =
-          CommandLine.populateCommand(new SearchOptions(), changes.toArray(String[]::new));
-      String answer =
-          changes.isEmpty()
-              ? cluster.client().command("resume", run.search())
-              : cluster
-                  .client()
-                  .amend(
-                      run.search(), given.sources().changes(spec.commandLine().getErr()::println));
-      spec.commandLine().getOut().println(answer);
+      ClusterClient client = cluster.client();
+      if (waits) {
+        return resumeAndWait(client, changes);
+      }
+      resume(client, run.search(), changes);
       return ExitCode.OK.code();
     } catch (ClusterException e) {
       if (!run.isSearchName() || SearchBook.isHosted(folder)) {
@@ -158,6 +170,67 @@ final class ResumeCommand implements Callable<Integer> {
               ? "To continue the local run: " + SuggestedCommand.of("resume", "./" + folder)
               : "This machine has no run %s.".formatted(GivenRun.RUNS.resolve(run.text()));
       throw new CommandException(ExitCode.of(e), "%s%n%s".formatted(e.getMessage(), local), e);
+    }
+  }
+
+  /** Only follows a search that is under way, so that a user can come back to it. */
+  private int resumeAndWait(ClusterClient client, List<String> changes) throws Exception {
+    String given = run.search();
+    List<SearchRow> open =
+        client.status(given).searches().stream()
+            .filter(search -> !QueueView.isOver(search.stage()))
+            .filter(search -> given.isEmpty() || search.run().equals(given))
+            .toList();
+    if (given.isEmpty() && open.size() != 1) {
+      throw new CommandException(
+          ExitCode.CLUSTER_REJECTED,
+          "%d searches are open, so --wait needs the name of one".formatted(open.size()));
+    }
+    String name = given.isEmpty() ? open.get(0).run() : given;
+    AwaitedSearches awaited =
+        new AwaitedSearches(
+            client, cluster, new WaitScreen(out, TerminalProbe.ofThisProcess()), List.of(name));
+    if (open.isEmpty()
+        || !changes.isEmpty()
+        || open.get(0).stage().equals(SearchStage.PAUSED.label())) {
+      awaited.skipEarlierFailures();
+      resume(client, name, changes);
+    }
+    out.printf("waiting for search %s; Ctrl-C leaves it running%n", name);
+    return awaited.follow();
+  }
+
+  private void resume(ClusterClient client, String name, List<String> options)
+      throws ClusterException, InvalidConfigException, InterruptedException {
+    ConfigSources.Changes changes =
+        options.isEmpty()
+            ? ConfigSources.Changes.NONE
+            : CommandLine.populateCommand(new SearchOptions(), options.toArray(String[]::new))
+                .sources()
+                .changes(spec.commandLine().getErr()::println);
+    try {
+      String answer =
+          options.isEmpty() ? client.command("resume", name) : client.amend(name, changes);
+      spec.commandLine().getOut().println(answer);
+    } catch (ClusterException e) {
+      if (e.reason() == ClusterException.Reason.REJECTED && Failures.reasonFile().isPresent()) {
+        writeReason(name, changes);
+      }
+      throw e;
+    }
+  }
+
+  /** A node rejects in words, so its checks are repeated on a copy to get a reason for programs. */
+  private void writeReason(String name, ConfigSources.Changes changes) throws InterruptedException {
+    try (ClusterRuns remote = new ClusterRuns(cluster)) {
+      Path copy = remote.download(name);
+      if (Runs.at(copy).state() == RunState.FINISHED) { // other checks need the checkpoints
+        LifeCycle.requireAmendable(new RunDirectory(name, copy), changes);
+      }
+    } catch (SearchFailedException e) {
+      Failures.writeReason(e, spec.commandLine().getErr());
+    } catch (CommandException | ClusterException | InvalidConfigException | IOException e) {
+      // the rejection has none of the named reasons
     }
   }
 

@@ -29,7 +29,6 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
-import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.TrialsJson;
 import org.actornas.runs.UnreadableRunException;
@@ -41,6 +40,7 @@ import org.actornas.search.config.Runs;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -65,9 +65,27 @@ final class ShowCommand implements Callable<Integer> {
       description = "Print the same rows and the best architectures as a JSON object.")
   private boolean json;
 
+  @Mixin private ClusterOptions cluster = new ClusterOptions();
+
   @Override
-  public Integer call() throws SearchFailedException, UnreadableRunException, CommandException {
-    Path run = RunDirectory.config(given.folder()).resolveSibling("");
+  public Integer call() throws Exception {
+    ClusterRuns remote = new ClusterRuns(cluster);
+    try (remote) {
+      if (cluster.holds(given)) {
+        return show(remote.copy(given), remote.original(given), remote);
+      }
+      Path run = RunDirectory.config(given.folder()).resolveSibling("");
+      return show(run, run, remote);
+    } catch (UnreadableRunException e) {
+      throw remote.named(e);
+    }
+  }
+
+  /**
+   * @param run the original folder, or a copy of it
+   */
+  private int show(Path run, Path original, ClusterRuns remote)
+      throws UnreadableRunException, CommandException {
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
     if (csv && json) {
@@ -81,7 +99,7 @@ final class ShowCommand implements Callable<Integer> {
                 .formatted(run, csv ? "--csv" : "--json"));
       }
       RunSnapshot search = Runs.at(run).read();
-      console.print(csv ? TrialsCsv.of(search) : TrialsJson.of(search, run) + "\n");
+      console.print(csv ? TrialsCsv.of(search) : TrialsJson.of(search, original) + "\n");
     } else if (Run.isTraining(run)) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {
@@ -92,7 +110,7 @@ final class ShowCommand implements Callable<Integer> {
           record.presentation().forms().isEmpty() ? Optional.empty() : TrainingRun.summary(run);
       if (trained.isPresent()) {
         console.println();
-        trained.get().lines(probe).forEach(console::println);
+        trained.get().lines(probe).stream().map(remote::named).forEach(console::println);
       }
     }
     console.flush();

@@ -56,11 +56,7 @@ final class SubmitCommand implements Callable<Integer> {
       description = "A search with weight 2 gets twice as many workers as one with weight 1 (1).")
   private int weight;
 
-  @Option(
-      names = "--wait",
-      description =
-          "Show the progress and the result. Exit with 0 if the search finishes, 5 if it fails, and"
-              + " 12 if a user stops it.")
+  @Option(names = "--wait", description = AwaitedSearches.HELP)
   private boolean waits;
 
   /** An option of {@code nas run}, declared here only to reject it with a helpful message. */

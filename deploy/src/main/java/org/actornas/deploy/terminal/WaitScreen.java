@@ -1,15 +1,22 @@
 package org.actornas.deploy.terminal;
 
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import org.actornas.cluster.client.ClusterStatus;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.Summary;
 import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.Progress;
+import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 
 /**
  * Shows the progress of a search on a cluster. A terminal gets a block that is redrawn in place. A
- * file or a pipe gets a line when the stage, the epoch, the phase, the trial count or the message
+ * file or a pipe gets a line when the stage, the epoch, the phase, the trial counts or the message
  * changes.
  */
 public final class WaitScreen {
@@ -17,26 +24,44 @@ public final class WaitScreen {
 
   private final Terminal terminal;
   private final TerminalProbe probe;
-  private String lastLine = "";
+  private String lastState = "";
 
   public WaitScreen(PrintStream out, TerminalProbe probe) {
     this.terminal = new Terminal(out);
     this.probe = probe;
   }
 
-  public void progress(ClusterStatus status) {
+  /**
+   * @param failed the number of trials that have failed
+   */
+  public void progress(ClusterStatus status, int failed) {
     if (probe.live()) {
-      terminal.show(StatusView.ofSearch(status, style()));
+      List<String> block = new ArrayList<>(StatusView.ofSearch(status, style()));
+      if (failed > 0) {
+        block.addAll(StatusView.wrapped("failed trials: " + failed, style().width()));
+      }
+      terminal.show(block);
     } else {
-      printIfNew(line(status));
+      String end =
+          (failed > 0 ? ", %d failed".formatted(failed) : "")
+              + (status.message().isEmpty() ? "" : "; " + status.message());
+      printIfNew(line(status) + end, line(status) + reached(status) + end);
     }
+  }
+
+  /** Prints the page with which {@code nas run} ends. */
+  public void summary(Summary summary) {
+    print(
+        SummaryView.lines(summary, probe.live() ? probe.style() : Style.PLAIN)
+            .toArray(String[]::new));
+    print("");
   }
 
   public void noAnswer() {
     if (probe.live()) {
       terminal.show(StatusView.wrapped(NO_ANSWER, style().width()));
     } else {
-      printIfNew(NO_ANSWER);
+      printIfNew(NO_ANSWER, NO_ANSWER);
     }
   }
 
@@ -51,10 +76,10 @@ public final class WaitScreen {
     return style.withWidth(style.width() - 1); // some terminals wrap a full line
   }
 
-  private void printIfNew(String line) {
-    if (!line.equals(lastLine)) {
+  private void printIfNew(String state, String line) {
+    if (!state.equals(lastState)) {
       print(line);
-      lastLine = line;
+      lastState = state;
     }
   }
 
@@ -67,6 +92,32 @@ public final class WaitScreen {
       line += ", epoch %d/%d, %s".formatted(now.epoch(), now.epochs(), phase);
       line += BudgetUse.in(now.standing()).map(use -> " " + use.trials()).orElse("");
     }
-    return status.message().isEmpty() ? line : line + "; " + status.message();
+    return line;
+  }
+
+  /** Describes the budget and the best value, which may change too often for a line each. */
+  private static String reached(ClusterStatus status) {
+    if (status.search() == null) {
+      return "";
+    }
+    Standing now = ShownObjectives.of(status.search().standing());
+    String budget =
+        BudgetUse.in(now)
+            .map(BudgetUse::share)
+            .filter(Double::isFinite)
+            .map(share -> ", %d %% of the budget".formatted((int) (100 * share)))
+            .orElse("");
+    Objectives objectives = now.objectives();
+    double best = Metric.best(objectives).of(now).doubleValue();
+    boolean isNoisy =
+        objectives.span() == Objectives.Span.STAGE && !now.bestMeasuredOn().equals("whole-split");
+    return Double.isFinite(best)
+        ? "%s, best %s %s%s"
+            .formatted(
+                budget,
+                Printable.of(objectives.main().name()),
+                objectives.main().text(best),
+                isNoisy ? " on a minibatch" : "")
+        : budget;
   }
 }

@@ -133,6 +133,50 @@ class ClusterResultTest {
         .hasSameBinaryContentAs(folder.resolve("runs/two/pareto.csv"));
   }
 
+  @Test
+  void a_waiting_user_sees_budget_failures_and_summary_also_after_an_extension() throws Exception {
+    endNode();
+    node = node("core,worker");
+    Path gate = folder.resolve("gate");
+    Files.writeString(
+        folder.resolve("train.sh"),
+        """
+        case ${PWD##*/} in
+          [1-5]) echo "no memory for $1" >&2; exit 1;;
+          6) until [ -e '%s' ]; do sleep 0.1; done;;
+        esac
+        echo loss=2
+        """
+            .formatted(gate));
+    Files.writeString(
+        folder.resolve("search.conf"),
+        """
+        nas {
+          search-space.decisions = [{ name = size, min = 1, max = 99 }]
+          evaluation { kind = command, command = [sh, train.sh, "{size}"], attempts = 1 }
+          budget.evaluations = 7
+          run { strategy = random, start-directory = "%s" }
+        }
+        """
+            .formatted(folder));
+
+    Future<Integer> waiting = submitAndWait("r");
+    awaitOutput("trials 6, 85 % of the budget, best loss 2");
+    awaitOutput(", 5 failed");
+    Files.createFile(gate);
+
+    assertThat(waiting.get()).isZero();
+    assertThat(console.out().lines().filter(line -> line.contains("of r failed on")))
+        .hasSize(3)
+        .allMatch(line -> line.contains("(evaluations/") && line.contains("no memory"));
+    assertThat(console.out())
+        .containsSubsequence(
+            "nas logs r --trial", "More failures", "Search finished", "5 of 7", "nas fetch r");
+    assertThat(nas("resume", "r", "--evaluations=8", "--wait").out())
+        .contains("r is resumed", "8 trials")
+        .doesNotContain("failed on");
+  }
+
   private void awaitStates(String... rows) {
     String runs = folder.resolve("runs").toString();
     for (String row : rows) {

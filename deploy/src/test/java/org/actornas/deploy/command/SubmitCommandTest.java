@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
 import org.awaitility.Awaitility;
@@ -135,6 +137,59 @@ class SubmitCommandTest {
 
     assertThat(ended.code()).isEqualTo(code);
     assertThat(ended.out()).contains(text);
+  }
+
+  private void answer(String path, Supplier<String> json) {
+    node.createContext(
+        path,
+        exchange -> {
+          byte[] answer = json.get().getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, answer.length);
+          exchange.getResponseBody().write(answer);
+          exchange.close();
+        });
+  }
+
+  @Test
+  void a_node_that_cannot_work_is_named_once_while_a_user_follows_a_search_again() {
+    String running =
+        statusOf("r1", "running")
+            .replace("]}", "],\"nodes\":[{\"name\":\"b\",\"failure\":\"no data\"}]}");
+    node.removeContext("/status");
+    answer(
+        "/status", List.of(running, running, running, statusOf("r1", "finished")).iterator()::next);
+
+    SmallSearch.Ended ended =
+        SmallSearch.plain(
+            "resume", "--wait", "--core=http://127.0.0.1:" + node.getAddress().getPort());
+
+    assertThat(ended.code()).isZero();
+    assertThat(ended.out()).containsOnlyOnce("node b cannot work: no data");
+    assertThat(submitted).isEmpty();
+  }
+
+  @Test
+  void with_the_cluster_in_the_environment_only_a_name_without_a_local_run_is_deleted_there()
+      throws Exception {
+    answer("/api/runs", () -> "{\"runs\":[{\"state\":\"finished\"}]}");
+    Path local = Files.createDirectories(folder.resolve("runs/both"));
+    Files.createFile(local.resolve("config.conf"));
+    Path fetched = Files.createDirectories(folder.resolve("far/best"));
+    Map<String, String> cluster =
+        Map.of("NAS_CORE", "http://127.0.0.1:" + node.getAddress().getPort());
+
+    Process rm =
+        SmallSearch.process(
+            folder.resolve("output.txt"),
+            List.of(),
+            List.of("rm", "-y", "both", "far", "both"),
+            folder,
+            cluster);
+
+    assertThat(rm.waitFor()).isZero();
+    assertThat(submitted).containsExactly("{\"run\":\"far\"}");
+    assertThat(local).doesNotExist();
+    assertThat(fetched).exists();
   }
 
   @Test

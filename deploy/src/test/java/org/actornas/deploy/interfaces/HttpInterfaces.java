@@ -220,7 +220,8 @@ final class HttpInterfaces {
   private Map<String, String> usualParameters(String run) throws Exception {
     String best =
         JSON.readTree(send("GET", node, "/api/run?run=" + run).body()).at("/best/text").asText();
-    return new HashMap<>(Map.of("run", run, "decisions", best.replace(' ', ','), "form", "json"));
+    return new HashMap<>(
+        Map.of("run", run, "decisions", best.replace(' ', ','), "form", "json", "trial", "0"));
   }
 
   private static String query(Map<String, String> parameters) {
