@@ -75,6 +75,25 @@ def failure(code: int, stderr: str) -> SearchError:
     return (ConfigurationError if code in _WRONG_SETTINGS else SearchError)(message or f"nas ended with code {code}.")
 
 
+def call(*arguments: str) -> subprocess.CompletedProcess[str]:
+    """Runs a command of nas to its end."""
+    command = [find(), *arguments]
+    return subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
+
+
+def checked(ended: subprocess.CompletedProcess[str]) -> subprocess.CompletedProcess[str]:
+    """Raises SearchError unless the command has succeeded."""
+    if ended.returncode:
+        raise failure(ended.returncode, ended.stderr)
+    return ended
+
+
+def wrong_argument(error: SearchError, file: Path) -> ConfigurationError:
+    """Rewords an error about the file that search() has written, which the user has never seen."""
+    message = re.sub(re.escape(str(file)) + r"(: ?\d+)?", "search()", str(error))
+    return ConfigurationError(re.sub(r"the (\w+) in line \d+", r"one \1", message))
+
+
 class NasProcess:
     """A running nas, which ends with this process at the latest."""
 
@@ -141,6 +160,9 @@ class NasProcess:
 
     def runs(self) -> bool:
         return self._process.poll() is None
+
+    def exit_code(self) -> int:
+        return self._process.wait()
 
     def fork(self) -> int:
         """Forks this process. The fork inherits no locked stream."""

@@ -7,18 +7,17 @@ import os
 import re
 import sys
 import tempfile
-import warnings
 import zlib
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
-from . import configuration
+from . import configuration, submitting
 from .fingerprint import fingerprint
 from .function import COMMAND, FunctionServer
-from .launcher import ConfigurationError, NasProcess, SearchError
-from .results import Trials, load
+from .launcher import ConfigurationError, NasProcess, SearchError, wrong_argument
+from .results import Trials, last_failure, load, warn_of_stored
 
 # The path of a socket has at most 104 bytes.
 _LONGEST_FOLDER = 70
@@ -41,6 +40,7 @@ def search(
     name: str | None = None,
     settings: Mapping[str, object] | None = None,
     quiet: bool = False,
+    cluster: str | None = None,
 ) -> Trials:
     """Runs a search, and returns its trials. After Ctrl-C or a crash, the same call continues it.
 
@@ -60,6 +60,7 @@ def search(
         name: The run's folder in `runs/`. An existing run is continued.
         settings: Any other keys, as in `{"evaluation.timeout": "2h"}`.
         quiet: Whether to print nothing.
+        cluster: The address of a core node that runs the command, as in `"http://lab:8558"`. NAS_TOKEN has its token.
 
     Raises:
         ConfigurationError: An argument is wrong.
@@ -90,6 +91,14 @@ def search(
         raise ConfigurationError('The space is empty. It must be like {"units": [8, 16]}.')
     if callable(objective) and keys["evaluation.kind"] != "command":
         raise ConfigurationError('A supernet needs a command, such as [sys.executable, "net.py"], not a function.')
+    if cluster is not None:
+        if callable(objective):
+            raise ConfigurationError(
+                "A function cannot run on a cluster. Put it into a script that calls actornas.choices() and "
+                'actornas.report(), and give a command such as ["python3", "train.py"].'
+            )
+        run = str(keys.pop("run.id", None) or "")
+        return submitting.search(cluster, keys, run, _stem(objective, {**keys, "cluster": cluster}), quiet)
     runs = Path(keys.get("run.directory", "runs")).absolute()
     folder = runs / str(keys.pop("run.id", None) or _name(objective, keys, runs))
     try:
@@ -128,32 +137,23 @@ def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, q
             nas.wait()
         except ConfigurationError as error:
             if reason.read_text(encoding="utf-8").strip() != "complete":
-                # The user has never seen the file.
-                message = re.sub(re.escape(str(file)) + r"(: ?\d+)?", "search()", str(error))
-                raise ConfigurationError(re.sub(r"the (\w+) in line \d+", r"one \1", message)) from None
-            warnings.warn(
-                f"Nothing was evaluated: these are the stored trials of the complete search in {folder}. "
-                "If your code or data have changed, give the search another name.",
-                stacklevel=3,
-            )
+                raise wrong_argument(error, file) from None
+            warn_of_stored(f"in {folder}")
         except SearchError as error:
-            raise SearchError(f"{error}{_last_failure(folder)}") from None
+            raise SearchError(f"{error}{last_failure(folder)}") from None
 
 
-def _last_failure(folder: Path) -> str:
-    with contextlib.suppress(SearchError):
-        trials = load(folder)
-        if trials and trials[-1]["failure"]:
-            return f"\nThe last trial: {trials[-1]['failure']}"
-    return ""
+def _stem(objective: object, keys: Mapping[str, object]) -> str:
+    """Returns the beginning that the names of all runs of the same call share."""
+    fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
+    call = configuration.hocon(fixed) + (fingerprint(objective) if callable(objective) else "")
+    label = re.sub(r"[^A-Za-z0-9]+", "-", getattr(objective, "__name__", "")).strip("-")[:30] or "search"
+    return f"{label}-{zlib.crc32(call.encode()):08x}-"
 
 
 def _name(objective: object, keys: Mapping[str, object], runs: Path) -> str:
     """Returns the name of the interrupted run of the same call, or else a new one."""
-    fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
-    call = configuration.hocon(fixed) + (fingerprint(objective) if callable(objective) else "")
-    label = re.sub(r"[^A-Za-z0-9]+", "-", getattr(objective, "__name__", "")).strip("-")[:30] or "search"
-    stem = f"{label}-{zlib.crc32(call.encode()):08x}-"
+    stem = _stem(objective, keys)
     numbers = [run.name.removeprefix(stem) for run in runs.glob(stem + "*")]
     last = max((int(number) for number in numbers if number.isdecimal()), default=0)
     with contextlib.suppress(SearchError):

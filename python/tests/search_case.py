@@ -21,12 +21,12 @@ class SearchCase(unittest.TestCase):
     def tearDown(self):
         self.assertEqual(self.processes(), [])
 
-    def processes(self):
+    def processes(self, whole=False):
         found = []
         for process in Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
                 if int(process.name) != os.getpid() and (process / "cwd").readlink().is_relative_to(self.folder):
-                    found.append((process / "cmdline").read_text()[:200])
+                    found.append((process / "cmdline").read_text()[: None if whole else 200])
         return found
 
     def wait_until(self, condition):

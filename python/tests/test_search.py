@@ -42,6 +42,8 @@ class SearchTest(SearchCase):
         self.assertEqual([one.choices["n"] for one in trials.front], [4, 3, 1])
         self.assertEqual([one["n"] for one in trials if "SIGKILL" in str(one["failure"])], [2])
         output = self.folder / f"runs/forks/evaluations/{trials.best.trial}/stdout.txt"
+        self.assertEqual(trials.files(), output.parent)
+        self.assertEqual((trials.files(out="copy") / output.name).read_text(), output.read_text())
         self.assertEqual(output.read_text(), 'size is 4\n{"acc": 0.4, "cost": 4}\n')
 
     def test_a_mistake_that_nas_finds_is_an_exception_with_its_message(self):
@@ -59,6 +61,7 @@ class SearchTest(SearchCase):
             "objectives is": {"objectives": ["acc"]},
             "constraints is": {"constraints": {"params": 5}},
             "needs a command": {"supernet": True},
+            "cannot run on a cluster": {"cluster": "http://127.0.0.1:1"},
         }.items():
             with self.assertRaisesRegex(actornas.ConfigurationError, message):
                 actornas.search(len, **{"space": {"n": [1, 2]}, **arguments})

@@ -1,0 +1,87 @@
+"""Starts or continues a search on a cluster, and waits for its end."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import secrets
+import sys
+import tempfile
+from collections.abc import Mapping
+from pathlib import Path
+
+from . import configuration
+from .launcher import (
+    ConfigurationError,
+    NasProcess,
+    SearchError,
+    call,
+    checked,
+    wrong_argument,
+)
+from .results import Trials, last_failure, load, warn_of_stored
+
+# Exit codes of nas.
+_FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
+_OPEN = ("queued", "running", "paused")
+
+
+def search(cluster: str, keys: Mapping[str, object], given: str, stem: str, quiet: bool) -> Trials:
+    """Runs the search with the given name, or else one whose name begins with the stem."""
+    for key in ("workers.count", "workers.devices", "run.directory"):
+        if key in keys:
+            raise ConfigurationError(f"{key} is {keys[key]!r}, but each node of a cluster sets it. Leave it out.")
+    # The cluster cannot tell which search a call means: it may have ended meanwhile, or be a colleague's.
+    awaited = Path(f".actornas-{stem}name").absolute()
+    name = given or (awaited.read_text(encoding="utf-8") if awaited.exists() else "")
+    state = _state(cluster, name) if name else None
+    if not given and state in (None, "failed"):
+        name, state = stem + secrets.token_hex(3), None
+        awaited.write_text(name, encoding="utf-8")
+    if state and not quiet:
+        print(f"continuing the search {name} at {cluster}", file=sys.stderr)
+    try:
+        if state in _OPEN:  # its budget can change only after its end
+            _wait(["resume", name], None, cluster, name, quiet)
+        has_run = _wait(["resume", name] if state else ["submit", f"--run-id={name}"], keys, cluster, name, quiet)
+    except ConfigurationError:
+        if not given and not state:
+            awaited.unlink(missing_ok=True)
+        raise
+    trials = load(name, cluster=cluster)
+    if not given:
+        awaited.unlink(missing_ok=True)
+    elif not has_run and state not in _OPEN:
+        warn_of_stored(f"{name} at {cluster}")
+    return trials
+
+
+def _state(cluster: str, name: str) -> str | None:
+    shown = call("show", "--json", f"--core={cluster}", "--", name)
+    return None if shown.returncode == _MISSING else str(json.loads(checked(shown).stdout)["state"])
+
+
+def _wait(command: list[str], keys: Mapping[str, object] | None, cluster: str, name: str, quiet: bool) -> bool:
+    """Runs a command with --wait. Returns False if the search was complete before."""
+    with tempfile.TemporaryDirectory(prefix="actornas-") as scratch:
+        file, reason = Path(scratch, "search.conf"), Path(scratch, "reason")
+        reason.touch()
+        arguments = [*command, "--wait", f"--core={cluster}"]
+        if keys:
+            file.write_text(configuration.hocon(keys), encoding="utf-8")
+            arguments.append(f"--config={file}")
+        with contextlib.closing(NasProcess(arguments, {"NAS_REASON_FILE": str(reason)}, Path(scratch), quiet)) as nas:
+            try:
+                nas.wait()
+            except SearchError as error:
+                if reason.read_text(encoding="utf-8").strip() == "complete":
+                    return False
+                if nas.exit_code() == _STOPPED:
+                    raise SearchError(f"A user has stopped the search {name}. Repeat the call to continue.") from None
+                if nas.exit_code() == _FAILED:
+                    status = json.loads(checked(call("status", "--json", f"--core={cluster}", name)).stdout)
+                    raise SearchError(f"{status['message']}{last_failure(name, cluster)}") from None
+                if nas.exit_code() == _REJECTED or isinstance(error, ConfigurationError):
+                    raise wrong_argument(error, file) from None
+                raise
+    return True
