@@ -36,6 +36,8 @@ public record TrialOutput(List<Excerpt> files, String message) {
   public record Excerpt(String path, String text, long next, boolean more) {}
 
   /**
+   * Reads the files.
+   *
    * @param from the first byte to read of each file; 0 for the others
    */
   public static TrialOutput of(Run run, long trial, Map<String, Long> from)

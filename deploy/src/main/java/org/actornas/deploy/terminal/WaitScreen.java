@@ -32,6 +32,8 @@ public final class WaitScreen {
   }
 
   /**
+   * Shows the state of a search.
+   *
    * @param failed the number of trials that have failed
    */
   public void progress(ClusterStatus status, int failed) {
