@@ -49,4 +49,4 @@ class ClusterCase(SearchCase):
 
     def search(self, script="echo {n} >model.txt; echo loss={n}", **arguments):
         usual = {"strategy": "random", "evaluations": 2, "quiet": True, "cluster": self.cluster}
-        return actornas.search(["sh", "-c", script], {"n": range(1, 100)}, **usual | arguments)
+        return actornas.search(["sh", "-c", script], {"n": range(1, 100)}, objectives={"loss": "min"}, **usual | arguments)

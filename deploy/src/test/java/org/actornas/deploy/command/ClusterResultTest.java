@@ -145,7 +145,7 @@ class ClusterResultTest {
           [1-5]) echo "no memory for $1" >&2; exit 1;;
           6) until [ -e '%s' ]; do sleep 0.1; done;;
         esac
-        echo loss=2
+        echo '{"loss": 2}'
         """
             .formatted(gate));
     Files.writeString(

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.WaitScreen;
-import org.actornas.programs.CommandLine;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchBook;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Compares the commands on the runs behind a real web server with those on their folders. */
 class ClusterRunsTest {
@@ -64,7 +64,8 @@ class ClusterRunsTest {
                 "--quiet",
                 "--strategy=enas",
                 "--run-id=cells",
-                "--set=finals.budget=5", "--set=finals.candidates=2")
+                "--set=finals.budget=5",
+                "--set=finals.candidates=2")
             .out());
     WrittenRuns.byProgram(runs.resolve("open"), "[{ name = a, choices = [x, y] }]", List.of("0 1"));
     SearchBook.open(runs).save(HostedSearch.accepted("open", 0, "2026-01-01T00:00:00Z", ""));
