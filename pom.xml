@@ -57,6 +57,7 @@
     <logback.version>1.6.10</logback.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <picocli.version>4.7.7</picocli.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <jackson.version>2.23.1</jackson.version>
     <wordnet.version>1.2</wordnet.version>
@@ -316,6 +317,18 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <!-- only its reader of .gitignore is used, which needs no further library -->
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>net.sf.extjwnl</groupId>

@@ -82,6 +82,30 @@ paths:
         content:
           application/json: {schema: {type: object, properties: {run: {$ref: "#/components/schemas/SearchName"}}}}
       responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
+  /search/remove:
+    post:
+      summary: Delete an ended search with all its files, also on the worker nodes
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {type: object, required: [run], properties: {run: {type: string}}}}
+      responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
+  /code:
+    post:
+      summary: Send a snapshot of code to a core node
+      description: >-
+        The message is the value for nas.run.code in a search that is submitted or amended within an hour. The files may
+        have 50 MiB together. An entry with the comment "executable" gets that permission.
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/zip: {}
+      responses:
+        "200": {$ref: "#/components/responses/Message"}
+        "400": {$ref: "#/components/responses/Message"}
+        "409": {$ref: "#/components/responses/Message"}
   /search/priority:
     post:
       summary: Change the priority of a search
@@ -805,6 +829,8 @@ components:
             all objectives, as people see them. If none is configured and the program prints only losses, this has the
             loss, while objective and its values are the reward
         trials_done: {type: integer, description: the trials of a program without their repeats; 0 with shared weights}
+        trials_failed: {type: integer, description: those of trials_done that have failed}
+        submitter: {type: string, description: the user and the address that submitted the search to a cluster; may be empty}
         best_is_of_supernet: {type: boolean, description: whether best_value comes from the shared weights of a user's supernet}
         by_program: {type: boolean, description: whether a program evaluates the architectures without shared weights}
         objective:
@@ -1105,6 +1131,8 @@ components:
               epochs: {type: integer}
               checkpoint_seconds: {$ref: "#/components/schemas/Number", description: since the last checkpoint}
               checkpoint_fails: {type: boolean}
+              submitter: {type: string, description: "the user, as the client names them, and the client's address; may be empty"}
+              waiting: {type: boolean, description: whether the search has its turn but no node can work on it}
         nodes:
           type: array
           items:

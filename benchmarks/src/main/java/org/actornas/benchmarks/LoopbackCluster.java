@@ -38,8 +38,8 @@ final class LoopbackCluster implements AutoCloseable {
     start("core", port, httpPort);
   }
 
-  void startWorker() throws IOException {
-    start("worker", 0, 0);
+  void startWorker(String... own) throws IOException {
+    start("worker", 0, 0, own);
   }
 
   /** Sends SIGKILL to the worker node that started last. */
@@ -56,7 +56,8 @@ final class LoopbackCluster implements AutoCloseable {
     nodes.forEach(node -> node.destroyForcibly().onExit().join());
   }
 
-  private void start(String role, int nodePort, int nodeHttpPort) throws IOException {
+  private void start(String role, int nodePort, int nodeHttpPort, String... own)
+      throws IOException {
     Stream<String> command =
         Stream.of(
             "node",
@@ -67,7 +68,9 @@ final class LoopbackCluster implements AutoCloseable {
             "--set=cluster.weights-port=0",
             "--set=cluster.http.port=" + nodeHttpPort,
             "--set=cluster.seeds=127.0.0.1:" + port);
-    nodes.add(NasCommand.start(Stream.concat(command, options.stream()).toList()));
+    nodes.add(
+        NasCommand.start(
+            Stream.concat(Stream.concat(command, options.stream()), Stream.of(own)).toList()));
   }
 
   /** Submits a search. Returns the time at which the cluster has accepted it, in nanoseconds. */

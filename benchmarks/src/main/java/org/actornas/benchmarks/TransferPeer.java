@@ -54,7 +54,11 @@ final class TransferPeer {
         ActorSystem.create(store(weights(mebibytes)), "store", ProductSettings.akka());
     try (WeightsServer server =
             WeightsServer.listen(
-                store, store, new WeightsAddress("127.0.0.1", 0, KEY), settings(tls), Path.of(""));
+                store,
+                store,
+                new WeightsAddress("127.0.0.1", 0, KEY),
+                settings(tls),
+                () -> Path.of(""));
         ServerSocketChannel listener = ServerSocketChannel.open()) {
       listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       System.out.println(server.address().port() + " " + listener.socket().getLocalPort());

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
@@ -141,5 +142,12 @@ public class Disk {
             throw e;
           }
         });
+  }
+
+  /** Like {@link #deleteAll}, but the folder need not exist. */
+  public static void deleteAny(Path folder) throws IOException {
+    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+      deleteAll(folder);
+    }
   }
 }

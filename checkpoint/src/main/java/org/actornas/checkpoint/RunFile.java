@@ -16,6 +16,8 @@ public enum RunFile {
   FRONT("pareto.csv"),
   CURVES("tensorboard"),
   LOGS("logs"),
+  /** The snapshots of the user's code. Only the runs of a cluster have them. */
+  CODE("code"),
   /** The working folders of the programs that evaluate architectures. */
   EVALUATIONS("evaluations"),
   /** The state of the search in the queue. Only the runs of a cluster have it. */

@@ -38,4 +38,9 @@ public final class Sha256 {
     }
     return text(digest);
   }
+
+  /** Returns the first 12 digits of a hash, which are enough for a name. */
+  public static String brief(byte[] content) {
+    return of(content).substring(0, 12);
+  }
 }

@@ -184,8 +184,10 @@ public final class ClusterNode {
     }
     if (cluster.isWorker()) {
       offerDevices(searches, host, metrics);
+      system.systemActorOf(
+          Housekeeper.create(searches.work(), host), "housekeeper", DispatcherSelector.blocking());
     }
-    ServerBinding server = serve(host, metrics, pages);
+    ServerBinding server = serve(host, searches.uploads(), metrics, pages);
     LogEvent.NODE_STARTED.log(
         LOG,
         name,
@@ -266,13 +268,18 @@ public final class ClusterNode {
   }
 
   private ServerBinding serve(
-      ActorRef<HostProtocol> host, NodeMetrics metrics, Function<ActorSystem<?>, Route> pages)
+      ActorRef<HostProtocol> host,
+      UploadedCode uploads,
+      NodeMetrics metrics,
+      Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
     ClusterConfig.Http http = settings.cluster().access().http();
     try {
-      Route api = new HttpApi(system, host, token(), this::missing, metrics).route();
+      HttpApi api = new HttpApi(system, host, token(), this::missing, metrics);
       Route all =
-          (settings.cluster().isCore() ? api.orElse(pages.apply(system)) : api)
+          (settings.cluster().isCore()
+                  ? api.route().orElse(api.upload(uploads)).orElse(pages.apply(system))
+                  : api.route())
               .orElse(AkkaManagement.get(system).getRoutes());
       return Http.get(system)
           .newServerAt(http.host(), http.port())

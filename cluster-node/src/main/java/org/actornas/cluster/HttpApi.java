@@ -17,6 +17,7 @@ import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
@@ -33,7 +34,9 @@ import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.runs.CodeVersion;
 import org.actornas.runs.json.JsonText;
+import org.actornas.search.text.FailureText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +51,8 @@ import org.slf4j.LoggerFactory;
  *  POST /search/amend {"run", "config", "overrides"}   resumes with other settings
  *  POST /search/priority {"run", "priority"}
  *  POST /search/weight {"run", "weight"}
+ *  POST /search/remove {"run"}
+ *  POST /code                                   a ZIP file; answers with the value for run.code
  *  POST /nodes/NAME/drain
  *  GET  /cluster/members                        the members, in the format of Akka Management
  *  GET  /metrics                                for Prometheus
@@ -115,10 +120,14 @@ final class HttpApi extends AllDirectives {
                         allowed(
                             () ->
                                 concat(
-                                    pathEndOrSingleSlash(() -> body(this::submit)),
+                                    pathEndOrSingleSlash(
+                                        () ->
+                                            extractRequest(
+                                                request -> body(body -> submit(body, request)))),
                                     search("pause", HostProtocol.Pause::new),
                                     search("resume", HostProtocol.Continue::new),
                                     search("stop", HttpApi::stop),
+                                    search("remove", HostProtocol.Remove::new),
                                     path("amend", () -> body(this::amend)),
                                     path("priority", () -> body(this::prioritize)),
                                     path("weight", () -> body(this::weigh)))))),
@@ -128,6 +137,42 @@ final class HttpApi extends AllDirectives {
                 path(
                     akka.http.javadsl.server.PathMatchers.segment().slash("drain"),
                     name -> post(() -> allowed(() -> drain(name))))));
+  }
+
+  /** The route by which a core node takes snapshots. */
+  Route upload(UploadedCode uploads) {
+    // an archive can be a little larger than its files
+    return path(
+        "code",
+        () ->
+            post(
+                () ->
+                    allowed(
+                        () ->
+                            withSizeLimit(
+                                CodeVersion.MOST_BYTES + (8 << 20), () -> save(uploads)))));
+  }
+
+  private Route save(UploadedCode uploads) {
+    return entity(
+        akka.http.javadsl.unmarshalling.Unmarshaller.entityToByteArray(),
+        archive ->
+            completeWithFuture(
+                CompletableFuture.supplyAsync(
+                    () -> saved(uploads, archive),
+                    system.dispatchers().lookup(DispatcherSelector.blocking()))));
+  }
+
+  private static HttpResponse saved(UploadedCode uploads, byte[] archive) {
+    if (archive.length < 2 || archive[0] != 'P' || archive[1] != 'K') {
+      return rejection(StatusCodes.BAD_REQUEST, "the body must be a ZIP file");
+    }
+    try {
+      return json(StatusCodes.OK, new CommandBody.Answer(uploads.save(archive)));
+    } catch (IOException e) {
+      return rejection(
+          StatusCodes.CONFLICT, "the core node cannot save the code: " + FailureText.of(e));
+    }
   }
 
   private Route drain(String name) {
@@ -155,9 +200,8 @@ final class HttpApi extends AllDirectives {
         });
   }
 
-  /** A command for an open search. The body may name the search. */
-  private Route search(
-      String name, BiFunction<String, ActorRef<Answered>, HostProtocol.SearchCommand> command) {
+  /** A command for one search. The body may name the search. */
+  private Route search(String name, BiFunction<String, ActorRef<Answered>, HostProtocol> command) {
     return path(name, () -> body(body -> command(name, to -> command.apply(body.run(), to))));
   }
 
@@ -241,7 +285,8 @@ final class HttpApi extends AllDirectives {
     return new HostProtocol.Stop(run, "a user stopped the search", to);
   }
 
-  private Route submit(CommandBody body) {
+  private Route submit(CommandBody body, HttpRequest request) {
+    String submitter = "%.200s".formatted(sender(request).replaceFirst("^nas \\((.*?)\\)", "$1"));
     String config = body.config();
     if (config == null) {
       return badRequest(
@@ -253,7 +298,8 @@ final class HttpApi extends AllDirectives {
     return weight < 1
         ? wrongWeight(weight)
         : command(
-            "submit", to -> new HostProtocol.Submit(body.run(), config, priority, weight, to));
+            "submit",
+            to -> new HostProtocol.Submit(body.run(), config, priority, weight, submitter, to));
   }
 
   private Route amend(CommandBody body) {

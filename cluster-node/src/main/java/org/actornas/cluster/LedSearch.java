@@ -9,6 +9,7 @@ import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.HostedSearch.Hosting;
 import org.actornas.runs.RemainingTime;
@@ -173,6 +174,13 @@ final class LedSearch {
       message = NO_PROGRAMS;
     }
     boolean isLed = stage == SearchStage.STARTING || stage == SearchStage.RUNNING;
+    List<WorkerStatus> workers =
+        controller.map(ControllerProtocol.Status::workers).orElse(List.of());
+    boolean areSetAside =
+        isLed && !workers.isEmpty() && workers.stream().allMatch(WorkerStatus::isSetAside);
+    if (message.isEmpty() && areSetAside) {
+      message = "it waits, because all its workers are set aside";
+    }
     return new SearchStatus(
         run(),
         stage,
@@ -183,7 +191,16 @@ final class LedSearch {
         elapsedSeconds(now),
         stage == SearchStage.RUNNING
             ? controller.map(status -> remainingSeconds(status, nodes, nanos)).orElse(Double.NaN)
-            : Double.NaN);
+            : Double.NaN,
+        saved.submitter(),
+        areSetAside || lacksNodes(nodes));
+  }
+
+  /** Whether the search has its turn, but no node can work on it. */
+  boolean lacksNodes(WorkerNodes nodes) {
+    return work().isPresent()
+        && saved.stage() == SearchStage.RUNNING
+        && (!waiting(nodes).isEmpty() || (hasCommand && !nodes.allowPrograms()));
   }
 
   /**

@@ -10,9 +10,9 @@ import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
 
 /**
- * Persists the searches of a queue. The file of a search that waits for its turn has the stage
- * {@code queued}, so that readers of the run's folder agree with the status. A new host ignores
- * this stage, and decides again whose turn it is.
+ * Persists the searches of a queue. The file of a search that waits for its turn or for a worker
+ * node has the stage {@code queued}, so that readers of the run's folder agree with the status. A
+ * new host ignores this stage, and decides again whose turn it is.
  */
 final class SavedQueue {
   private final SearchBook book;
@@ -42,9 +42,10 @@ final class SavedQueue {
   }
 
   /** Saves the searches that have got or lost their turn. */
-  void saveTurns() {
+  void saveTurns(WorkerNodes nodes) {
     for (LedSearch search : queue.open()) {
-      boolean isQueued = search.saved().shown(search.hosting()) == SearchStage.QUEUED;
+      boolean isQueued =
+          search.saved().shown(search.hosting()) == SearchStage.QUEUED || search.lacksNodes(nodes);
       if (isQueued != marked.contains(search.run())) {
         try {
           save(isQueued ? search.saved().at(SearchStage.QUEUED) : search.saved());

@@ -32,6 +32,7 @@ import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
+import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.HostedSearch;
 import org.actornas.search.text.FailureText;
@@ -75,6 +76,11 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private record Amended(HostProtocol.SearchCommand command, CommandEffect effect)
       implements Command {}
 
+  private record Removed(HostProtocol.Remove command, Answered answer) implements Command {}
+
+  /** Notices that the last worker node has left, which sends no message. */
+  private record Review() implements Command {}
+
   private record Retry(String run) implements Command {}
 
   private record Released(ActorRef<SearchLeader.Command> leader) implements Command {}
@@ -96,7 +102,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   /** The leaders that the host has not stopped, by the name of their search. */
   private final Map<String, ActorRef<SearchLeader.Command>> leaders = new HashMap<>();
 
-  /** The ended searches whose settings are being checked and replaced. */
+  /** The ended searches that are being amended or deleted. */
   private final Set<String> amending = new HashSet<>();
 
   private long spawned;
@@ -118,6 +124,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       throw e;
     }
     this.core = new SearchHostCore(searches, context::getLog);
+    timers.startTimerWithFixedDelay(new Review(), WorkerHost.ENLIST_INTERVAL);
     act();
   }
 
@@ -149,6 +156,8 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         .onMessage(Begun.class, this::onBegun)
         .onMessage(NotBegun.class, this::onNotBegun)
         .onMessage(Amended.class, this::onAmended)
+        .onMessage(Removed.class, this::onRemoved)
+        .onMessage(Review.class, review -> act())
         .onMessage(Retry.class, this::onRetry)
         .onMessage(Released.class, this::onReleased)
         .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
@@ -160,12 +169,17 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private Behavior<Command> onReceived(HostProtocol message) throws IOException {
     if (message instanceof HostProtocol.Enlist enlist) {
       nodes.enlist(enlist);
+      book.saveTurns(nodes);
     } else if (message instanceof HostProtocol.DrainNode drain) {
       drain.replyTo().tell(nodes.drain(drain.node()));
     } else if (message instanceof HostProtocol.GetOverview get) {
       onGetOverview(get);
     } else if (message instanceof HostProtocol.Submit submit) {
       onSubmit(submit);
+    } else if (message instanceof HostProtocol.Remove remove) {
+      onRemove(remove);
+    } else if (message instanceof HostProtocol.GetStage get) {
+      onGetStage(get);
     } else if (message instanceof HostProtocol.SearchCommand command) {
       onCommand(command);
     }
@@ -193,7 +207,8 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
                 submit.priority(),
                 partners.clock().instant().toString(),
                 submit.config())
-            .withWeight(submit.weight());
+            .withWeight(submit.weight())
+            .submittedBy(submit.submitter());
     if (saved(accepted, submit.replyTo())) {
       core.onAccepted(accepted);
       if (partners.searches().hasCommand(accepted)) {
@@ -222,6 +237,47 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     } else {
       apply(command, notResumed(command, "another command is resuming it"));
     }
+  }
+
+  private void onRemove(HostProtocol.Remove remove) {
+    String run = remove.run();
+    if (searches.open().stream().anyMatch(open -> open.run().equals(run)) || !amending.add(run)) {
+      remove
+          .replyTo()
+          .tell(
+              new Answered(
+                  false, "search %s has not ended. First stop it with nas stop".formatted(run)));
+      return;
+    }
+    background.run(
+        () -> new Removed(remove, partners.searches().remove(run, book.fence())),
+        reason ->
+            new Removed(
+                remove, new Answered(false, "%s cannot be deleted: %s".formatted(run, reason))));
+  }
+
+  private Behavior<Command> onRemoved(Removed removed) {
+    amending.remove(removed.command().run());
+    if (removed.answer().done()) {
+      searches.forget(removed.command().run());
+    }
+    removed.command().replyTo().tell(removed.answer());
+    return this;
+  }
+
+  /** An open search keeps its files on the worker nodes, even while its folder is away. */
+  private void onGetStage(HostProtocol.GetStage get) {
+    SearchStage stage = SearchStage.RUNNING;
+    try {
+      if (searches.open().stream()
+          .noneMatch(open -> open.saved().identity().equals(get.identity()))) {
+        book.fence().require();
+        stage = partners.searches().stage(get.identity());
+      }
+    } catch (IOException e) {
+      // The node keeps its files while the folder of runs cannot be read.
+    }
+    get.replyTo().tell(new HostProtocol.StageOfRun(get.identity(), stage));
   }
 
   private static CommandEffect notResumed(HostProtocol.SearchCommand command, String reason) {
@@ -392,7 +448,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         timers.cancel(new Retry(cancel.run()));
       }
     }
-    book.saveTurns();
+    book.saveTurns(nodes);
     return this;
   }
 

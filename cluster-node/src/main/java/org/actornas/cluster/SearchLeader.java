@@ -5,6 +5,7 @@ import akka.actor.Cancellable;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.PostStop;
@@ -33,6 +34,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.RemainingTime;
+import org.actornas.runs.RunOutline;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
 import org.actornas.search.FinishedRun;
@@ -172,8 +174,19 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
     Duration preparing = Duration.ofNanos(nanoTime.getAsLong() - started);
     running = Optional.of(new Running(opened, actors.controller(), preparing));
     act(core.onOpened(search));
+    ActorSystem<?> system = getContext().getSystem();
     WeightsServer weights =
-        searches.serve(getContext().getSystem(), actors.store(), opened.parts());
+        searches.serve(
+            system,
+            actors.store(),
+            opened.parts(),
+            () ->
+                AskPattern.ask(
+                        actors.controller(),
+                        ControllerProtocol.GetStatus::new,
+                        SAVING_LIMIT,
+                        system.scheduler())
+                    .toCompletableFuture());
     toClose.add(weights::close);
     host.tell(
         new Offered(
@@ -186,7 +199,8 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                 search.run(),
                 opened.config(),
                 actors.controller(),
-                weights.address()),
+                weights.address(),
+                search.identity()),
             opened.parts().remainingTime()));
     return this;
   }
@@ -229,14 +243,18 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         new FinishedRun(
             search.run(), searches.code(), ready.resources().storage().fence(), ready.parts());
     Summary summary = run.write(end, began, led.preparing(), devices.size(), devices);
+    RunOutline.Reached reached = RunOutline.of(summary.result(), began).reached();
     int front = summary.result().front().size();
     host.tell(
         new Ended(
             getContext().getSelf(),
             summary.run().complete() ? SearchStage.FINISHED : SearchStage.STOPPED,
-            "the run is in %s; %s%s"
+            "the run is in %s; %s%s%s"
                 .formatted(
                     summary.run().folder().toAbsolutePath().normalize(),
+                    reached.failed() > 0
+                        ? "%d of %d trials failed; ".formatted(reached.failed(), reached.trials())
+                        : "",
                     front > 1
                         ? "%s has the %d architectures of the Pareto front; "
                             .formatted(RunFile.FRONT, front)

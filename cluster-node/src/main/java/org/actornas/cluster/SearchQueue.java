@@ -41,7 +41,7 @@ final class SearchQueue {
 
   /** Adds an open search, or moves an ended search to the list of ended searches. */
   void add(HostedSearch search) {
-    ended.removeIf(earlier -> earlier.run().equals(search.run()));
+    forget(search.run());
     if (search.stage().isOpen()) {
       open.put(search.run(), new LedSearch(search));
       return;
@@ -74,6 +74,11 @@ final class SearchQueue {
         ? "no search is open"
         : "several searches are open. Name one of them: "
             + String.join(", ", open.keySet().stream().sorted().toList());
+  }
+
+  /** Removes an ended search from the list. */
+  void forget(String run) {
+    ended.removeIf(earlier -> earlier.run().equals(run));
   }
 
   Collection<LedSearch> open() {
@@ -163,7 +168,9 @@ final class SearchQueue {
                     search.message(),
                     Optional.empty(),
                     Double.NaN,
-                    Double.NaN)));
+                    Double.NaN,
+                    search.submitter(),
+                    false)));
     return searches;
   }
 }

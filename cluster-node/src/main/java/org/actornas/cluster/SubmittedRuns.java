@@ -2,7 +2,6 @@ package org.actornas.cluster;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,19 +10,26 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.security.NodeCertificates;
+import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.Lease;
 import org.actornas.runs.HostedSearch;
+import org.actornas.runs.LockFile;
+import org.actornas.runs.Run;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -33,10 +39,9 @@ import org.actornas.search.OutOfMemoryEnd;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.SearchCore;
 import org.actornas.search.SearchParts;
-import org.actornas.search.SearchProgram;
 import org.actornas.search.SettingNote;
 import org.actornas.search.SettingNotes;
-import org.actornas.search.StartFolder;
+import org.actornas.search.WorkFolders;
 import org.actornas.search.WorkerCrew;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
@@ -75,6 +80,8 @@ final class SubmittedRuns {
   private final String code;
   private final int cores;
   private final Clock clock;
+  private final UploadedCode uploads;
+  private final WorkFolders work;
 
   /**
    * A search that is ready to begin.
@@ -97,6 +104,57 @@ final class SubmittedRuns {
     this.code = code;
     this.cores = cores;
     this.clock = clock;
+    this.uploads = new UploadedCode(runs(), clock);
+    this.work = new WorkFolders(runs(), String.valueOf(node.cluster().joining().seeds()));
+  }
+
+  UploadedCode uploads() {
+    return uploads;
+  }
+
+  WorkFolders work() {
+    return work;
+  }
+
+  /** The saved state of a run; empty if this node's folder of runs has no such search. */
+  Optional<HostedSearch> saved(String run) throws IOException {
+    return SearchConfig.Run.isId(run) ? SearchBook.search(directory(run)) : Optional.empty();
+  }
+
+  private Optional<HostedSearch> identified(String identity) throws IOException {
+    return saved(HostedSearch.runOf(identity)).filter(search -> search.identity().equals(identity));
+  }
+
+  /**
+   * The saved stage of a run; {@link SearchStage#NONE} if it was deleted. A run that this folder of
+   * runs has never had, or cannot read, counts as stopped, so that worker nodes keep its results.
+   */
+  SearchStage stage(String identity) throws IOException {
+    String run = HostedSearch.runOf(identity);
+    boolean isCertain =
+        SearchBook.hasHad(runs(), identity)
+            && (!Run.isSubmitted(directory(run)) || saved(run).isPresent());
+    return identified(identity)
+        .map(HostedSearch::stage)
+        .orElse(isCertain ? SearchStage.NONE : SearchStage.STOPPED);
+  }
+
+  /** Deletes an ended search. Its state goes last, so that a failed deletion can be repeated. */
+  HostProtocol.Answered remove(String run, Fence fence) throws IOException {
+    if (saved(run).isEmpty()) {
+      return new HostProtocol.Answered(false, "there is no search " + run);
+    }
+    if (LockFile.isLocked(directory(run))) {
+      return new HostProtocol.Answered(false, "a command on the core node uses the run " + run);
+    }
+    fence.require();
+    for (Path file : Disk.list(directory(run))) {
+      if (!file.endsWith(SearchBook.FILE)) {
+        Disk.deleteAll(file);
+      }
+    }
+    Disk.deleteAll(directory(run));
+    return new HostProtocol.Answered(true, run + " is deleted");
   }
 
   String code() {
@@ -202,9 +260,15 @@ final class SubmittedRuns {
           code,
           search -> search.onNode(node, run, cores),
           this::loadOnCore);
-      return run;
     } catch (IOException e) {
       throw onCore(LifeCycle.unwritable(directory(run), e));
+    }
+    try {
+      uploads.attach(submitted.settings(), directory(run));
+      return run;
+    } catch (SearchFailedException e) {
+      discard(run);
+      throw e;
     }
   }
 
@@ -227,8 +291,7 @@ final class SubmittedRuns {
   CommandEffect reopening(HostProtocol.SearchCommand command, Fence fence)
       throws SearchFailedException, InvalidConfigException, IOException {
     String run = command.run();
-    Optional<HostedSearch> saved =
-        SearchConfig.Run.isId(run) ? SearchBook.search(directory(run)) : Optional.empty();
+    Optional<HostedSearch> saved = saved(run);
     if (saved.isEmpty() || saved.get().stage().isOpen()) {
       return CommandEffect.unchanged(false, "there is no search " + run);
     }
@@ -241,7 +304,10 @@ final class SubmittedRuns {
         changes,
         fence,
         search -> search.onNode(node, run, cores),
-        this::loadOnCore);
+        search -> {
+          uploads.attach(search, directory(run));
+          return loadOnCore(search);
+        });
     return CommandEffect.accepted(saved.get().reopened(), Optional.empty(), run + " is resumed");
   }
 
@@ -280,8 +346,15 @@ final class SubmittedRuns {
    * Makes a store of shared weights accessible to workers on other nodes. Each running search has
    * its own port. One more port is available for a stopped search that is still saving its results.
    */
-  WeightsServer serve(ActorSystem<?> system, ActorRef<WeightsProtocol> store, SearchParts parts)
+  WeightsServer serve(
+      ActorSystem<?> system,
+      ActorRef<WeightsProtocol> store,
+      SearchParts parts,
+      Supplier<Future<ControllerProtocol.Status>> controller)
       throws IOException {
+    LedFolder run =
+        new LedFolder(directory(parts.config().run().id()), parts.problem().code(), controller);
+    run.clear();
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
     ClusterConfig cluster = node.cluster();
@@ -293,7 +366,7 @@ final class SubmittedRuns {
             store,
             new WeightsAddress(cluster.address().host(), port, HexFormat.of().formatHex(key)),
             transfer(parts),
-            RunFile.copies(directory(parts.config().run().id())));
+            run);
       } catch (IOException e) {
         port++;
         if (port > cluster.address().weightsPort() + cluster.searchesAtOnce()) {
@@ -311,16 +384,25 @@ final class SubmittedRuns {
    * @throws SearchFailedException if the configuration or the corpus is invalid
    */
   WorkerHost.PreparedCrew crew(NodeProtocol.Assigned search, DoubleSupplier transferred)
-      throws SearchFailedException {
-    SearchParts own = parts(search.run(), withProgram(search.run(), search.config()));
+      throws SearchFailedException, IOException {
+    boolean isShared = identified(search.identity()).isPresent();
+    Path folder = isShared ? directory(search.run()) : work.of(search.identity());
+    SearchConfig sent = settings(search.run(), search.config());
+    requireAllowed(sent);
+    FolderCopier leader =
+        new FolderCopier(
+            search.weights(), transfer(sent, LEAST_TRANSFER_MEMORY, LEAST_TRANSFER_MEMORY), name);
+    String program = work.prepare(sent, search.identity(), folder, leader);
+    SearchConfig settings =
+        sent.hasCommand() ? settings(search.run(), search.config() + "\n" + program) : sent;
+    SearchParts own = new SearchParts(settings, folder, settings.problem().load());
     SettingNotes.onNode(own.config()).forEach(SettingNote::log);
     if (node.cluster().access().allowPrograms() && own.config().text().isPresent()) {
       FoundDevices.open(own.config());
     }
     own.workload().log();
     TransferSettings transfer = transfer(own);
-    boolean isShared = Files.exists(RunFile.CLUSTER_SEARCH.in(directory(search.run())));
-    SearchParts parts = isShared ? own : own.copying(new FolderCopier(search.weights(), transfer));
+    SearchParts parts = isShared ? own : own.copying(leader);
     NativeResources natives = new NativeResources(OutOfMemoryEnd.ofThisProcess());
     LoadMeter meter = new LoadMeter();
     return new WorkerHost.PreparedCrew(
@@ -342,36 +424,33 @@ final class SubmittedRuns {
         natives);
   }
 
-  /**
-   * Checks that this node can run the program of a search. Returns the configuration with the
-   * folder in which this node has the program's files.
-   */
-  private String withProgram(String run, String config) throws SearchFailedException {
-    SearchConfig search = settings(run, config);
+  private void requireAllowed(SearchConfig search) throws SearchFailedException {
     if (search.hasCommand() && !node.cluster().access().allowPrograms()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "the search runs the program %s, which this node does not allow: set nas.cluster.allow-programs = true in its configuration, and start it again"
               .formatted(search.command()));
     }
-    SearchProgram.require(search);
-    StartFolder start = new StartFolder(search);
-    Path folder = start.onNode();
-    start.requireScript(folder, directory(run), "Copy the program's files to this node.");
-    return "%s\nnas.%s = %s\n"
-        .formatted(config, StartFolder.KEY, ConfigUtil.quoteString(folder.toString()));
   }
 
   /** The settings for weight transfers between nodes. */
   TransferSettings transfer(SearchParts parts) {
-    ClusterConfig.Tls tls = node.cluster().access().tls();
+
     long memory = Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.cursorBytes()));
+    // a message of unknown size must fit beside the blocks that it replaces
+    return transfer(
+        parts.config(),
+        memory,
+        parts.hasOpenSupernet() ? Runtime.getRuntime().maxMemory() / 2 : memory);
+  }
+
+  private TransferSettings transfer(SearchConfig search, long memory, long largest) {
+    ClusterConfig.Tls tls = node.cluster().access().tls();
     return new TransferSettings(
         memory,
-        // a message of unknown size must fit beside the blocks that it replaces
-        parts.hasOpenSupernet() ? Runtime.getRuntime().maxMemory() / 2 : memory,
+        largest,
         TRANSFER_PIECE_TIMEOUT,
-        parts.workerSettings().answerTimeout(),
+        search.workers().leaseTimeout(),
         TRANSFER_RETRY,
         tls.enabled() ? Optional.of(NodeCertificates.of(tls)) : Optional.empty());
   }

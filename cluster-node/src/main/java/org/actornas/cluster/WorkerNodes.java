@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Enlist;
 import org.actornas.protocol.NodeProtocol;
@@ -34,6 +35,9 @@ final class WorkerNodes {
   private int sharing;
 
   private Map<String, Integer> weights = Map.of();
+
+  /** The nodes that the controller of each session expects. */
+  private final Map<String, List<String>> announced = new HashMap<>();
 
   /** The number of training and evaluation tokens processed, by session. */
   private final Map<String, Long> tokens = new HashMap<>();
@@ -165,6 +169,23 @@ final class WorkerNodes {
     byAddress.forEach(
         (address, entry) ->
             change(entry, Optional.ofNullable(shares.get(address)).map(searches::get)));
+    announced.keySet().retainAll(searches.keySet());
+    searches.values().forEach(this::announce);
+  }
+
+  private void announce(NodeProtocol.Assigned search) {
+    List<String> names =
+        byAddress.values().stream()
+            .filter(
+                entry ->
+                    entry.search.equals(Optional.of(search))
+                        && !entry.draining
+                        && !entry.failures.containsKey(search.session()))
+            .map(Entry::name)
+            .toList();
+    if (!names.equals(announced.put(search.session(), names))) {
+      search.controller().tell(new ControllerProtocol.ExpectNodes(names));
+    }
   }
 
   private Optional<String> failure(String address, String session) {

@@ -70,6 +70,8 @@ public final class ExampleNode {
       command.replyTo().tell(quoted);
     } else if (message instanceof HostProtocol.DrainNode drain) {
       drain.replyTo().tell(quoted);
+    } else if (message instanceof HostProtocol.Remove remove) {
+      remove.replyTo().tell(quoted);
     }
   }
 
@@ -107,6 +109,7 @@ public final class ExampleNode {
             1,
             false,
             Optional.of(new Limit(Limit.Cause.COMPUTING, 0.9)));
-    return new SearchStatus(name, SearchStage.FINISHED, 0, 1, "", Optional.of(status), 60, 600);
+    return new SearchStatus(
+        name, SearchStage.FINISHED, 0, 1, "", Optional.of(status), 60, 600, "", false);
   }
 }

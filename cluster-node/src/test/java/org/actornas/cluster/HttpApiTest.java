@@ -101,7 +101,16 @@ class HttpApiTest {
             new Overview(
                 List.of(
                     new SearchStatus(
-                        "run", SearchStage.PAUSED, 0, 1, "", Optional.empty(), 0, Double.NaN)),
+                        "run",
+                        SearchStage.PAUSED,
+                        0,
+                        1,
+                        "",
+                        Optional.empty(),
+                        0,
+                        Double.NaN,
+                        "",
+                        false)),
                 List.of()));
 
     require(response.join(), 200, "\"paused\"");
@@ -116,7 +125,16 @@ class HttpApiTest {
             new Overview(
                 List.of(
                     new SearchStatus(
-                        "run", SearchStage.PAUSED, 0, 1, "", Optional.empty(), 0, Double.NaN)),
+                        "run",
+                        SearchStage.PAUSED,
+                        0,
+                        1,
+                        "",
+                        Optional.empty(),
+                        0,
+                        Double.NaN,
+                        "",
+                        false)),
                 List.of()));
 
     require(response.join(), 200, "actornas_search_stage{run=\"run\",stage=\"paused\"} 1.0");

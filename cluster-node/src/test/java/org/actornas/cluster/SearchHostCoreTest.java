@@ -59,7 +59,8 @@ class SearchHostCoreTest {
   private void offer() {
     ActorRef<ControllerProtocol> controller = TestInbox.<ControllerProtocol>create().getRef();
     Assigned work =
-        new Assigned("session", "a", "nas {}", controller, new WeightsAddress("core", 1, "key"));
+        new Assigned(
+            "session", "a", "nas {}", controller, new WeightsAddress("core", 1, "key"), "run-1");
     core.onOffered(a(), work, Estimates.withoutCandidates(), 0);
     assertThat(core.actions()).containsExactly(new DivideNodes());
   }

@@ -13,9 +13,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
+import org.actornas.protocol.NodeProtocol;
+import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
@@ -87,7 +90,7 @@ class SearchHostTest {
     awaitStage(host, SearchStage.BROKEN);
 
     for (String run : List.of("second", "third")) {
-      host.tell(new HostProtocol.Submit(run, SMALL, 0, 1, answers.ref()));
+      host.tell(new HostProtocol.Submit(run, SMALL, 0, 1, "ada", answers.ref()));
       assertThat(answers.receiveMessage(PATIENCE)).isEqualTo(new Answered(true, run));
     }
     host.tell(new HostProtocol.Stop("", "enough", answers.ref()));
@@ -110,11 +113,11 @@ class SearchHostTest {
   @Test
   void a_search_that_makes_room_still_shows_its_epoch() {
     ActorRef<HostProtocol> host = host();
-    host.tell(new HostProtocol.Submit("first", SMALL, 1, 1, answers.ref()));
+    host.tell(new HostProtocol.Submit("first", SMALL, 1, 1, "ada", answers.ref()));
     answers.receiveMessage(PATIENCE);
     awaitStage(host, SearchStage.RUNNING);
 
-    host.tell(new HostProtocol.Submit("second", SMALL, 2, 1, answers.ref()));
+    host.tell(new HostProtocol.Submit("second", SMALL, 2, 1, "ada", answers.ref()));
 
     Awaitility.await("first makes room")
         .atMost(PATIENCE)
@@ -126,7 +129,7 @@ class SearchHostTest {
   @Test
   void a_preempted_search_is_saved_as_queued_until_a_later_host_leads_it() throws Exception {
     ActorRef<HostProtocol> host = host();
-    host.tell(new HostProtocol.Submit("first", SMALL, 1, 1, answers.ref()));
+    host.tell(new HostProtocol.Submit("first", SMALL, 1, 1, "ada", answers.ref()));
     answers.receiveMessage(PATIENCE);
     awaitStage(host, SearchStage.RUNNING);
 
@@ -138,6 +141,17 @@ class SearchHostTest {
     ActorRef<HostProtocol> next = host();
     next.tell(new HostProtocol.Pause("run", answers.ref()));
     Awaitility.await().atMost(PATIENCE).until(() -> stages(next).contains("first running"));
+    assertThat(overview(next).searches().get(0).waiting()).isTrue();
+    assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.QUEUED);
+    next.tell(
+        new HostProtocol.Enlist(
+            new NodeDescription("a", "a:1", List.of("cpu"), false),
+            "",
+            0,
+            "",
+            Optional.empty(),
+            kit.<NodeProtocol>createTestProbe().ref()));
+    assertThat(overview(next).searches().get(0).waiting()).isFalse();
     assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.RUNNING);
   }
 
@@ -146,7 +160,7 @@ class SearchHostTest {
     ActorRef<HostProtocol> host = host();
     String program = "nas.evaluation { kind = command, command = [echo] }";
 
-    host.tell(new HostProtocol.Submit("program", program, -1, 1, answers.ref()));
+    host.tell(new HostProtocol.Submit("program", program, -1, 1, "ada", answers.ref()));
     answers.receiveMessage(PATIENCE);
 
     assertThat(overview(host).searches().get(1).message()).contains("cluster.allow-programs");
@@ -211,7 +225,7 @@ class SearchHostTest {
 
   /** Submits an invalid search and returns the reason of the rejection. */
   private String submit(ActorRef<HostProtocol> host) {
-    host.tell(new HostProtocol.Submit("next", "nas.search.epoch = 3", 0, 1, answers.ref()));
+    host.tell(new HostProtocol.Submit("next", "nas.search.epoch = 3", 0, 1, "ada", answers.ref()));
     Answered answer = answers.receiveMessage(PATIENCE);
     assertThat(answer.done()).isFalse();
     return answer.message();
@@ -259,7 +273,11 @@ class SearchHostTest {
                       1,
                       Clock.systemUTC()),
                   1,
-                  () -> new ClusterView("127.0.0.1:1", List.of()),
+                  () ->
+                      new ClusterView(
+                          "127.0.0.1:1",
+                          List.of(
+                              new ClusterView.Member("a", "a:1", List.of("worker"), "up", true))),
                   Clock.systemUTC(),
                   System::nanoTime)),
           DispatcherSelector.blocking());
@@ -278,5 +296,35 @@ class SearchHostTest {
     TestProbe<Overview> overview = kit.createTestProbe();
     host.tell(new HostProtocol.GetOverview(overview.ref()));
     return overview.receiveMessage(PATIENCE);
+  }
+
+  @Test
+  void only_an_ended_search_is_deleted_and_its_successor_has_another_identity() throws Exception {
+    ActorRef<HostProtocol> host = host();
+    String identity = SearchBook.search(runs.resolve("run")).orElseThrow().identity();
+    awaitStage(host, SearchStage.BROKEN);
+    assertThat(isDone(host, new HostProtocol.Remove("run", answers.ref()))).isFalse();
+    assertThat(isDone(host, new HostProtocol.Remove("..", answers.ref()))).isFalse();
+    assertThat(stageOf(host, identity).isOpen()).isTrue();
+    assertThat(isDone(host, new HostProtocol.Stop("run", "enough", answers.ref()))).isTrue();
+    assertThat(stageOf(host, identity)).isEqualTo(SearchStage.STOPPED);
+    assertThat(isDone(host, new HostProtocol.Remove("run", answers.ref()))).isTrue();
+    assertThat(stages(host)).isEmpty();
+    assertThat(stageOf(host, "of-another-folder-1")).isEqualTo(SearchStage.STOPPED);
+    assertThat(isDone(host, new HostProtocol.Submit("run", SMALL, 0, 1, "ada", answers.ref())))
+        .isTrue();
+    assertThat(stageOf(host, identity)).isEqualTo(SearchStage.NONE);
+    assertThat(overview(host).searches().get(0).submitter()).isEqualTo("ada");
+  }
+
+  private boolean isDone(ActorRef<HostProtocol> host, HostProtocol command) {
+    host.tell(command);
+    return answers.receiveMessage(PATIENCE).done();
+  }
+
+  private SearchStage stageOf(ActorRef<HostProtocol> host, String identity) {
+    TestProbe<HostProtocol.StageOfRun> node = kit.createTestProbe();
+    host.tell(new HostProtocol.GetStage(identity, node.ref()));
+    return node.receiveMessage(PATIENCE).stage();
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import org.actornas.checkpoint.Disk;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.config.ConfigSources;
@@ -152,5 +153,25 @@ class SubmittedRunsTest {
     assertThatThrownBy(() -> searches.begin("run", "nas.search.epoch = 3"))
         .isInstanceOf(SearchFailedException.class)
         .hasMessageContaining("nas.search.epoch");
+  }
+
+  @Test
+  void a_run_stores_its_snapshot_and_needs_one_that_the_cluster_has() throws Exception {
+    String config = "nas.evaluation { kind = command, command = [echo] }\nnas.run.code = \"%s\"";
+    String version = searches.uploads().save(new byte[] {1});
+    searches.begin("first", config.formatted(version));
+    Disk.deleteAll(searches.runs().resolve(".uploads"));
+    searches.begin("repeated", config.formatted(version));
+    assertThat(searches.directory("repeated").resolve("code/" + version + ".zip")).hasSize(1);
+    assertThatThrownBy(() -> searches.begin("other", config.formatted("0123456789ab")))
+        .hasMessageContaining("no such snapshot");
+    assertThat(searches.directory("other")).doesNotExist();
+  }
+
+  @Test
+  void a_node_without_the_users_folder_finds_a_text_by_its_relative_path() throws Exception {
+    String config =
+        "nas { run.start-directory = /laptop/project, corpus.path = /laptop/project/pom.xml }";
+    assertThat(searches.settings("run", config).corpus().path()).isEqualTo("pom.xml");
   }
 }

@@ -25,7 +25,8 @@ class WorkerHostCoreTest {
         run,
         "nas {}",
         TestInbox.<ControllerProtocol>create().getRef(),
-        new WeightsAddress("core", 1, "key"));
+        new WeightsAddress("core", 1, "key"),
+        "run-1");
   }
 
   @BeforeEach

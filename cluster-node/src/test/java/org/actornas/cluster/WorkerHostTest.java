@@ -241,7 +241,8 @@ class WorkerHostTest {
                 run,
                 "nas {}",
                 kit.<ControllerProtocol>createTestProbe().ref(),
-                new WeightsAddress("core", 1, "key")));
+                new WeightsAddress("core", 1, "key"),
+                "run-1"));
   }
 
   private ActorRef<WorkerCrew.Command> nextCrew() throws InterruptedException {

@@ -24,11 +24,12 @@ class WorkerNodesTest {
           "run",
           "nas {}",
           TestInbox.<ControllerProtocol>create().getRef(),
-          new WeightsAddress("core", 1, "key"));
+          new WeightsAddress("core", 1, "key"),
+          "run-1");
 
   private static final NodeProtocol.Assigned OTHER =
       new NodeProtocol.Assigned(
-          "session-2", "other", "nas {}", SEARCH.controller(), SEARCH.weights());
+          "session-2", "other", "nas {}", SEARCH.controller(), SEARCH.weights(), "run-1");
 
   private static final NodeLoad LOAD = new NodeLoad(List.of(0.5, 1.0), 1e6);
 

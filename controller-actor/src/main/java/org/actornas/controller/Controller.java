@@ -245,6 +245,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       core.onPause(now());
     } else if (message instanceof ContinueSearch) {
       core.onContinue(now());
+    } else if (message instanceof ControllerProtocol.ExpectNodes expected) {
+      core.onExpected(expected.nodes(), now());
     }
   }
 

@@ -69,4 +69,9 @@ public final class CheckedProgram implements EvaluationMethod {
   public void close() {
     program.close();
   }
+
+  @Override
+  public String code() {
+    return program.code();
+  }
 }

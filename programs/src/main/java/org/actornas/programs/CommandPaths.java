@@ -33,7 +33,7 @@ public final class CommandPaths {
   private static final Pattern OUTPUT =
       Pattern.compile(
           "o|(out|output|save|log|result|checkpoint|ckpt|run|work|tmp|temp|dest|export|cache|exp|experiment|metric|report|artifact)s?(dir|path|file)?");
-  private static final Pattern CODE =
+  static final Pattern CODE =
       Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar)");
   private static final Pattern MODULE = Pattern.compile("\\w+(\\.\\w+)*");
   private static final Pattern INTERPRETER =
@@ -287,7 +287,7 @@ public final class CommandPaths {
   }
 
   /** The script of a command such as {@code python3 -u train.py}; empty if it is not certain. */
-  private Optional<String> script() {
+  Optional<String> script() {
     String program = command.isEmpty() ? "" : new File(command.get(0)).getName();
     if (!INTERPRETER.matcher(program).matches()) {
       return Optional.empty();

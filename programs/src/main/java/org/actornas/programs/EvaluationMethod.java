@@ -38,6 +38,11 @@ public interface EvaluationMethod extends AutoCloseable {
    */
   Report run(String name, String architectureJson, StepListener steps);
 
+  /** The version of the code in the latest evaluation; empty if it is unknown. */
+  default String code() {
+    return "";
+  }
+
   /** Ends a running evaluation. */
   @Override
   void close();

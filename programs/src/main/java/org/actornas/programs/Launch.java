@@ -79,11 +79,17 @@ final class Launch {
         settings.folders().start().toAbsolutePath(), environment.getOrDefault("PATH", inherited));
   }
 
-  /** Fills in an architecture's values. They reach paths as if the user had written them. */
-  Launch filled(CommandTemplate template, String architectureJson) {
+  /**
+   * Fills in an architecture's values. They reach paths as if the user had written them.
+   *
+   * @param looksAgain whether to find the paths anew even if the command has no values
+   */
+  Launch filled(CommandTemplate template, String architectureJson, boolean looksAgain) {
     Map<String, String> variables = new HashMap<>(environment);
     List<String> filled = template.filled(architectureJson, variables);
-    return filled.equals(words) ? this : new Launch(settings, program, filled, variables);
+    return filled.equals(words) && !looksAgain
+        ? this
+        : new Launch(settings, program, filled, variables);
   }
 
   /** Describes the process that evaluates the architecture in the folder {@code own}. */

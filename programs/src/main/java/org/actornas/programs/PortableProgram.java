@@ -4,12 +4,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.protocol.transfer.FolderCopier;
@@ -20,18 +28,30 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the user's program so that an interrupted evaluation can resume on another node. When the
  * program prints the result of a step, its folder is copied to the node that leads the search. A
- * worker that repeats the evaluation starts from this copy.
+ * worker that repeats the evaluation starts from this copy. When the evaluation ends, its files
+ * move to the leader before the result does.
  */
 public final class PortableProgram implements EvaluationMethod {
   private static final Logger LOG = LoggerFactory.getLogger(PortableProgram.class);
 
+  private static final long OUTPUT_SECONDS = 3;
+
+  /** A transfer that moves no byte for this long is given up. */
+  private static final long SILENT_SECONDS = 30;
+
   private final Program program;
+  private final TrialFiles files;
+
+  /** The evaluations whose files are all on the leader's node, and still on this one. */
+  private final Set<String> delivered = new HashSet<>();
+
   private final FolderCopier copier;
   private final Duration interval;
   private final Runnable progress;
   private final LongSupplier nanoTime;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(DaemonThreads.named("folder-copier"));
+  private final AtomicLong moved = new AtomicLong();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("folder-copier"));
 
   /**
    * @param interval the minimum time before the first copy and between later copies
@@ -40,12 +60,13 @@ public final class PortableProgram implements EvaluationMethod {
    */
   public PortableProgram(
       Program program,
-      FolderCopier copier,
+      TrialFiles files,
       Duration interval,
       Runnable progress,
       LongSupplier nanoTime) {
     this.program = program;
-    this.copier = copier;
+    this.files = files;
+    this.copier = files.copier();
     this.interval = interval;
     this.progress = progress;
     this.nanoTime = nanoTime;
@@ -53,8 +74,102 @@ public final class PortableProgram implements EvaluationMethod {
 
   @Override
   public Report run(String name, String architectureJson, StepListener steps) {
+    if (Thread.currentThread().isInterrupted()) {
+      throw Supervisor.cancelled(); // the task was stopped between two of its evaluations
+    }
     load(name);
-    return program.run(name, architectureJson, new CopyingListener(name, steps));
+    delivered.remove(name);
+    Path folder = program.folder(name);
+    AtomicLong printed = new AtomicLong();
+    Future<?> output =
+        thread.scheduleWithFixedDelay(
+            () -> printed.set(files.sendOutput(name, folder, printed.get())),
+            OUTPUT_SECONDS,
+            OUTPUT_SECONDS,
+            TimeUnit.SECONDS);
+    Report result;
+    boolean isLeased;
+    try {
+      result = program.run(name, architectureJson, new CopyingListener(name, steps));
+    } finally { // a trial that is stopped early has files too
+      output.cancel(false);
+      isLeased = !thread.isShutdown() && deliver(name);
+    }
+    if (!isLeased) {
+      throw Supervisor.cancelled(); // the result must not count beside another node's files
+    }
+    return result.explained(
+        result.failure().replace(folder.toString(), RunFile.EVALUATIONS + "/" + name));
+  }
+
+  /** Returns false if the node has lost the lease. */
+  private boolean deliver(String name) {
+    Path folder = program.folder(name);
+    try {
+      if (!await(thread.submit(() -> files.sendAll(name, folder, moved::incrementAndGet)))) {
+        return false;
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      keep(name, e);
+      return true; // the result is worth having without its files
+    }
+    if (Files.notExists(folder.resolve(TrialFiles.LEFT))) {
+      delivered.add(name);
+    }
+    delivered.removeIf(one -> !program.mayUse(one, name) && delete(one));
+    return true;
+  }
+
+  /** Marks files that did not arrive, unless their search is ending and cannot take them. */
+  private void keep(String name, Exception cause) {
+    Path folder = program.folder(name);
+    try {
+      if (Thread.currentThread().isInterrupted()) {
+        Files.deleteIfExists(folder.resolve(TrialFiles.LEFT));
+      } else {
+        LogEvent.FILES_LEFT.log(LOG, folder, cause.toString());
+        files.leave(folder, List.of(), "the transfer failed");
+      }
+    } catch (IOException e) {
+      LogEvent.FOLDER_NOT_TIDIED.log(LOG, folder, e.toString());
+    }
+  }
+
+  /** Waits despite an interrupt, which early stopping may send at any time. */
+  private boolean await(Future<Boolean> transfer) throws ExecutionException, TimeoutException {
+    boolean isInterrupted = false;
+    try {
+      for (int silent = 0; silent < SILENT_SECONDS; silent++) {
+        try {
+          return transfer.get(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+          isInterrupted = true;
+        } catch (TimeoutException e) {
+          progress.run();
+          silent = moved.getAndSet(0) > 0 ? 0 : silent;
+        }
+      }
+      transfer.cancel(true);
+      throw new TimeoutException("the core node does not answer");
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private boolean delete(String name) {
+    try {
+      Disk.deleteAny(program.folder(name));
+    } catch (IOException e) {
+      LogEvent.FOLDER_NOT_TIDIED.log(LOG, program.folder(name), e.toString());
+    }
+    return true;
+  }
+
+  @Override
+  public String code() {
+    return program.code();
   }
 
   /** Replaces the folder of an evaluation by the leader's copy, if there is one. */
@@ -62,27 +177,23 @@ public final class PortableProgram implements EvaluationMethod {
     Path folder = program.folder(name);
     Path arriving = folder.resolveSibling(folder.getFileName() + ".copy");
     try {
-      deleteAll(arriving);
+      Files.deleteIfExists(folder.resolve(TrialFiles.LEFT));
+      Disk.deleteAny(arriving);
       copier.load(name, arriving, progress);
       if (Files.exists(arriving)) {
-        deleteAll(folder);
+        Disk.deleteAny(folder);
         Files.move(arriving, folder);
         LogEvent.EVALUATION_CONTINUED.log(LOG, name);
       }
     } catch (IOException e) {
       LogEvent.FOLDER_NOT_COPIED.log(LOG, name, e.toString());
-    }
-  }
-
-  private static void deleteAll(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      Disk.deleteAll(folder);
+      var unused = delete(name + ".copy");
     }
   }
 
   private void save(String name) {
     try {
-      copier.save(name, program.folder(name));
+      copier.save(name, program.folder(name), moved::incrementAndGet);
     } catch (IOException e) {
       LogEvent.FOLDER_NOT_COPIED.log(LOG, name, e.toString());
     }

@@ -16,6 +16,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.FailedAttempt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ public final class Program implements EvaluationMethod {
   private final AtomicBoolean isIdle = new AtomicBoolean();
 
   private boolean keepsAlive;
+  private boolean isOnCluster;
 
   /**
    * @param placeholders the decisions that the arguments may name in braces
@@ -73,9 +75,21 @@ public final class Program implements EvaluationMethod {
     keepsAlive = true;
   }
 
+  /**
+   * Lets other nodes repeat failed trials, and finds data that a user copies to this node later.
+   */
+  public void joinCluster() {
+    isOnCluster = true;
+  }
+
   /** The folder in which the program evaluates an architecture. */
   Path folder(String name) {
     return folder.resolve(name);
+  }
+
+  /** Whether a process that waits for its next trial may still use an evaluation's folder. */
+  boolean mayUse(String name, String latest) {
+    return isIdle.get() && (name.equals(latest) || supervisor.livesIn(folder(name)));
   }
 
   Report run(String name, String architectureJson) {
@@ -113,9 +127,7 @@ public final class Program implements EvaluationMethod {
 
   private static void delete(Path own) {
     try {
-      if (Files.exists(own)) {
-        Disk.deleteAll(own);
-      }
+      Disk.deleteAny(own);
     } catch (IOException e) {
       throw unwritable(own, e);
     }
@@ -130,8 +142,11 @@ public final class Program implements EvaluationMethod {
     Path own = folder(name);
     Path file = own.resolve(ARCHITECTURE);
     template.doubts(architectureJson).forEach(steps::doubted);
-    Launch filled = supervisor.launch().filled(template, architectureJson);
+    Launch filled = supervisor.launch().filled(template, architectureJson, isOnCluster);
     try {
+      if (isOnCluster) {
+        FailedAttempt.clear(folder, name);
+      }
       if (Files.exists(file) && !Files.readString(file).equals(architectureJson)) {
         Disk.deleteAll(own); // stale files from another architecture, left over from a crash
       }
@@ -143,6 +158,9 @@ public final class Program implements EvaluationMethod {
         for (int i = 1; i < limits.attempts() && result.hasFailed(); i++) {
           LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
           result = attempt(filled, architectureJson, own, steps, limits);
+        }
+        if (isOnCluster && result.hasFailed()) {
+          Files.write(Files.createDirectories(own).resolve(FailedAttempt.MARK), new byte[0]);
         }
         shared
             .firstChange()
@@ -298,5 +316,10 @@ public final class Program implements EvaluationMethod {
       dismissIdle();
       supervisor.close();
     }
+  }
+
+  @Override
+  public String code() {
+    return supervisor.code();
   }
 }

@@ -100,7 +100,9 @@ public final class ProgramEngine implements Engine {
     /** Adds the passed rungs and the course so far. */
     synchronized Report withProgress(Report result) {
       double seconds = TimeUnit.NANOSECONDS.toMicros(nanoTime.getAsLong() - startNanos) / 1e6;
-      return result.promoted(passed).with(new Course(startMillis, seconds, curve.points()));
+      return result
+          .promoted(passed)
+          .with(new Course(startMillis, seconds, curve.points(), program.code()));
     }
 
     @Override

@@ -48,10 +48,10 @@ public record ProgramSettings(
         new Folders(Path.of(""), WorkingDirectory.TRIAL, false));
   }
 
-  /** Returns a copy with another start folder. */
-  public ProgramSettings startedIn(Path start) {
+  /** Returns a copy with another start folder and command. */
+  public ProgramSettings startedIn(Path start, List<String> words) {
     Folders there = new Folders(start, folders.working(), folders.linksPaths());
-    return new ProgramSettings(command, timeout, attempts, maxOutput, there);
+    return new ProgramSettings(words, timeout, attempts, maxOutput, there);
   }
 
   /**

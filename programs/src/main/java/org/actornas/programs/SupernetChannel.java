@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
+import org.actornas.protocol.work.Course;
+import org.actornas.protocol.work.Report;
 import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.UnfitEngineException;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,8 @@ public final class SupernetChannel implements AutoCloseable {
   private final ProgramSettings settings;
   private final Path folder;
   private @Nullable AttemptOutput output;
+  private @Nullable TrialFiles leader;
+  private long sent;
 
   /** Creates a folder for the program's output in {@code parent}. */
   public SupernetChannel(Supervisor supervisor, Path parent) {
@@ -65,6 +69,23 @@ public final class SupernetChannel implements AutoCloseable {
   /** The folder that has the program's output. */
   public Path folder() {
     return folder;
+  }
+
+  /** Adds the version of the program's code to a report. */
+  public Report signed(Report report) {
+    return supervisor.code().isEmpty() ? report : report.with(Course.untimed(supervisor.code()));
+  }
+
+  /** Lets {@link #sendOutput} reach a leader that does not share this node's storage. */
+  public void sendTo(TrialFiles files) {
+    leader = files;
+  }
+
+  /** Sends what the program has printed, if it has printed more. */
+  public void sendOutput() {
+    if (leader != null) {
+      sent = leader.sendOutput(String.valueOf(folder.getFileName()), folder, sent);
+    }
   }
 
   /** Returns a new message of a type. */
@@ -164,6 +185,7 @@ public final class SupernetChannel implements AutoCloseable {
   /** Ends the program, and returns the exception that tells the user why. */
   public ExplainedFailureException failure(String reason) {
     stop();
+    sendOutput();
     String text = reason.replaceAll("\u001B\\[[\\d;]*[A-Za-z]", "").replaceAll("\\p{Cc}+", " ");
     return new ExplainedFailureException(
         "%s. Its output is in %s".formatted(text.strip().replaceFirst("\\.$", ""), folder));

@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.actornas.protocol.transfer.DaemonThreads;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,8 @@ public final class Supervisor implements AutoCloseable {
   private Duration left = Duration.ZERO;
   private boolean hasLeftNothing;
   private boolean closed;
+  private Supplier<String> versions = () -> "";
+  private volatile String code = "";
 
   /**
    * Finds the program, and kills the programs of workers that have crashed.
@@ -64,6 +67,17 @@ public final class Supervisor implements AutoCloseable {
     ProcessFamily.killOrphans();
   }
 
+  /** Lets each further process record the version of the code with which it starts. */
+  public Supervisor recording(Supplier<String> version) {
+    versions = version;
+    return this;
+  }
+
+  /** The version of the latest process's code; empty if it is unknown. */
+  String code() {
+    return code;
+  }
+
   Launch launch() {
     return launch;
   }
@@ -75,6 +89,7 @@ public final class Supervisor implements AutoCloseable {
    */
   synchronized void start(ProcessBuilder builder, Path home, boolean stays) throws IOException {
     requireOpen();
+    code = versions.get();
     watchdog.start();
     ProcessFamily family = ProcessFamily.create(builder.environment());
     if (stays) {

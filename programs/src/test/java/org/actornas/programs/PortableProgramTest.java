@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.weights.WeightsAddress;
@@ -46,6 +50,26 @@ class PortableProgramTest {
   @TempDir private Path dir;
   private WeightsServer leader;
   private FolderCopier copier;
+  private String script = COUNTING;
+  private volatile boolean isLeased = true;
+  private volatile long room = Long.MAX_VALUE;
+
+  private final class Leader implements LeaderFolder {
+    @Override
+    public Path copies() {
+      return dir.resolve("copies");
+    }
+
+    @Override
+    public Receipt receive(Delivery delivery, Arrival files) throws IOException {
+      if (!isLeased || delivery.bytes() > room) {
+        return isLeased ? Receipt.NO_ROOM : Receipt.NOT_LEASED;
+      }
+      Disk.deleteAny(dir.resolve("home"));
+      files.unpack(dir.resolve("home"));
+      return Receipt.TAKEN;
+    }
+  }
 
   @BeforeEach
   void listen() throws IOException {
@@ -58,8 +82,8 @@ class PortableProgramTest {
             kit.<WeightsProtocol>createTestProbe().ref(),
             new WeightsAddress("localhost", 0, "key"),
             settings,
-            dir.resolve("copies"));
-    copier = new FolderCopier(leader.address(), settings);
+            new Leader());
+    copier = new FolderCopier(leader.address(), settings, "node");
   }
 
   @AfterEach
@@ -70,10 +94,10 @@ class PortableProgramTest {
 
   private PortableProgram on(String node, Duration interval) {
     ProgramSettings settings =
-        new ProgramSettings(List.of("sh", "-c", COUNTING), Duration.ofMinutes(1), 1, 100_000);
+        new ProgramSettings(List.of("sh", "-c", script), Duration.ofMinutes(1), 1, 100_000);
     return new PortableProgram(
         Programs.of(settings, dir.resolve(node), Map.of(), () -> {}),
-        copier,
+        new TrialFiles(copier, 5000),
         interval,
         () -> {},
         System::nanoTime);
@@ -113,9 +137,59 @@ class PortableProgramTest {
   @Test
   void without_a_copy_it_begins_again() throws IOException {
     lose("node-1", 10);
-    leader.close();
-
+    Files.write(
+        dir.resolve("copies/7.zip"),
+        Arrays.copyOf(Files.readAllBytes(dir.resolve("copies/7.zip")), 50));
     assertThat(end("node-2").reward()).isZero();
     assertThat(dir.resolve("node-2")).isDirectoryNotContaining("glob:**.copy");
+  }
+
+  @Test
+  void the_files_of_a_trial_move_to_the_leader_and_a_failure_names_them_there() {
+    script = "mkdir a; echo weights > a/model; echo sorry >&2; exit 1";
+    assertThat(end("node").failure()).contains("(evaluations/7/stderr.txt ends with: sorry)");
+    assertThat(dir.resolve("home/a/model")).hasContent("weights");
+    assertThat(dir.resolve("node")).isEmptyDirectory();
+  }
+
+  @Test
+  void files_above_a_limit_stay_on_the_node_and_are_named() {
+    script = "head -c 3000 /dev/zero > small; head -c 4000 /dev/zero > large; echo '{\"loss\": 1}'";
+    assertThat(end("node").isComplete()).isTrue();
+    assertThat(dir.resolve("home/small")).hasSize(3000);
+    assertThat(dir.resolve("home/left-on-node.txt"))
+        .content()
+        .endsWith("evaluation.max-files is 5,000.\nlarge\n");
+    room = 2000;
+    assertThat(end("node").isComplete()).isTrue();
+    assertThat(dir.resolve("home/left-on-node.txt"))
+        .content()
+        .endsWith("free disk space.\nsmall\nlarge\n");
+    assertThat(dir.resolve("node/7/large")).hasSize(4000);
+  }
+
+  @Test
+  void a_node_without_the_lease_or_a_leader_reports_no_result_and_keeps_its_files()
+      throws IOException {
+    script = "touch model; echo '{\"loss\": 1}'";
+    isLeased = false;
+    assertThatThrownBy(() -> end("node")).isInstanceOf(CancellationException.class);
+    leader.close();
+    assertThatThrownBy(() -> end("node")).isInstanceOf(CancellationException.class);
+    assertThat(dir.resolve("node/7/model")).exists();
+    assertThat(dir.resolve("node/7/left-on-node.txt")).doesNotExist();
+  }
+
+  @Test
+  void the_output_arrives_while_a_trial_runs_and_its_files_when_it_is_stopped_early() {
+    script =
+        "touch model; until [ -f ../../home/stdout.txt ]; do sleep 0.1; done; echo '{\"step\": 1, \"loss\": 1}'; sleep 50";
+    Thread worker = Thread.currentThread();
+    try (PortableProgram program = on("node", Duration.ofMinutes(1))) {
+      assertThatThrownBy(() -> program.run("7", "{}", (step, report) -> worker.interrupt()))
+          .isInstanceOf(CancellationException.class);
+      assertThat(Thread.interrupted()).isTrue();
+    }
+    assertThat(dir.resolve("home/model")).exists();
   }
 }

@@ -76,7 +76,8 @@ class ProgramEngineTest {
             new Course(
                 77,
                 3,
-                List.of(new Course.Point(1, 2), new Course.Point(2, 1), new Course.Point(3, 2))));
+                List.of(new Course.Point(1, 2), new Course.Point(2, 1), new Course.Point(3, 2)),
+                ""));
   }
 
   @Test

@@ -85,6 +85,9 @@ public sealed interface ControllerProtocol extends WireMessage {
   /** A user continues a paused search. Not answered. */
   record ContinueSearch() implements ControllerProtocol {}
 
+  /** The host names the nodes that work on the search, or prepare for it. Not answered. */
+  record ExpectNodes(List<String> nodes) implements ControllerProtocol {}
+
   /**
    * Answer to {@link GetStatus}.
    *

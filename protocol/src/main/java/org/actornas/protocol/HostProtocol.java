@@ -43,7 +43,13 @@ public sealed interface HostProtocol extends WireMessage {
    * @param weight the search's relative share of the devices, at least 1. A search with weight 2
    *     gets twice as many devices as one with weight 1
    */
-  record Submit(String run, String config, int priority, int weight, ActorRef<Answered> replyTo)
+  record Submit(
+      String run,
+      String config,
+      int priority,
+      int weight,
+      String submitter,
+      ActorRef<Answered> replyTo)
       implements HostProtocol {}
 
   /** A user's command for a search. Answered by {@link Answered}. */
@@ -90,6 +96,15 @@ public sealed interface HostProtocol extends WireMessage {
    */
   record DrainNode(String node, ActorRef<Answered> replyTo) implements HostProtocol {}
 
+  /** A user deletes an ended search with all its files. Answered by {@link Answered}. */
+  record Remove(String run, ActorRef<Answered> replyTo) implements HostProtocol {}
+
+  /** A node asks whether it must keep its files of a run. Answered by {@link StageOfRun}. */
+  record GetStage(String identity, ActorRef<StageOfRun> replyTo) implements HostProtocol {}
+
+  /** The stage is {@link SearchStage#NONE} if the cluster no longer has the run. */
+  record StageOfRun(String identity, SearchStage stage) implements WireMessage {}
+
   /** A user asks for the state of the cluster and its searches. Answered by {@link Overview}. */
   record GetOverview(ActorRef<Overview> replyTo) implements HostProtocol {}
 
@@ -122,6 +137,7 @@ public sealed interface HostProtocol extends WireMessage {
    * @param status the controller's status; empty if it is not known
    * @param elapsedSeconds the time since the search was submitted; NaN if the search has ended
    * @param remainingSeconds the estimated time until the search ends; NaN if there is no estimate
+   * @param waiting whether the search has its turn, but no node can work on it
    */
   record SearchStatus(
       String run,
@@ -131,5 +147,7 @@ public sealed interface HostProtocol extends WireMessage {
       String message,
       Optional<ControllerProtocol.Status> status,
       double elapsedSeconds,
-      double remainingSeconds) {}
+      double remainingSeconds,
+      String submitter,
+      boolean waiting) {}
 }

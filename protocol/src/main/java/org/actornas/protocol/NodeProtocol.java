@@ -14,13 +14,15 @@ public sealed interface NodeProtocol extends WireMessage {
    * @param config the search's configuration in HOCON format
    * @param controller the controller of the search, which leases tasks to the workers
    * @param weights the address of the shared weights
+   * @param identity a file name that no other run has, even one of the same name
    */
   record Assigned(
       String session,
       String run,
       String config,
       ActorRef<ControllerProtocol> controller,
-      WeightsAddress weights)
+      WeightsAddress weights,
+      String identity)
       implements NodeProtocol {}
 
   /** Tells the node that it has no search to work on. */

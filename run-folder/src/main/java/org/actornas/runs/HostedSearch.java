@@ -1,6 +1,8 @@
 package org.actornas.runs;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import org.actornas.checkpoint.Sha256;
 import org.actornas.protocol.cluster.SearchStage;
 
 /**
@@ -17,6 +19,7 @@ import org.actornas.protocol.cluster.SearchStage;
  * @param config the submitted HOCON
  * @param stop why the user stopped the search; empty if not stopped
  * @param message a summary of the result; empty until the search ends
+ * @param submitter the user and the address that have submitted the search; empty if unknown
  */
 public record HostedSearch(
     int version,
@@ -27,7 +30,8 @@ public record HostedSearch(
     String accepted,
     String config,
     String stop,
-    String message) {
+    String message,
+    String submitter) {
   public static final int VERSION = 3;
 
   /**
@@ -42,34 +46,53 @@ public record HostedSearch(
   /** Returns a new search with weight 1. */
   public static HostedSearch accepted(String run, int priority, String accepted, String config) {
     return new HostedSearch(
-        VERSION, run, SearchStage.RUNNING, priority, 1, accepted, config, "", "");
+        VERSION, run, SearchStage.RUNNING, priority, 1, accepted, config, "", "", "");
+  }
+
+  /** A file name that tells this run from a deleted one of the same name. */
+  public String identity() {
+    return run + "-" + Sha256.brief(accepted.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the name of the run with an {@link #identity}. */
+  public static String runOf(String identity) {
+    return identity.replaceFirst("-[^-]*$", "");
+  }
+
+  public HostedSearch submittedBy(String user) {
+    return new HostedSearch(
+        version, run, stage, priority, weight, accepted, config, stop, message, user);
   }
 
   public HostedSearch at(SearchStage next) {
-    return new HostedSearch(version, run, next, priority, weight, accepted, config, stop, message);
+    return new HostedSearch(
+        version, run, next, priority, weight, accepted, config, stop, message, submitter);
   }
 
   public HostedSearch withPriority(int next) {
-    return new HostedSearch(version, run, stage, next, weight, accepted, config, stop, message);
+    return new HostedSearch(
+        version, run, stage, next, weight, accepted, config, stop, message, submitter);
   }
 
   public HostedSearch withWeight(int next) {
-    return new HostedSearch(version, run, stage, priority, next, accepted, config, stop, message);
+    return new HostedSearch(
+        version, run, stage, priority, next, accepted, config, stop, message, submitter);
   }
 
   public HostedSearch stopping(String reason) {
     return new HostedSearch(
-        version, run, stage, priority, weight, accepted, config, reason, message);
+        version, run, stage, priority, weight, accepted, config, reason, message, submitter);
   }
 
   public HostedSearch over(SearchStage how, String result) {
-    return new HostedSearch(version, run, how, priority, weight, accepted, config, stop, result);
+    return new HostedSearch(
+        version, run, how, priority, weight, accepted, config, stop, result, submitter);
   }
 
   /** Reopens an ended search. It keeps its priority, its weight and its place in the queue. */
   public HostedSearch reopened() {
     return new HostedSearch(
-        version, run, SearchStage.RUNNING, priority, weight, accepted, config, "", "");
+        version, run, SearchStage.RUNNING, priority, weight, accepted, config, "", "", submitter);
   }
 
   /** What the host is currently doing with the search. */

@@ -32,7 +32,12 @@ public record Note(String kind, String text) {
    * {@linkplain #about about} the run, except the trend of its means, which may be chance.
    */
   public static List<String> doubts(RunSnapshot record) {
-    return notes(record, Optional.empty()).stream()
+    return doubts(record, record.history());
+  }
+
+  /** Returns the doubts about a result that has only some of a run's trials. */
+  public static List<String> doubts(RunSnapshot record, List<Trial> all) {
+    return notes(record, all, Optional.empty()).stream()
         .filter(note -> note.kind.equals("bad"))
         .map(Note::text)
         .toList();
@@ -40,10 +45,10 @@ public record Note(String kind, String text) {
 
   /** Returns notes on a run's results, most important first. */
   public static List<Note> about(RunSnapshot record) {
-    return notes(record, trend(record));
+    return notes(record, record.history(), trend(record));
   }
 
-  private static List<Note> notes(RunSnapshot record, Optional<Note> trend) {
+  private static List<Note> notes(RunSnapshot record, List<Trial> all, Optional<Note> trend) {
     List<Note> notes = new ArrayList<>();
     record
         .feasibility()
@@ -55,6 +60,7 @@ public record Note(String kind, String text) {
     } else {
       trend.ifPresent(notes::add);
     }
+    record.problem().code().doubt(all).ifPresent(text -> notes.add(bad(text)));
     notes.addAll(record.ranksAllTrials() ? aboutTrials(record) : aboutCandidates(record));
     return record.presentation().notes(record, notes);
   }

@@ -61,4 +61,9 @@ public interface ProblemDefinition {
   default Presentation presentation() {
     return new Presentation() {};
   }
+
+  /** The code that the user has submitted to a cluster. */
+  default CodeVersion code() {
+    return CodeVersion.of("");
+  }
 }

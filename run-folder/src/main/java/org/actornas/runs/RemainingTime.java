@@ -139,7 +139,7 @@ public final class RemainingTime {
   private static long busyMillis(List<Trial> history, long until) {
     List<Course> courses =
         history.stream()
-            .flatMap(trial -> trial.result().course().stream())
+            .flatMap(trial -> trial.result().timing().stream())
             .sorted(Comparator.comparingLong(Course::startMillis))
             .toList();
     long busy = 0;

@@ -67,6 +67,15 @@ public final class Run {
     return Files.isRegularFile(RunFile.CLUSTER_SEARCH.in(folder), LinkOption.NOFOLLOW_LINKS);
   }
 
+  /** Who has submitted the search to a cluster; empty if that is unknown. */
+  public String submitter() {
+    try {
+      return SearchBook.search(folder).map(HostedSearch::submitter).orElse("");
+    } catch (IOException e) {
+      return ""; // reading the run reports the cause
+    }
+  }
+
   public RunState state() throws IOException {
     return RunState.of(folder);
   }

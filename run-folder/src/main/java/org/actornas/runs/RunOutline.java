@@ -39,13 +39,18 @@ public record RunOutline(
    *
    * @param trials the {@linkplain RunSnapshot#trials trials} of a program. With shared weights,
    *     they are not all read
+   * @param failed the number of a program's trials that have failed
    * @param isTrained whether the best architecture has won the finals
    */
-  public record Reached(double best, long trials, boolean isTrained) {
-    static Reached of(Objectives objectives, Ranking ranking, long trials) {
+  public record Reached(double best, long trials, long failed, boolean isTrained) {
+    static Reached of(Objectives objectives, Ranking ranking, List<Trial> history) {
       return new Reached(
           RunOutline.best(objectives, ranking),
-          trials,
+          RunSnapshot.trials(history),
+          objectives.span() == Objectives.Span.SEARCH
+              ? RunSnapshot.trials(
+                  history.stream().filter(one -> one.result().hasFailed()).toList())
+              : 0,
           ranking.best().map(Ranking.Entry::trial).filter(objectives::isWinner).isPresent());
     }
   }
@@ -59,7 +64,7 @@ public record RunOutline(
         record.objectives(),
         record.shown(),
         record.epochs(),
-        Reached.of(record.objectives(), record.ranking(), record.trials()),
+        Reached.of(record.objectives(), record.ranking(), record.history()),
         RemainingTime.of(record, now));
   }
 
@@ -78,9 +83,7 @@ public record RunOutline(
         ShownObjectives.of(objectives, results),
         epochs,
         Reached.of(
-            objectives,
-            objectives.rank(objectives.deciding(results, epochs.size())),
-            RunSnapshot.trials(results)),
+            objectives, objectives.rank(objectives.deciding(results, epochs.size())), results),
         Optional.empty());
   }
 

@@ -9,7 +9,7 @@ import org.actornas.protocol.log.Labelled;
 
 /** The state of a search, read from its folder. */
 public enum RunState implements Labelled {
-  /** The search waits for its turn on a cluster. It may have run before. */
+  /** The search waits for its turn or for a worker node on a cluster. It may have run before. */
   QUEUED,
   RUNNING,
   /** A user has paused the search on a cluster. */

@@ -3,8 +3,10 @@ package org.actornas.runs;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.EnumNamingStrategies;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -122,7 +124,11 @@ public final class SearchBook {
 
   private static Optional<HostedSearch> read(Path file) throws IOException {
     try {
-      HostedSearch search = JSON.readValue(Files.readString(file), HostedSearch.class);
+      JsonNode tree = JSON.readValue(Files.readString(file), JsonNode.class);
+      if (tree instanceof ObjectNode keys && !keys.has("submitter")) {
+        keys.put("submitter", ""); // some stored runs lack the key
+      }
+      HostedSearch search = JSON.treeToValue(tree, HostedSearch.class);
       if (search == null || search.version() != HostedSearch.VERSION) {
         throw new DamagedFileException(
             file, "it should have version %d".formatted(HostedSearch.VERSION));
@@ -152,7 +158,19 @@ public final class SearchBook {
       fence.require();
       return; // the cluster forgets the search
     }
+
     String text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(search) + "\n";
     fence.write(runs.resolve(search.run()).resolve(FILE), text.getBytes(StandardCharsets.UTF_8));
+    // Without its trace, a deleted run only leaves some files on the worker nodes.
+    trace(runs, search.identity()).toFile().mkdirs();
+  }
+
+  /** Whether a folder of runs has ever had the search with an identity. */
+  public static boolean hasHad(Path runs, String identity) {
+    return Files.exists(trace(runs, identity));
+  }
+
+  private static Path trace(Path runs, String identity) {
+    return runs.resolve(HOST).resolve("searches").resolve(identity);
   }
 }

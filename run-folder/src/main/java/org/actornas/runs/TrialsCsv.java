@@ -59,6 +59,9 @@ public final class TrialsCsv {
     csv.addPosition();
     csv.addOutcome();
     csv.addValues();
+    if (run.history().stream().map(trial -> trial.result().code()).distinct().count() > 1) {
+      csv.add(csv.unused("trial_", "code"), trial -> trial.result().code());
+    }
     return csv;
   }
 
@@ -107,12 +110,12 @@ public final class TrialsCsv {
         trial ->
             trial
                 .result()
-                .course()
+                .timing()
                 .<Object>map(one -> TIME.format(Instant.ofEpochMilli(one.startMillis())))
                 .orElse(Double.NaN));
     add(
         "duration_seconds",
-        trial -> trial.result().course().map(one -> one.seconds()).orElse(Double.NaN));
+        trial -> trial.result().timing().map(one -> one.seconds()).orElse(Double.NaN));
     add("worker", trial -> trial.origin().worker());
     add("failure", trial -> trial.result().hasFailed() ? trial.result().failure() : Double.NaN);
   }

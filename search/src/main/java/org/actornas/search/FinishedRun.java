@@ -126,13 +126,7 @@ public final class FinishedRun {
   /** The trials that the result rests on. Only the history has all trials of a search. */
   private List<Trial> trials(SearchEnd end) throws SearchFailedException {
     if (problem.objectives().span() == Objectives.Span.SEARCH) {
-      Path history = RunFile.HISTORY.in(fence.run());
-      try {
-        return HistoryFile.read(history, problem.space()).lines();
-      } catch (IOException e) {
-        throw new SearchFailedException(
-            Reason.SEARCH, "%s can't be read: %s".formatted(history, e), e);
-      }
+      return history();
     }
     if (end instanceof SearchEnd.Stopped stopped) {
       return stopped.candidates().isEmpty()
@@ -144,6 +138,16 @@ public final class FinishedRun {
             completed.candidates().stream(),
             completed.finals().map(finals -> finals.winner().trial()).stream())
         .toList();
+  }
+
+  private List<Trial> history() throws SearchFailedException {
+    Path history = RunFile.HISTORY.in(fence.run());
+    try {
+      return HistoryFile.read(history, problem.space()).lines();
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          Reason.SEARCH, "%s can't be read: %s".formatted(history, e), e);
+    }
   }
 
   private Optional<FinalsResult> installWinner(SearchEnd end, List<String> doubts)
@@ -180,7 +184,7 @@ public final class FinishedRun {
                 trials(ended.how()),
                 Instant.EPOCH)
             .with(installWinner(ended.how(), doubts));
-    doubts.addAll(Note.doubts(result));
+    doubts.addAll(Note.doubts(result, problem.hasUsersModel() ? history() : result.history()));
     Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
     if (best.isPresent()) {
       writeBest(best.get().architecture());

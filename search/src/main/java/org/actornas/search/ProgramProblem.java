@@ -8,6 +8,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.recurrent.CellPresentation;
+import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.SearchSettings;
@@ -82,5 +83,10 @@ class ProgramProblem implements Problem {
             return program;
           }
         };
+  }
+
+  @Override
+  public CodeVersion code() {
+    return config.shipping().version();
   }
 }

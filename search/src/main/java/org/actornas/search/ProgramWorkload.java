@@ -13,6 +13,7 @@ import org.actornas.programs.Program;
 import org.actornas.programs.ProgramEngine;
 import org.actornas.programs.Scoring;
 import org.actornas.programs.StepWatch;
+import org.actornas.programs.TrialFiles;
 import org.actornas.programs.TrialSettings;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Run;
@@ -76,10 +77,13 @@ public final class ProgramWorkload implements Workload {
     if (config.hasCommand() && config.evaluation().keepsAlive()) {
       program.keepAlive();
     }
+    if (config.workers().comeAndGo()) {
+      program.joinCluster();
+    }
     if (seat.copier().isPresent()) {
       return new PortableProgram(
           program,
-          seat.copier().get(),
+          new TrialFiles(seat.copier().get(), config.shipping().maxFiles()),
           config.checkpoints().interval(),
           progress,
           System::nanoTime);

@@ -6,13 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.actornas.programs.CodeFolder;
 import org.actornas.programs.Program;
 import org.actornas.programs.ProgramMissingException;
 import org.actornas.programs.ProgramSettings;
 import org.actornas.programs.ProgramVariables;
+import org.actornas.programs.ScriptHash;
 import org.actornas.programs.Supervisor;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.Labelled;
+import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.SearchConfig;
@@ -46,7 +50,17 @@ public final class SearchProgram {
         cores > 0
             ? ProgramVariables.threadsFor(cores)
             : ProgramVariables.threads(all, resources.count(), System.getenv()));
-    return new Supervisor(settings(config, device), variables, seat.progress()::incrementAndGet);
+    return new Supervisor(settings(config, device), variables, seat.progress()::incrementAndGet)
+        .recording(versions(config));
+  }
+
+  private static Supplier<String> versions(SearchConfig config) {
+    Path start = config.evaluation().program().folders().start();
+    String snapshot = config.workers().comeAndGo() ? config.shipping().version().snapshot() : "";
+    ScriptHash script =
+        new ScriptHash(
+            config.command(), start, file -> snapshot.isEmpty() || !CodeFolder.has(start, file));
+    return () -> new CodeVersion(snapshot, script.text()).text();
   }
 
   /**
@@ -90,13 +104,19 @@ public final class SearchProgram {
    * @throws SearchFailedException if the program is missing; the message says where it was expected
    */
   public static void require(SearchConfig config) throws SearchFailedException {
+    require(config, new StartFolder(config).ofNewSearch(), config.command());
+  }
+
+  static void require(SearchConfig config, Path start, List<String> command)
+      throws SearchFailedException {
     ProgramSettings program = settings(config, Device.CPU);
     if (program.command().isEmpty()) {
       return;
     }
     FoundDevices.requireAllotted(config);
     try {
-      ProgramSettings there = program.startedIn(new StartFolder(config).ofNewSearch());
+      ProgramSettings there =
+          program.startedIn(start, config.hasCommand() ? command : program.command());
       there.requireProgram(ProgramVariables.environment(List.of(Device.CPU), ""));
     } catch (ProgramMissingException e) {
       String key = config.hasCommand() ? "nas.evaluation.command" : "nas.evaluation.kind = scratch";

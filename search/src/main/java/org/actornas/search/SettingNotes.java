@@ -45,7 +45,7 @@ public final class SettingNotes {
   private static final String PROGRAM =
       """
       evaluation.timeout evaluation.attempts evaluation.max-output evaluation.compare-from-step
-      evaluation.score evaluation.cores evaluation.repeats\
+      evaluation.max-files evaluation.score evaluation.cores evaluation.repeats\
       """;
   private static final List<Group> OF_SOME_KINDS =
       List.of(

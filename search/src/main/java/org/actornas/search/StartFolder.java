@@ -122,6 +122,11 @@ public final class StartFolder {
     return best(Stream.concat(Stream.of(current), recorded.stream()));
   }
 
+  /** The folder from which a user sends corrected code. It need not have the data. */
+  public Path ofCode() {
+    return paths(current).hasCode() ? current : ofNewSearch();
+  }
+
   /**
    * Returns the folder of a search that is resumed.
    *
@@ -153,6 +158,13 @@ public final class StartFolder {
     return program.folders().working() == WorkingDirectory.START
         ? best(Stream.concat(recorded.stream(), Stream.of(current)))
         : ofNewSearch();
+  }
+
+  /**
+   * The folders of a worker node in which a snapshot finds what it lacks, the preferred one first.
+   */
+  List<Path> besideSnapshot() {
+    return Stream.concat(Stream.of(onNode(), current), recorded.stream()).distinct().toList();
   }
 
   private Path best(Stream<Path> candidates) {

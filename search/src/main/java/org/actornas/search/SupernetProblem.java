@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.SupernetChannel;
+import org.actornas.programs.TrialFiles;
 import org.actornas.programs.supernet.SupernetEngine;
 import org.actornas.programs.supernet.SupernetPresentation;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -12,6 +13,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
+import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.FinalsPlan;
@@ -66,9 +68,12 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
 
   @Override
   public Engine engine(Seat seat) {
-    return new SupernetEngine(
+    SupernetChannel program =
         new SupernetChannel(
-            SearchProgram.supervisor(config, seat), RunFile.EVALUATIONS.in(seat.run())),
+            SearchProgram.supervisor(config, seat), RunFile.EVALUATIONS.in(seat.run()));
+    seat.copier().ifPresent(leader -> program.sendTo(new TrialFiles(leader, 0)));
+    return new SupernetEngine(
+        program,
         new SupernetEngine.Settings(
             config.run().seed(),
             objectives(),
@@ -103,5 +108,10 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
   @Override
   public Presentation presentation() {
     return new SupernetPresentation(String.join(" ", config.evaluation().program().command()));
+  }
+
+  @Override
+  public CodeVersion code() {
+    return config.shipping().version();
   }
 }

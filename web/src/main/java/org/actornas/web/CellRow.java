@@ -83,14 +83,14 @@ record CellRow(
         TrialState.of(trial, record).label(),
         trial
             .result()
-            .course()
+            .timing()
             .map(one -> Instant.ofEpochMilli(one.startMillis()).toString())
             .orElse(""),
         seconds(trial));
   }
 
   static double seconds(Trial trial) {
-    return trial.result().course().map(Course::seconds).orElse(Double.NaN);
+    return trial.result().timing().map(Course::seconds).orElse(Double.NaN);
   }
 
   static List<@Nullable String> choices(SearchSpace space, Architecture architecture) {

@@ -80,7 +80,7 @@ record OutputView(List<Printed> files, String message) {
     return new OutputView(
         files,
         files.isEmpty()
-            ? "There is no output here. Each worker's node has its own, in the run's folder %s."
+            ? "There is no output here. Each worker's node has its own, in a folder %s below runs/.work."
                 .formatted(RunFile.EVALUATIONS)
             : "");
   }

@@ -51,6 +51,8 @@ public record RunSummary(
     boolean byProgram,
     List<ObjectiveRow> objectives,
     long trialsDone,
+    long trialsFailed,
+    String submitter,
     boolean bestIsOfSupernet) {
 
   public static RunSummary of(Run run, Instant now) {
@@ -77,6 +79,8 @@ public record RunSummary(
           false,
           List.of(),
           0,
+          0,
+          run.submitter(),
           false);
     }
   }
@@ -102,6 +106,8 @@ public record RunSummary(
         byProgram,
         ObjectiveRow.each(run.shown()),
         byProgram ? run.reached().trials() : 0,
+        run.reached().failed(),
+        folder.submitter(),
         !byProgram
             && !run.objectives().main().ofPaper()
             && !run.reached().isTrained()

@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.Run;
 import org.actornas.runs.UnreadableRunException;
 
@@ -43,6 +45,14 @@ public record TrialOutput(List<Excerpt> files, String message) {
   public static TrialOutput of(Run run, long trial, Map<String, Long> from)
       throws IOException, UnreadableRunException {
     Path own = TrialFolder.of(run, trial).orElse(null);
+    if (own == null
+        && run.plan().problem().presentation().program().isPresent()
+        && !run.read().ranksAllTrials()) {
+      own =
+          Optional.of(RunFile.EVALUATIONS.in(run.folder().toRealPath()))
+              .filter(TrialFolder::isReal)
+              .orElse(null); // a supernet's processes serve all trials
+    }
     if (own == null) {
       return new TrialOutput(List.of(), TrialFolder.whyMissing(run, trial));
     }

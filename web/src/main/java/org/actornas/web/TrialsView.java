@@ -132,7 +132,7 @@ record TrialsView(boolean candidates, List<Dot> trials, List<Integer> front, Lis
         TrialState.of(trial, record).label(),
         trial
             .result()
-            .course()
+            .timing()
             .map(one -> one.startMillis() + Math.round(1000 * one.seconds()))
             .orElse(null),
         objectives.stream().map(objective -> objective.of(ranked)).toList(),

@@ -83,7 +83,7 @@ function Run({ run, tab, query }) {
   const tabs = Object.keys(RUN_VIEWS).filter(name => !(name in optional) || name === tab || optional[name]);
   const [line, decisions] = [query.get('line'), query.get('architecture')];
   return html`
-    <h1 tabindex="-1">${run} ${detail && html`<${State} state=${detail.state} />`}</h1>
+    <h1 tabindex="-1">${run} ${detail && html`<${State} state=${detail.state} failed=${detail.trials_failed} />`}</h1>
     <nav class="tabs" aria-label="Views of the run">
       ${tabs.map(name => html`
         <a href=${address(['run', run, name])} aria-current=${name === tab ? 'page' : undefined}>${name}</a>`)}

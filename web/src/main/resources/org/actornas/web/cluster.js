@@ -92,7 +92,7 @@ function Queue({ searches, shown, choose, prioritize }) {
         <tbody>${searches.map(({ run, stage, epoch, epochs, priority, ...search }) => html`
           <tr key=${run}><th scope="row" class="text"><button class="quiet" aria-pressed=${run === shown}
               onClick=${() => choose(run)}>${run}</button></th>
-            <td class="text"><${State} state=${stage} /></td><td data-label="epoch">${epoch && `${epoch}/${epochs}`}</td>
+            <td class="text"><${State} state=${search.waiting ? 'waiting' : stage} /></td><td data-label="epoch">${epoch && `${epoch}/${epochs}`}</td>
             <td data-label="checkpoint"><${Checkpoint} search=${search} /></td>
             <td data-label="priority">${priority}</td>
             <td><button class="quiet" disabled=${stage === 'stopped'} aria-label=${`Raise the priority of ${run}`}
@@ -122,6 +122,9 @@ function objectiveValues({ objective: ranked, ...search }) {
 
 function Search({ overview, children }) {
   const { search } = overview;
+  const row = overview.searches.find(one => one.run === overview.run);
+  const { answer } = useAnswer(`api/runs?run=${encodeURIComponent(overview.run)}`, { run: overview.run });
+  const failed = answer?.runs.find(one => one.run === overview.run)?.trials_failed;
   const values = search ? [
     ...'budget_trials' in search ? [['trials', count(search.budget_trials)], ['budget used', percent(search.budget_share)]] : [
       ['epoch', `${search.epoch}/${search.epochs}`],
@@ -134,7 +137,8 @@ function Search({ overview, children }) {
     <section><h2>Search</h2>
       <p>${overview.run
         ? html`<a href=${address(['run', overview.run, 'overview'])}>${overview.run}</a>${' '}
-            <${State} state=${overview.stage} />`
+            <${State} state=${row?.waiting ? 'waiting' : overview.stage} failed=${failed} />${
+              row?.submitter && html` <span class="soft">submitted by ${row.submitter}</span>`}`
         : 'No search has been submitted.'}</p>
       <p>${overview.message}</p>
       ${overview.run && children}
@@ -148,7 +152,8 @@ function Search({ overview, children }) {
 
 function Nodes({ nodes, search, drain }) {
   const hasTokens = search?.objective.label === 'ppl' || nodes.some(node => node.tokens_per_second > 0);
-  const state = node => !node.reachable ? 'unreachable' : node.failure ? 'failing' : node.draining ? 'draining' : node.member;
+  const state = node => !node.reachable ? 'unreachable' : node.failure.startsWith('set aside') ? 'set aside'
+    : node.failure ? 'failing' : node.draining ? 'draining' : node.member;
   return html`
     <section><h2>Nodes</h2>
       <div class="scroll"><table class="fit cards">

@@ -137,7 +137,7 @@ function Table({ runs }) {
       <tbody>${runs.map(run => html`
         <tr key=${run.run} style=${`--run: var(--${run.look.colour})`}>
           <th scope="row" class="text"><a href=${address(['run', run.run, 'overview'])}>${run.run}</a></th>
-          <td class="text"><${State} state=${run.state} /></td>
+          <td class="text"><${State} state=${run.state} failed=${run.trials_failed} /></td>
           ${shown.map(({ text, value }) => html`<td class=${text ? 'text' : ''}>${value(run)}</td>`)}
         </tr>`)}
       </tbody>

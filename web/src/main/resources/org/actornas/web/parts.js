@@ -2,8 +2,8 @@
 import { html } from './preact.js';
 import { choose } from './route.js';
 
-export function State({ state }) {
-  return html`<span class=${'state ' + state}>${state}</span>`;
+export function State({ state, failed }) {
+  return html`<span class=${`state ${state}${failed > 0 ? ' flawed' : ''}`}>${state}${failed > 0 && `, ${failed} failed`}</span>`;
 }
 
 /* Shown until a view has its data: the error, or a note that the data is loading. */

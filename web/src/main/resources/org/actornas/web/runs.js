@@ -125,7 +125,7 @@ function Row({ run, columns, selected, select, tick }) {
           onChange=${event => select(run.run, event.target.checked)} />
         <a href=${address(['run', run.run, 'overview'])}>${run.run}</a>
       </th>
-      <td class="text"><${State} state=${run.state} />${run.remaining_seconds !== null && html`
+      <td class="text"><${State} state=${run.state} failed=${run.trials_failed} />${run.remaining_seconds !== null && html`
         <span class="soft left"> ${duration(run.remaining_seconds)} left</span>`}</td>
       ${run.problem ? html`
         <td class="text soft clipped" title=${run.problem} colspan=${columns.length}>${run.problem}</td>`

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -41,11 +42,18 @@ public final class ClusterClient {
    */
   private static final Duration ANSWER = Duration.ofSeconds(40);
 
-  /** Identifies this client and the user in the node's log. */
-  private static final String PROGRAM =
-      "nas (%s)".formatted(System.getProperty("user.name", "").replaceAll("[^A-Za-z0-9._-]", "_"));
+  /** The name under which the user's commands are recorded. */
+  public static final String USER =
+      System.getProperty("user.name", "").replaceAll("[^A-Za-z0-9._-]", "_");
 
+  /** Identifies this client and the user in the node's log. */
+  private static final String PROGRAM = "nas (%s)".formatted(USER);
+
+  private static final Duration UPLOAD = Duration.ofMinutes(15);
+  private static final String ZIP = "application/zip";
   private static final int OK = 200;
+  private static final int BAD_REQUEST = 400;
+  private static final int NOT_FOUND = 404;
   private static final int UNAUTHORIZED = 401;
   private static final int UNAVAILABLE = 503;
 
@@ -141,7 +149,7 @@ public final class ClusterClient {
     String type = response.headers().firstValue("Content-Type").orElse("");
     if (response.statusCode() != OK && type.startsWith("application/json")) {
       throw rejection(response.statusCode(), read(Files.readString(zip), Answer.class).message());
-    } else if (!type.equals("application/zip")) {
+    } else if (!type.equals(ZIP)) {
       throw new ClusterException(
           ClusterException.Reason.REJECTED,
           "%s offers no downloads (status %d). Name a core node of this version by --core or NAS_CORE"
@@ -234,23 +242,59 @@ public final class ClusterClient {
         "/nodes/" + URLEncoder.encode(nodeName, StandardCharsets.UTF_8) + "/drain", Map.of());
   }
 
+  /** Sends a snapshot of code. Returns its version; empty if this node takes no code. */
+  public String upload(byte[] archive) throws ClusterException, InterruptedException {
+    // A node that rejects a long request closes the connection, so an empty one asks first.
+    HttpResponse<String> asked = exchange(posting("/code", ZIP, new byte[0]), ANSWER);
+    if (asked.statusCode() == NOT_FOUND) {
+      return "";
+    }
+    HttpResponse<String> answer =
+        asked.statusCode() == BAD_REQUEST
+            ? exchange(posting("/code", ZIP, archive), UPLOAD)
+            : asked;
+    return read(accepted(answer), Answer.class).message();
+  }
+
+  /** Whether a file holds just this client's token. */
+  public boolean isTokenFile(Path file) {
+    try {
+      return Files.size(file) <= token.value().orElse("").length() + 2
+          && token.value().equals(Optional.of(Files.readString(file).strip()));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   private String post(String path, Object body) throws ClusterException, InterruptedException {
+    byte[] json = JsonText.write(body).getBytes(StandardCharsets.UTF_8);
+    return read(send(posting(path, "application/json", json)), Answer.class).message();
+  }
+
+  private HttpRequest.Builder posting(String path, String type, byte[] body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(node.resolve(path))
             .header("User-Agent", PROGRAM)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(JsonText.write(body)));
+            .header("Content-Type", type)
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     token.value().ifPresent(known -> request.header("Authorization", "Bearer " + known));
-    return read(send(request), Answer.class).message();
+    return request;
   }
 
   private String send(HttpRequest.Builder request) throws ClusterException, InterruptedException {
-    HttpResponse<String> response;
+    return accepted(exchange(request, ANSWER));
+  }
+
+  private HttpResponse<String> exchange(HttpRequest.Builder request, Duration limit)
+      throws ClusterException, InterruptedException {
     try {
-      response = http.send(request.timeout(ANSWER).build(), HttpResponse.BodyHandlers.ofString());
+      return http.send(request.timeout(limit).build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
       throw unreachable(e);
     }
+  }
+
+  private String accepted(HttpResponse<String> response) throws ClusterException {
 
     // parse the body even if the status is 200, to detect a server that is not a nas node
     String message = read(response.body(), Answer.class).message();

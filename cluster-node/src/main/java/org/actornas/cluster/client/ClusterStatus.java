@@ -25,6 +25,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report.NamedNumber;
+import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Metric;
@@ -149,12 +150,12 @@ public record ClusterStatus(
               .lease()
               .map(held -> new Leased(held.id().taskId(), held.id().attempt(), held.kind()))
               .orElse(null),
-          worker.busy() ? null : worker.idle(),
+          worker.busy() ? null : worker.isSetAside() ? "set aside" : worker.idle(),
           busy.getOrDefault(worker.id(), Double.NaN));
     }
 
     public String node() {
-      return id.substring(0, id.lastIndexOf('-'));
+      return WorkerDescription.nodeOf(id);
     }
   }
 
@@ -170,7 +171,13 @@ public record ClusterStatus(
       @Nullable Integer epoch,
       @Nullable Integer epochs,
       @Nullable Double checkpointSeconds,
-      @Nullable Boolean checkpointFails) {
+      @Nullable Boolean checkpointFails,
+      String submitter,
+      boolean waiting) {
+    /** The stage for people, who would not call a search without a worker running. */
+    public String shownStage() {
+      return waiting ? "waiting" : stage;
+    }
 
     static SearchRow of(SearchStatus search) {
       Optional<Status> status = search.status();
@@ -183,7 +190,9 @@ public record ClusterStatus(
           status.map(known -> known.standing().epoch()).orElse(null),
           status.map(known -> known.standing().epochs()).orElse(null),
           status.map(Status::checkpointSeconds).orElse(null),
-          status.map(Status::checkpointFails).orElse(null));
+          status.map(Status::checkpointFails).orElse(null),
+          search.submitter(),
+          search.waiting());
     }
   }
 
@@ -200,7 +209,13 @@ public record ClusterStatus(
       String failure,
       double transferBytesPerSecond) {
 
-    static NodeRow of(NodeStatus node) {
+    static NodeRow of(NodeStatus node, List<WorkerStatus> aside) {
+      String failure =
+          aside.stream()
+              .filter(worker -> WorkerDescription.nodeOf(worker.id()).equals(node.name()))
+              .map(WorkerStatus::idle)
+              .findFirst()
+              .orElse(node.failure());
       return new NodeRow(
           node.name(),
           node.address(),
@@ -211,7 +226,7 @@ public record ClusterStatus(
           Math.round(node.tokensPerSecond()),
           node.run(),
           node.draining(),
-          node.failure(),
+          failure,
           node.load().map(NodeLoad::transferBytesPerSecond).orElse(Double.NaN));
     }
   }
@@ -223,7 +238,13 @@ public record ClusterStatus(
    */
   public static ClusterStatus of(Overview overview, String run) {
     List<SearchRow> searches = overview.searches().stream().map(SearchRow::of).toList();
-    List<NodeRow> nodes = overview.nodes().stream().map(NodeRow::of).toList();
+    List<WorkerStatus> aside =
+        overview.searches().stream()
+            .flatMap(search -> search.status().stream())
+            .flatMap(status -> status.workers().stream())
+            .filter(WorkerStatus::isSetAside)
+            .toList();
+    List<NodeRow> nodes = overview.nodes().stream().map(node -> NodeRow.of(node, aside)).toList();
     Optional<SearchStatus> named =
         overview.searches().stream()
             .filter(search -> run.isEmpty() || search.run().equals(run))
@@ -255,6 +276,15 @@ public record ClusterStatus(
       }
     }
     return status.workers().stream().map(worker -> WorkerRow.of(worker, shares)).toList();
+  }
+
+  /** The {@linkplain SearchRow#shownStage stage for people} of the search in detail. */
+  public String shownStage() {
+    return searches.stream()
+        .filter(one -> one.run().equals(run))
+        .findFirst()
+        .map(SearchRow::shownStage)
+        .orElse(stage);
   }
 
   public Stream<WorkerRow> allWorkers() {

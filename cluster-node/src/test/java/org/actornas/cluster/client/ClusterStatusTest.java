@@ -94,7 +94,9 @@ class ClusterStatusTest {
                             "",
                             Optional.of(status),
                             60,
-                            Double.NaN)),
+                            Double.NaN,
+                            "",
+                            false)),
                     List.of(node)),
                 ""));
 
@@ -117,7 +119,8 @@ class ClusterStatusTest {
                     + "'lease':{'task':7,'attempt':2,'work':'train-shared'},'busy_share':0.75},"
                     + "{'id':'w-2','device':'cpu','tasks_done':0,'idle':'paused','busy_share':null}],"
                     + "'searches':[{'stage':'running','run':'r','priority':1,'weight':2,'message':'',"
-                    + "'epoch':2,'epochs':9,'checkpoint_seconds':12.0,'checkpoint_fails':true}],"
+                    + "'epoch':2,'epochs':9,'checkpoint_seconds':12.0,'checkpoint_fails':true,"
+                    + "'submitter':'','waiting':false}],"
                     + "'nodes':[{'name':'w','address':'10.0.0.2:25520','roles':['worker'],"
                     + "'member':'up','reachable':true,'devices':['cpu','cpu'],'tokens_per_second':9000,"
                     + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}]}"));
@@ -156,7 +159,8 @@ class ClusterStatusTest {
             0,
             false);
     SearchStatus search =
-        new SearchStatus("r", SearchStage.RUNNING, 0, 1, "", Optional.of(status), 20, 20);
+        new SearchStatus(
+            "r", SearchStage.RUNNING, 0, 1, "", Optional.of(status), 20, 20, "", false);
 
     String json = JsonText.write(ClusterStatus.Details.of(status, search));
 

@@ -118,7 +118,8 @@ public final class MetricCatalogue {
         new Standing(1, 1, "controller", 1, 1, 1, 1, objectives, Report.NamedNumber.all(values));
     ControllerProtocol.Status status =
         new ControllerProtocol.Status(standing, List.of(), "", 0, 0, false);
-    return new SearchStatus(run, SearchStage.RUNNING, 0, 1, "", Optional.of(status), 1, 1);
+    return new SearchStatus(
+        run, SearchStage.RUNNING, 0, 1, "", Optional.of(status), 1, 1, "", false);
   }
 
   private static String name(MetricSnapshot metric) {

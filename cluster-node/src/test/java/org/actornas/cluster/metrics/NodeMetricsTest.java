@@ -119,7 +119,9 @@ class NodeMetricsTest {
                         0,
                         false)),
                 60,
-                600)),
+                600,
+                "",
+                false)),
         List.of(
             new NodeStatus(
                 "gpu-1",

@@ -202,9 +202,17 @@ public final class ControllerCore<W> {
    */
   public void onDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer, long now) {
     this.now = now;
+    Optional<Report> failed =
+        samplesOnDemand && outcome instanceof Outcome.Evaluated all
+            ? all.reports().stream().filter(Report::hasFailed).findFirst()
+            : Optional.empty();
+    if (failed.isPresent() && desk.repeats(lease, workerId, failed.get().failure(), now)) {
+      proceed();
+      return;
+    }
     Optional<Task> task = desk.complete(lease, workerId, outcome);
     if (task.isPresent()) {
-      desk.moved(now);
+      desk.ended(task.get(), workerId, failed.isEmpty(), now);
       teamwork
           .finished(new TaskResult(task.get(), workerId, outcome), transfer, now)
           .forEach(this::count);
@@ -256,6 +264,13 @@ public final class ControllerCore<W> {
   public void onFailed(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
     this.now = now;
     desk.fail(lease, workerId, reason, isLost, now);
+    proceed();
+  }
+
+  /** Handles the names of the nodes that work on the search, or prepare for it. */
+  public void onExpected(List<String> nodes, long now) {
+    this.now = now;
+    desk.expect(nodes);
     proceed();
   }
 

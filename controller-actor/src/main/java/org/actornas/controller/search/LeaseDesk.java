@@ -76,6 +76,11 @@ public final class LeaseDesk<W> {
   private final SearchLog log;
   private final Leases leases;
   private final Workers<W> workers = new Workers<>();
+  private final SecondOpinions opinions;
+
+  /** The time of the latest {@link #grant}. */
+  private long granting;
+
   private boolean closed;
   private boolean paused;
   private long lastProgress;
@@ -91,7 +96,8 @@ public final class LeaseDesk<W> {
     this.search = search;
     this.log = log;
     this.leases =
-        new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), this::mayTrain);
+        new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), this::mayTake);
+    this.opinions = new SecondOpinions(workers::ids, log);
     this.lastProgress = now;
   }
 
@@ -133,6 +139,7 @@ public final class LeaseDesk<W> {
     if (isNew) {
       workers.join(new Workers.Entry<>(worker, ref));
       log.workerJoined(worker);
+      opinions.joined(id, now);
     }
     // Revoke the worker's other leases, because it never received them or has abandoned them.
     lost(leases.workerLost(id, currentLease), "its worker asked for work again", now);
@@ -169,6 +176,38 @@ public final class LeaseDesk<W> {
     return !closed && leases.isHeld(lease, workerId);
   }
 
+  /** Handles the names of the nodes that work on the search, or prepare for it. */
+  void expect(List<String> nodes) {
+    opinions.expect(nodes);
+  }
+
+  /**
+   * Handles a failed trial. Returns whether it is repeated, so that this failure does not count.
+   */
+  boolean repeats(LeaseId lease, String workerId, String failure, long now) {
+    if (!isHeld(lease, workerId)) {
+      return true; // the task is done, or is leased again anyway
+    }
+    if (!opinions.excuses(lease.taskId(), workerId, failure, now)) {
+      return false;
+    }
+    leases
+        .giveBack(lease, workerId)
+        .ifPresent(lost -> lost(lost, "another node tries it. " + failure, now));
+    moved(now);
+    return true;
+  }
+
+  /** Handles the end of a task. */
+  void ended(Task task, String workerId, boolean hasSucceeded, long now) {
+    moved(now);
+    if (hasSucceeded) {
+      opinions.succeeded(task.id(), workerId, now);
+    } else {
+      opinions.settled(task.id());
+    }
+  }
+
   /** Handles a result. Returns the task if the result is accepted. */
   public Optional<Task> complete(LeaseId lease, String workerId, Outcome outcome) {
     if (closed) {
@@ -191,8 +230,12 @@ public final class LeaseDesk<W> {
    */
   public void fail(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
     if (!closed) {
+      boolean isExcused =
+          isLost
+              || (isHeld(lease, workerId)
+                  && opinions.excuses(lease.taskId(), workerId, reason, now));
       Optional<Leases.Lost> taken =
-          isLost ? leases.giveBack(lease, workerId) : leases.fail(lease, workerId);
+          isExcused ? leases.giveBack(lease, workerId) : leases.fail(lease, workerId);
       if (taken.isPresent()) {
         workers.waitsNoMore(workerId); // dequeue the worker until it requests work again
         lost(taken.get(), reason, now);
@@ -228,7 +271,10 @@ public final class LeaseDesk<W> {
         now);
     grant(now);
     // A search without workers does not time out, because workers may still join.
-    if (leases.openCount() == 0 || paused || workers.all().isEmpty()) {
+    if (leases.openCount() == 0
+        || paused
+        || workerCount() == 0
+        || (busyCount() == 0 && opinions.isPending())) {
       moved(now);
     } else if (now - lastProgress > stallTimeout().toNanos()) {
       search.giveUp(
@@ -287,13 +333,17 @@ public final class LeaseDesk<W> {
     grant(now);
   }
 
-  /** Whether a worker is waiting and the task queue is empty. */
+  /** Whether a worker is waiting and the queue has no task for it. */
   boolean lacksTasks() {
-    return !closed && !paused && leases.waitingCount() == 0 && workers.isAnyWaiting();
+    return !closed
+        && !paused
+        && workers.isAnyWaiting(
+            id -> opinions.allowsNewTask(id, granting) && !leases.hasTaskFor(id));
   }
 
   /** Leases waiting tasks to waiting workers, idle workers first. Training goes to the fastest. */
   public void grant(long now) {
+    granting = now;
     while (!closed && !paused && leases.waitingCount() > 0) {
       Optional<Workers.Entry<W>> worker =
           workers.firstWaiting(leases.holders(), leases::hasTaskFor, this::rank);
@@ -312,6 +362,11 @@ public final class LeaseDesk<W> {
       return 0;
     }
     return workers.lostTask(worker).isPresent() ? Double.POSITIVE_INFINITY : search.pace(worker);
+  }
+
+  private boolean mayTake(String worker, Task task) {
+    return opinions.allows(worker, task.id(), granting)
+        && (!(task instanceof Task.Training) || mayTrain(worker, task));
   }
 
   /** A lost task waits for the busy workers, so that a broken one cannot use up its attempts. */
@@ -338,8 +393,9 @@ public final class LeaseDesk<W> {
     workers.all().forEach(worker -> search.tell(worker.ref, new WorkerProtocol.SearchEnded()));
   }
 
+  /** The number of workers, without those that are set aside. */
   int workerCount() {
-    return workers.count();
+    return opinions.trusted();
   }
 
   /** The number of workers that have a lease. */
@@ -353,7 +409,8 @@ public final class LeaseDesk<W> {
 
   /** The status of each worker. */
   public List<WorkerStatus> statuses() {
-    return workers.statuses(leases.held(), this::idleReason);
+    return workers.statuses(
+        leases.held(), id -> opinions.hindrance(id).orElseGet(() -> idleReason(id)));
   }
 
   /** A user-facing explanation of why a worker has no lease. */

@@ -37,7 +37,7 @@ public final class Leases {
   private final long term;
   private final long timeoutNanos;
   private final int maxFailures;
-  private final BiPredicate<String, Task> mayTrain;
+  private final BiPredicate<String, Task> mayTake;
   private final Map<Long, Entry> open = new LinkedHashMap<>();
 
   /**
@@ -86,13 +86,13 @@ public final class Leases {
    * @param term the leadership term, which is part of every lease
    * @param timeoutNanos how long a lease lasts without being renewed
    * @param maxFailures the number of failures after which a task is considered exhausted
-   * @param mayTrain whether a worker may begin a training task now
+   * @param mayTake whether a worker may begin a task now
    */
-  public Leases(long term, long timeoutNanos, int maxFailures, BiPredicate<String, Task> mayTrain) {
+  public Leases(long term, long timeoutNanos, int maxFailures, BiPredicate<String, Task> mayTake) {
     this.term = term;
     this.timeoutNanos = timeoutNanos;
     this.maxFailures = maxFailures;
-    this.mayTrain = mayTrain;
+    this.mayTake = mayTake;
   }
 
   /** Appends a task to the queue for its kind. */
@@ -160,17 +160,16 @@ public final class Leases {
 
   /** Whether there is a waiting task that this worker may do. */
   public boolean hasTaskFor(String worker) {
-    return !nextFor(worker).isEmpty();
+    return nextFor(worker).isPresent();
   }
 
-  private NavigableSet<Long> nextFor(String worker) {
-    if (!waitingSteps.isEmpty()) {
-      return waitingSteps;
-    }
-    return waitingTrainingTasks.isEmpty()
-            || !mayTrain.test(worker, entry(waitingTrainingTasks.first()).task)
-        ? waitingOthers
-        : waitingTrainingTasks;
+  /** Training tasks are leased in their order. */
+  private Optional<Long> nextFor(String worker) {
+    return Stream.of(
+            waitingSteps.stream(), waitingTrainingTasks.stream().limit(1), waitingOthers.stream())
+        .flatMap(tasks -> tasks)
+        .filter(task -> mayTake.test(worker, entry(task).task))
+        .findFirst();
   }
 
   boolean hasWaitingTraining() {
@@ -179,11 +178,12 @@ public final class Leases {
 
   /** Leases the next waiting task that this worker may do. */
   public Optional<NewLease> grant(String worker, long now) {
-    Long taskId = nextFor(worker).pollFirst();
-    if (taskId == null) {
+    Optional<Long> taskId = nextFor(worker);
+    if (taskId.isEmpty()) {
       return Optional.empty();
     }
-    Entry entry = entry(taskId);
+    Entry entry = entry(taskId.get());
+    waiting(entry.task).remove(taskId.get());
     entry.attempt++;
     entry.renewals = 0;
     entry.worker = Optional.of(worker);

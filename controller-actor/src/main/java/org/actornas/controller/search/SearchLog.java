@@ -297,4 +297,12 @@ public final class SearchLog {
         ? new BigDecimal(value).round(new MathContext(4, RoundingMode.HALF_UP)).doubleValue()
         : value;
   }
+
+  void workerSetAside(String worker, Duration pause, String reason) {
+    log(LogEvent.WORKER_SET_ASIDE, worker, pause.toSeconds(), reason);
+  }
+
+  void workerRecovered(String worker) {
+    log(LogEvent.WORKER_RECOVERED, worker);
+  }
 }

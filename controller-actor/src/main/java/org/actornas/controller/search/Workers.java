@@ -60,12 +60,12 @@ final class Workers<W> {
     return waiting.contains(id);
   }
 
-  int count() {
-    return known.size();
+  Set<String> ids() {
+    return known.keySet();
   }
 
-  boolean isAnyWaiting() {
-    return !waiting.isEmpty();
+  boolean isAnyWaiting(Predicate<String> which) {
+    return waiting.stream().anyMatch(which);
   }
 
   void waitsNoMore(String id) {

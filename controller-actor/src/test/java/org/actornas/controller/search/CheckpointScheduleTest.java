@@ -19,7 +19,7 @@ class CheckpointScheduleTest {
             new ControllerSettings.Checkpoints(Duration.ofHours(1), Duration.ofHours(2)),
             new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
             0);
-    Report trial = Report.of(1, List.of()).with(new Course(0, 0.6, List.of()));
+    Report trial = Report.of(1, List.of()).with(new Course(0, 0.6, List.of(), ""));
 
     for (int round = 0; round < 2; round++) {
       schedule.evaluated(trial);

@@ -256,4 +256,17 @@ class LeaseDeskTest {
       decisions.add("given up");
     }
   }
+
+  @Test
+  void a_task_that_an_engine_fails_goes_to_another_node() {
+    add(0, 1);
+    ask("a-1");
+    ask("b-1");
+    decisions.clear();
+    desk.fail(new LeaseId(0, 1, 2), "a-1", "no data", false, NOW);
+    ask("a-1");
+    ask("a-2");
+    askAhead("b-1", 1, 1);
+    assertThat(decisions).containsExactly("b-1 does 0/2");
+  }
 }

@@ -35,7 +35,11 @@ class LeasesTest {
   @Test
   void a_worker_that_may_not_train_gets_other_tasks() {
     Leases one =
-        new Leases(INCARNATION, TIMEOUT, MAX_ATTEMPTS, (worker, task) -> worker.equals("a"));
+        new Leases(
+            INCARNATION,
+            TIMEOUT,
+            MAX_ATTEMPTS,
+            (worker, task) -> worker.equals("a") || task.id() > 2);
     one.add(training(0, 2));
     one.add(training(1, 2));
     one.add(training(2, 2));

@@ -12,10 +12,13 @@ import java.util.OptionalDouble;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.actornas.controller.FakeStrategy;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.search.ControllerSettings.Checkpoints;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
@@ -49,6 +52,8 @@ class ProgramSearchTest {
   private Optional<SearchSnapshot> saved = Optional.empty();
   private ControllerCore<Integer> core = create(1);
   private double failures;
+  private boolean isCluster;
+  private final List<Running> attempts = new ArrayList<>();
   private long now;
 
   private record Running(long end, int worker, Lease lease) {}
@@ -122,8 +127,8 @@ class ProgramSearchTest {
     act();
   }
 
-  private static String id(int worker) {
-    return "w" + worker;
+  private String id(int worker) {
+    return isCluster ? "n" + worker + "-1" : "w" + worker;
   }
 
   private void act() {
@@ -345,5 +350,131 @@ class ProgramSearchTest {
         .isEqualTo(
             new SearchEnd.Failed(
                 "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search"));
+  }
+
+  /** Plays until nothing runs. A worker for which the test is true fails at once. */
+  private void playNodes(BiPredicate<Integer, Long> fails, int trials) {
+    while (!running.isEmpty() && history.size() < trials && end.isEmpty()) {
+      Running next =
+          running.stream()
+              .filter(one -> fails.test(one.worker(), one.lease().taskId()))
+              .findFirst()
+              .orElseGet(running::element);
+      running.remove(next);
+      boolean hasFailed = fails.test(next.worker(), next.lease().taskId());
+      now = hasFailed ? now : Math.max(now, next.end());
+      attempts.add(next);
+      Report report =
+          hasFailed ? Report.failed("no data") : Report.of(random.nextDouble(), List.of());
+      core.onDone(
+          next.lease().id(),
+          id(next.worker()),
+          Outcome.Evaluated.of(List.of(report)),
+          Duration.ZERO,
+          now);
+      act();
+      request(next.worker());
+    }
+  }
+
+  private void join(int nodes) {
+    isCluster = true;
+    core = create(10);
+    act();
+    IntStream.range(0, nodes).forEach(this::request);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2", "3", "8"})
+  void broken_nodes_spend_no_budget_and_are_set_aside(int nodes) {
+    join(nodes);
+    playNodes((worker, task) -> worker > 0, 40);
+    assertThat(history).hasSize(40).allMatch(trial -> trial.result().isComplete());
+    assertThat(core.status().workers())
+        .filteredOn(WorkerStatus::isSetAside)
+        .hasSize(nodes - 1)
+        .allMatch(worker -> worker.idle().endsWith("no data"));
+  }
+
+  @Test
+  void a_repaired_node_works_again() {
+    join(2);
+    playNodes((worker, task) -> worker == 1, 5);
+    assertThat(core.status().workers()).anyMatch(WorkerStatus::isSetAside);
+    playNodes((worker, task) -> false, 40);
+    assertThat(history)
+        .filteredOn(trial -> trial.origin().worker().equals(id(1)))
+        .hasSizeGreaterThan(10);
+  }
+
+  @Test
+  void a_trial_that_fails_on_two_sound_nodes_counts_as_failed() {
+    join(4);
+    playNodes((worker, task) -> task == 20, 40);
+    assertThat(history)
+        .hasSize(40)
+        .filteredOn(trial -> trial.result().hasFailed())
+        .extracting(Trial::step)
+        .containsExactly(20L);
+    assertThat(attempts)
+        .filteredOn(one -> one.lease().taskId() == 20)
+        .extracting(Running::worker)
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+    assertThat(core.status().workers()).noneMatch(WorkerStatus::isSetAside);
+  }
+
+  @Test
+  void a_program_that_fails_on_all_nodes_ends_the_search() {
+    join(5);
+    playNodes((worker, task) -> true, 40);
+    assertThat(end).containsInstanceOf(SearchEnd.Failed.class);
+    assertThat(attempts).hasSizeLessThan(40);
+  }
+
+  @Test
+  void failures_wait_for_a_node_that_is_still_preparing() {
+    join(1);
+    core.onExpected(List.of("n0", "n1"), now);
+    playNodes((worker, task) -> worker == 0, 40);
+    assertThat(history).isEmpty();
+    assertThat(attempts).hasSize(2);
+    request(1);
+    playNodes((worker, task) -> worker == 0, 40);
+    assertThat(history).hasSize(40).allMatch(trial -> trial.result().isComplete());
+  }
+
+  @Test
+  void a_search_that_has_only_its_broken_node_left_waits_for_the_repair() {
+    join(2);
+    playNodes((worker, task) -> worker == 1, 39);
+    running.clear();
+    core.onWorkerGone(id(0), 0, now);
+    for (boolean isBroken : List.of(true, true, false)) {
+      assertThat(history).hasSize(39);
+      now += 400 * SECOND;
+      core.onTick(now);
+      act();
+      playNodes((worker, task) -> isBroken, 40);
+    }
+    assertThat(history).hasSize(40).allMatch(trial -> trial.result().isComplete());
+  }
+
+  @Test
+  void every_search_ends_however_its_nodes_fail() {
+    for (int seed = 0; seed < 200; seed++) {
+      ProgramSearchTest search = new ProgramSearchTest();
+      Random chance = new Random(seed);
+      double[] rates = chance.doubles(2 + seed % 4).toArray();
+      search.join(rates.length);
+      for (int pause = 0; pause < 100 && search.end.isEmpty(); pause++) {
+        search.playNodes((worker, task) -> chance.nextDouble() < rates[worker], 40);
+        search.now += 30 * SECOND;
+        search.core.onTick(search.now);
+        search.act();
+      }
+      assertThat(search.end).as("seed " + seed).isPresent();
+      assertThat(search.history).extracting(Trial::step).doesNotHaveDuplicates();
+    }
   }
 }

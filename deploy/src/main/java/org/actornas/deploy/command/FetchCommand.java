@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.programs.TrialFiles;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,6 @@ import picocli.CommandLine.Spec;
         "Download the result of a search from a cluster: its folder best/, and the files that the best trial wrote.")
 final class FetchCommand implements Callable<Integer> {
   /** The file in a trial's folder that says what was too large to leave the worker's node. */
-  private static final String LEFT = "left-on-node.txt";
-
   private static final int MOST_LEFT_LINES = 10;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -107,7 +106,7 @@ final class FetchCommand implements Callable<Integer> {
     try (Stream<Path> files = Files.walk(target, FileVisitOption.FOLLOW_LINKS)) {
       for (Path note :
           files
-              .filter(file -> file.endsWith(LEFT) && Files.isRegularFile(file))
+              .filter(file -> file.endsWith(TrialFiles.LEFT) && Files.isRegularFile(file))
               .sorted()
               .toList()) {
         List<String> lines =

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.SuggestedCommand;
@@ -16,6 +17,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.config.Runs;
+import org.actornas.search.text.Printable;
 import org.actornas.web.RunSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,6 +89,13 @@ final class ListCommand implements Callable<Integer> {
     rows.add(
         List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE", "TRIALS"));
     runs.forEach(run -> rows.add(row(run)));
+    addColumn(
+        rows,
+        "FAILED",
+        runs.stream()
+            .map(run -> run.trialsFailed() > 0 ? Long.toString(run.trialsFailed()) : "")
+            .toList());
+    addColumn(rows, "SUBMITTER", runs.stream().map(run -> Printable.of(run.submitter())).toList());
     PrintWriter console = spec.commandLine().getOut();
     if (runs.isEmpty()) {
       console.println("no searches " + place);
@@ -95,6 +104,18 @@ final class ListCommand implements Callable<Integer> {
     }
     console.flush();
     return ExitCode.OK.code();
+  }
+
+  /** Adds a column, unless all its cells are empty. */
+  private static void addColumn(List<List<String>> rows, String name, List<String> cells) {
+    if (!cells.stream().allMatch(String::isEmpty)) {
+      for (int i = 0; i < rows.size(); i++) {
+        rows.set(
+            i,
+            Stream.concat(rows.get(i).stream(), Stream.of(i == 0 ? name : cells.get(i - 1)))
+                .toList());
+      }
+    }
   }
 
   private static List<String> row(RunSummary run) {

@@ -13,12 +13,15 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.cluster.client.ClusterClient;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.RunDirectory;
 import org.actornas.search.config.Runs;
 import org.actornas.search.text.FailureText;
+import org.actornas.search.text.Printable;
+import org.actornas.web.RunSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -85,7 +88,19 @@ final class RemoveCommand implements Callable<Integer> {
           "'%s' is not the name of a search. To delete a folder on this machine, leave out --core and --token-file"
               .formatted(run.text()));
     }
-    String state = ClusterRuns.find(cluster, run).state();
+    RunSummary search = ClusterRuns.find(cluster, run);
+    if (!cluster.isOnCommandLine() && !search.submitter().startsWith(ClusterClient.USER + " at ")) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "%s is not on this machine, and the cluster's run of that name is from %s. To delete it, add --core %s"
+              .formatted(
+                  run.text(),
+                  search.submitter().isEmpty()
+                      ? "an unknown user"
+                      : Printable.of(search.submitter()),
+                  cluster.address()));
+    }
+    String state = search.state();
     if (Stream.of(RunState.QUEUED, RunState.RUNNING, RunState.PAUSED)
         .anyMatch(open -> open.label().equals(state))) {
       throw new CommandException(

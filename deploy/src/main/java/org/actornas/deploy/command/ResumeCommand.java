@@ -89,6 +89,11 @@ final class ResumeCommand implements Callable<Integer> {
   @Option(names = "--wait", description = AwaitedSearches.HELP)
   private boolean waits;
 
+  @Option(
+      names = "--code",
+      description = "Send the code in this folder to the cluster, for the further trials.")
+  private boolean sendsCode;
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   /**
@@ -104,12 +109,16 @@ final class ResumeCommand implements Callable<Integer> {
     List<String> changes = changes();
     List<String> options = localOptions();
     Path folder = run.folder();
-    if (run.equals(GivenRun.NONE) && !changes.isEmpty()) {
+    if (run.equals(GivenRun.NONE) && (sendsCode || !changes.isEmpty())) {
       throw new CommandException(
-          ExitCode.USAGE, changes.get(0) + " needs the name or folder of a run");
+          ExitCode.USAGE,
+          (sendsCode ? "--code" : changes.get(0)) + " needs the name or folder of a run");
     }
     boolean mustBeOnCluster =
-        run.equals(GivenRun.NONE) || cluster.isOnCommandLine() || SearchBook.isHosted(folder);
+        run.equals(GivenRun.NONE)
+            || sendsCode
+            || cluster.isOnCommandLine()
+            || SearchBook.isHosted(folder);
     if (mustBeOnCluster && !options.isEmpty()) {
       throw new CommandException(
           ExitCode.USAGE,
@@ -191,6 +200,7 @@ final class ResumeCommand implements Callable<Integer> {
         new AwaitedSearches(
             client, cluster, new WaitScreen(out, TerminalProbe.ofThisProcess()), List.of(name));
     if (open.isEmpty()
+        || sendsCode
         || !changes.isEmpty()
         || open.get(0).stage().equals(SearchStage.PAUSED.label())) {
       awaited.skipEarlierFailures();
@@ -200,23 +210,40 @@ final class ResumeCommand implements Callable<Integer> {
     return awaited.follow();
   }
 
-  private void resume(ClusterClient client, String name, List<String> options)
-      throws ClusterException, InvalidConfigException, InterruptedException {
-    ConfigSources.Changes changes =
+  private void resume(ClusterClient client, String name, List<String> options) throws Exception {
+    ConfigSources.Changes given =
         options.isEmpty()
             ? ConfigSources.Changes.NONE
             : CommandLine.populateCommand(new SearchOptions(), options.toArray(String[]::new))
                 .sources()
                 .changes(spec.commandLine().getErr()::println);
+    ConfigSources.Changes changes = name.isEmpty() ? given : withCode(client, name, given);
     try {
       String answer =
-          options.isEmpty() ? client.command("resume", name) : client.amend(name, changes);
+          changes.equals(ConfigSources.Changes.NONE)
+              ? client.command("resume", name)
+              : client.amend(name, changes);
       spec.commandLine().getOut().println(answer);
     } catch (ClusterException e) {
       if (e.reason() == ClusterException.Reason.REJECTED && Failures.reasonFile().isPresent()) {
         writeReason(name, changes);
       }
       throw e;
+    }
+  }
+
+  private ConfigSources.Changes withCode(
+      ClusterClient client, String name, ConfigSources.Changes changes) throws Exception {
+    try (ClusterRuns remote = new ClusterRuns(cluster)) {
+      return new ProjectUpload(client, spec.commandLine().getErr()::println)
+          .resend(remote.download(name), changes, sendsCode)
+          .map(version -> changes.with(ProjectUpload.KEY, version))
+          .orElse(changes);
+    } catch (ClusterException | InvalidConfigException e) {
+      if (sendsCode) {
+        throw e;
+      }
+      return changes; // the node's answer says what is wrong
     }
   }
 

@@ -119,7 +119,13 @@ final class ShowCommand implements Callable<Integer> {
 
   private static void showSearch(
       RunSnapshot record, Path run, TerminalProbe probe, PrintWriter console) {
-    TextTable.lines(facts(record, probe.style())).forEach(console::println);
+    List<List<String>> facts = new ArrayList<>(facts(record, probe.style()));
+    Stream.of(
+            List.of("submitter", Printable.of(Runs.at(run).submitter())),
+            List.of("code", Printable.of(record.problem().code().text())))
+        .filter(fact -> Run.isSubmitted(run) && !fact.get(1).isEmpty())
+        .forEach(facts::add);
+    TextTable.lines(facts).forEach(console::println);
     ResultTables tables = new ResultTables(record, run);
     if (!record.epochs().isEmpty()) {
       console.println();

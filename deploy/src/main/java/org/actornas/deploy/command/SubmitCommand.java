@@ -83,9 +83,13 @@ final class SubmitCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     resolved.notes().forEach(err::println);
     SettingNotes.ofEvaluation(resolved).forEach(note -> err.println(note.text()));
+    String version =
+        new ProjectUpload(client, err::println)
+            .send(
+                resolved.settings(), resolved.settings().evaluation().program().folders().start());
     if (!searches.areGiven()) {
       SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));
-      return follow(client, List.of(submit(client, config.sources())));
+      return follow(client, List.of(submit(client, config.sources(), version)));
     }
     SearchConfig settings = resolved.settings();
     SearchConfig.Run usual = settings.run();
@@ -97,7 +101,7 @@ final class SubmitCommand implements Callable<Integer> {
         ConfigSources sources = config.sources().option("--run-id", "run.id", id);
         run.settings(settings.study())
             .forEach((key, value) -> sources.option("a study", key, value));
-        submitted.add(submit(client, sources));
+        submitted.add(submit(client, sources, version));
       } catch (ClusterException e) {
         if (e.reason() != ClusterException.Reason.REJECTED) {
           throw e;
@@ -119,7 +123,7 @@ final class SubmitCommand implements Callable<Integer> {
   }
 
   /** Submits a search and returns its name. */
-  private String submit(ClusterClient client, ConfigSources sources)
+  private String submit(ClusterClient client, ConfigSources sources, String code)
       throws InvalidConfigException, ClusterException, InterruptedException, SearchFailedException {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     PrintWriter err = spec.commandLine().getErr();
@@ -131,7 +135,10 @@ final class SubmitCommand implements Callable<Integer> {
     }
     String run =
         client.submit(
-            resolved.settings().run().id(), resolved.absolute().searchText(), priority, weight);
+            resolved.settings().run().id(),
+            resolved.absolute().with(ProjectUpload.KEY, code).searchText(),
+            priority,
+            weight);
     if (waits) {
       out.printf("search %s is submitted; Ctrl-C leaves it running%n", run);
       return run;

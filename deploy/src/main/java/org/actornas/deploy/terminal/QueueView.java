@@ -37,19 +37,20 @@ public final class QueueView {
 
   static List<String> table(ClusterStatus status) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("SEARCH", "STAGE", "PRIORITY", "WEIGHT", "EPOCH", "NODES"));
+    rows.add(List.of("SEARCH", "STAGE", "PRIORITY", "WEIGHT", "EPOCH", "NODES", "SUBMITTER"));
     for (SearchRow search : status.searches()) {
       String run = search.run();
       if (!isOver(search.stage())) {
         rows.add(
             List.of(
                 run,
-                search.stage(),
+                search.shownStage(),
                 String.valueOf(search.priority()),
                 String.valueOf(search.weight()),
                 search.epoch() != null ? search.epoch() + "/" + search.epochs() : "",
                 String.valueOf(
-                    status.nodesOf(run).filter(node -> node.failure().isEmpty()).count())));
+                    status.nodesOf(run).filter(node -> node.failure().isEmpty()).count()),
+                search.submitter()));
       }
     }
     return rows.size() == 1 ? List.of() : TextTable.lines(rows);

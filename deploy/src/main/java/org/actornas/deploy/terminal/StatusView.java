@@ -10,6 +10,7 @@ import org.actornas.cluster.client.ClusterStatus.Leased;
 import org.actornas.cluster.client.ClusterStatus.NodeRow;
 import org.actornas.cluster.client.ClusterStatus.WorkerRow;
 import org.actornas.protocol.cluster.NodeStatus;
+import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.Progress;
 import org.actornas.search.text.FailureText;
@@ -85,9 +86,11 @@ public final class StatusView {
     }
     List<String> lines = new ArrayList<>();
     boolean isWaiting =
-        List.of("starting", "running").contains(stage)
-            && status.nodes().stream()
-                .allMatch(node -> node.devices().isEmpty() || !node.failure().isEmpty());
+        status.shownStage().equals("waiting")
+            || (List.of("starting", "running").contains(stage)
+                && status.allWorkers().allMatch(worker -> worker.lease() == null)
+                && status.nodes().stream()
+                    .allMatch(node -> node.devices().isEmpty() || !node.failure().isEmpty()));
     lines.addAll(
         wrapped(
             "search %s: %s"
@@ -175,6 +178,9 @@ public final class StatusView {
     }
     if (node.draining()) {
       return "draining";
+    }
+    if (node.failure().startsWith(WorkerStatus.SET_ASIDE)) {
+      return "set aside";
     }
     boolean isRejected = node.failure().startsWith(NodeStatus.REJECTED);
     return isRejected ? "refused" : node.member();

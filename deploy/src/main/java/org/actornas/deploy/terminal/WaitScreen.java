@@ -86,7 +86,7 @@ public final class WaitScreen {
   }
 
   private static String line(ClusterStatus status) {
-    String line = "search %s: %s".formatted(status.run(), status.stage());
+    String line = "search %s: %s".formatted(status.run(), status.shownStage());
     ClusterStatus.Details now = status.search();
     if (now != null) {
       Progress progress = StatusView.progress(status, now);

@@ -94,7 +94,7 @@ class ClusterProgramTest {
     cluster.awaitFinished();
 
     assertThat(next.events("evaluation-continued")).hasSize(1);
-    Path output = RunFile.evaluation(runs(2).resolve(TestCluster.RUN), 0).resolve("stdout.txt");
+    Path output = RunFile.evaluation(cluster.run(), 0).resolve("stdout.txt");
     assertThat(Files.readAllLines(output))
         .filteredOn(line -> line.startsWith("{\"step\":1,"))
         .hasSize(1);

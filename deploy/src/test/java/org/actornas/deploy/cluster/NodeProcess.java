@@ -36,7 +36,7 @@ final class NodeProcess {
 
   private final String name;
   private final Path folder;
-  private final Launch launch;
+  private Launch launch;
   private Optional<Process> process = Optional.empty();
   private Optional<String> javaOptions = Optional.empty();
   private int startsBefore;
@@ -73,6 +73,12 @@ final class NodeProcess {
   /** Uses the distribution's start script with the given JVM options. */
   NodeProcess byScript(String options) {
     javaOptions = Optional.of(options);
+    return this;
+  }
+
+  /** Makes the node's own folder its working directory. */
+  NodeProcess atHome() {
+    launch = new Launch(launch.prefix(), launch.arguments(), folder, launch.environment());
     return this;
   }
 

@@ -97,8 +97,12 @@ class ClusterResultTest {
   }
 
   @Test
-  void the_list_of_runs_agrees_with_the_queue() {
+  void the_list_of_runs_agrees_with_the_queue() throws Exception {
+    Files.writeString(folder.resolve("search.conf"), new ClusterSearch(10_000).config(folder));
     submit("first", 0);
+    awaitStates("first +(waiting|queued)");
+    endNode();
+    node = node("core,worker");
     awaitStates("first +running");
     submit("urgent", 1);
     submit("last", 0);

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.actornas.cluster.client.ClusterClient;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
 import org.awaitility.Awaitility;
@@ -171,7 +172,9 @@ class SubmitCommandTest {
   @Test
   void with_the_cluster_in_the_environment_only_a_name_without_a_local_run_is_deleted_there()
       throws Exception {
-    answer("/api/runs", () -> "{\"runs\":[{\"state\":\"finished\"}]}");
+    String mine = ClusterClient.USER + " at 10.0.0.7";
+    answer(
+        "/api/runs", () -> "{\"runs\":[{\"state\":\"finished\",\"submitter\":\"" + mine + "\"}]}");
     Path local = Files.createDirectories(folder.resolve("runs/both"));
     Files.createFile(local.resolve("config.conf"));
     Path fetched = Files.createDirectories(folder.resolve("far/best"));

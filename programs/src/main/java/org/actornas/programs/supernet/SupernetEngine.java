@@ -99,6 +99,7 @@ public final class SupernetEngine implements Engine {
   /** Outside a round the result has values, because a sum with a delta would be rounded. */
   @Override
   public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
+    program.sendOutput();
     shared.clear(); // it may have new state blocks of a push that never arrived
     install(base);
     model.hold(shared);
@@ -173,16 +174,17 @@ public final class SupernetEngine implements Engine {
               architecture,
               one -> settings.report(model.evaluate(settings.json().apply(one), batch))));
     }
-    return new Outcome.Evaluated(reports, 0, weightsVersion);
+    return new Outcome.Evaluated(reports.stream().map(program::signed).toList(), 0, weightsVersion);
   }
 
   @Override
   public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
+    program.sendOutput();
     SupernetTrainee trainee =
         new SupernetTrainee(model, settings, work.withRetrainingLength(settings.retrainingSteps()));
     ResumableTraining training =
         new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
-    return Outcome.Evaluated.of(List.of(training.run(work, trainee)));
+    return Outcome.Evaluated.of(List.of(program.signed(training.run(work, trainee))));
   }
 
   @Override

@@ -227,6 +227,29 @@ public enum LogEvent implements Labelled {
       "The folder of a program could not be copied between the worker's node and the core"
           + " node. The program runs anyway. But if the worker is lost, the program cannot resume"
           + " from its latest files. The worker's node logs it."),
+  FILES_LEFT(
+      Level.WARN,
+      List.of("folder", "reason"),
+      "Files that a program has written are not on the core node. They stay in `folder` until the"
+          + " run is deleted. The worker's node logs it."),
+  FILES_KEPT(
+      Level.INFO,
+      List.of("folder"),
+      "A search is over, and a worker node keeps files that the core node lacks until the run is"
+          + " deleted."),
+  FOLDER_NOT_TIDIED(
+      Level.WARN,
+      List.of("folder", "reason"),
+      "A worker node cannot update or delete its files of a run."),
+  WORKER_SET_ASIDE(
+      Level.WARN,
+      List.of("worker", "seconds", "reason"),
+      "A worker fails at tasks that other nodes complete. Its failures do not count, and it gets"
+          + " its next task after `seconds`."),
+  WORKER_RECOVERED(
+      Level.INFO,
+      List.of("worker"),
+      "A worker that was set aside has completed a task, and works as before."),
   LEASE_LOST(
       Level.WARN,
       List.of("task", "attempt", "worker", "reason"),

@@ -72,6 +72,10 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("H16", HostProtocol.Overview.class),
           entry("H10", HostProtocol.Prioritize.class),
           entry("H11", HostProtocol.Weigh.class),
+          entry("C16", ControllerProtocol.ExpectNodes.class),
+          entry("H17", HostProtocol.Remove.class),
+          entry("H18", HostProtocol.GetStage.class),
+          entry("H19", HostProtocol.StageOfRun.class),
           entry("N1", NodeProtocol.Assigned.class),
           entry("N2", NodeProtocol.Unassigned.class),
           entry("N3", NodeProtocol.Drain.class));

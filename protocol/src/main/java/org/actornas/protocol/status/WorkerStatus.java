@@ -14,6 +14,8 @@ import org.actornas.protocol.work.Lease.LeaseId;
  */
 public record WorkerStatus(
     String id, String device, Optional<HeldLease> lease, long tasksDone, String idle) {
+  /** The tag that begins the reason of a worker that {@link #isSetAside}. */
+  public static final String SET_ASIDE = "set aside: ";
 
   /**
    * A lease that a worker holds.
@@ -21,6 +23,11 @@ public record WorkerStatus(
    * @param kind the kind of the task, such as {@code train-shared}
    */
   public record HeldLease(LeaseId id, String kind) {}
+
+  /** Whether the worker gets no tasks for now, because it fails where others succeed. */
+  public boolean isSetAside() {
+    return idle.startsWith(SET_ASIDE);
+  }
 
   /** Returns whether the worker holds a lease. */
   public boolean busy() {

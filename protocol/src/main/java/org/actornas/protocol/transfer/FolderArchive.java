@@ -18,18 +18,26 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /** The form in which a folder is copied. */
-final class FolderArchive {
+public final class FolderArchive {
 
   private FolderArchive() {}
 
   /** Writes the regular files. Closes the stream only on success, which marks it as complete. */
   static void write(Path folder, OutputStream out, Runnable sent) throws IOException {
-    List<Path> files;
+    write(folder, files(folder), out, sent);
+  }
+
+  /** The regular files in a folder and below it. */
+  public static List<Path> files(Path folder) throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
-      files = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)).toList();
+      return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)).toList();
     } catch (UncheckedIOException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  static void write(Path folder, List<Path> files, OutputStream out, Runnable sent)
+      throws IOException {
     ZipOutputStream zip = new ZipOutputStream(out);
     zip.setLevel(Deflater.NO_COMPRESSION); // weights cannot be compressed much
     for (Path file : files) {
@@ -58,6 +66,8 @@ final class FolderArchive {
           Files.createDirectories(target.resolveSibling(""));
           Files.copy(zip, target);
         }
+        // The index follows. Closing a socket with unread bytes would reset its connection.
+        in.transferTo(OutputStream.nullOutputStream());
       } catch (EOFException e) {
         // A broken connection throws again, whereas a copy that is too short has simply ended.
         var unused = in.read();

@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.actornas.protocol.weights.WeightsAddress;
@@ -16,18 +17,20 @@ import org.actornas.protocol.weights.WeightsAddress;
 public final class FolderCopier implements FolderShelf {
   private final WeightsAddress leader;
   private final TransferSettings settings;
+  private final String node;
 
   /**
    * @param leader the address of the {@link WeightsServer}
+   * @param node the name of this node
    */
-  public FolderCopier(WeightsAddress leader, TransferSettings settings) {
+  public FolderCopier(WeightsAddress leader, TransferSettings settings, String node) {
     this.leader = leader;
     this.settings = settings;
+    this.node = node;
   }
 
-  /** Saves a copy without reporting progress. */
-  public void save(String name, Path folder) throws IOException {
-    save(name, folder, () -> {});
+  public String node() {
+    return node;
   }
 
   @Override
@@ -51,14 +54,43 @@ public final class FolderCopier implements FolderShelf {
     }
   }
 
+  /** Downloads the snapshot of the search's code. */
+  public byte[] code() throws IOException {
+    try (FrameChannel frames = request(LeaderRequests.CODE, new byte[0])) {
+      return PieceStream.from(frames, () -> {}).readAllBytes();
+    }
+  }
+
+  /**
+   * Makes some files of a folder the leader's folder of an evaluation.
+   *
+   * @param sent a callback that runs whenever some bytes have been written
+   */
+  public LeaderFolder.Receipt deliver(
+      LeaderFolder.Delivery delivery, Path folder, List<Path> files, Runnable sent)
+      throws IOException {
+    try (FrameChannel frames = request(LeaderRequests.DELIVER, LeaderRequests.fields(delivery))) {
+      byte[] receipt = PieceStream.from(frames, sent).readAllBytes();
+      if (receipt.length == 0) {
+        FolderArchive.write(folder, files, PieceStream.to(frames), sent);
+        receipt = PieceStream.from(frames, sent).readAllBytes();
+      }
+      return LeaderFolder.Receipt.valueOf(new String(receipt, StandardCharsets.UTF_8));
+    }
+  }
+
   /** Opens a connection and sends a request on it. */
   FrameChannel request(byte kind, String name) throws IOException {
+    ByteArrayOutputStream fields = new ByteArrayOutputStream();
+    new DataOutputStream(fields).writeUTF(name);
+    return request(kind, fields.toByteArray());
+  }
+
+  private FrameChannel request(byte kind, byte[] fields) throws IOException {
     FrameChannel frames =
         new FrameChannel(Connection.open(leader, settings.pieceTimeout(), settings.tls()));
     try {
-      ByteArrayOutputStream fields = new ByteArrayOutputStream();
-      new DataOutputStream(fields).writeUTF(name);
-      frames.send(Frame.of(kind, 0, fields.toByteArray(), List.of()));
+      frames.send(Frame.of(kind, 0, fields, List.of()));
       return frames;
     } catch (IOException | RuntimeException e) {
       frames.close();

@@ -33,13 +33,14 @@ import org.actornas.protocol.work.Work;
 final class FolderCopies implements FolderShelf {
   static final byte SAVE = 6;
   static final byte LOAD = 7;
+  static final String EVALUATION = "(\\d{1,18})(/\\d{1,9})?";
 
   /**
    * Matches the name of an evaluation. The name is the controller step number, followed by an index
    * if the step has several architectures. Also matches the name of a finalist's state.
    */
   private static final Pattern NAME =
-      Pattern.compile("(\\d{1,18})(/\\d{1,9})?|" + Work.TrainFromScratch.PREFIX + "[-\\d]{1,80}");
+      Pattern.compile(EVALUATION + "|" + Work.TrainFromScratch.PREFIX + "[-\\d]{1,80}");
 
   private final Path folder;
 

@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +54,7 @@ public final class WeightsServer implements AutoCloseable {
   private final ActorRef<WeightsProtocol> store;
   private final WeightsAddress address;
   private final TransferSettings settings;
-  private final FolderCopies copies;
+  private final LeaderFolder run;
   private final ServerSocketChannel listener;
   private final ExecutorService threads;
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -79,13 +78,13 @@ public final class WeightsServer implements AutoCloseable {
       ActorRef<WeightsProtocol> store,
       WeightsAddress address,
       TransferSettings settings,
-      FolderCopies copies,
+      LeaderFolder run,
       ServerSocketChannel listener) {
     this.system = system;
     this.store = store;
     this.address = address;
     this.settings = settings;
-    this.copies = copies;
+    this.run = run;
     this.listener = listener;
     this.memory = new Semaphore(kibibytes(settings.memoryBytes()), true);
     this.threads = Executors.newCachedThreadPool(DaemonThreads.named("weights-server"));
@@ -104,8 +103,6 @@ public final class WeightsServer implements AutoCloseable {
    *
    * @param address where workers reach this server, and the key that they must present. With port
    *     0, the server chooses a free port
-   * @param copies where to store the folders that workers {@linkplain FolderCopier copy} to this
-   *     node
    * @throws IOException if the address is in use or does not belong to this machine
    */
   public static WeightsServer listen(
@@ -113,7 +110,7 @@ public final class WeightsServer implements AutoCloseable {
       ActorRef<WeightsProtocol> store,
       WeightsAddress address,
       TransferSettings settings,
-      Path copies)
+      LeaderFolder run)
       throws IOException {
     ServerSocketChannel listener = ServerSocketChannel.open();
     try {
@@ -125,7 +122,7 @@ public final class WeightsServer implements AutoCloseable {
               store,
               new WeightsAddress(address.host(), port, address.key()),
               settings,
-              new FolderCopies(copies),
+              run,
               listener);
       server.threads.execute(server::acceptAll);
       return server;
@@ -217,7 +214,9 @@ public final class WeightsServer implements AutoCloseable {
     Optional<Frame.Head> head = frames.receiveHead();
     while (head.isPresent()) {
       if (FolderCopies.isRequest(head.get())) {
-        copies.answer(head.get(), frames);
+        new FolderCopies(run.copies()).answer(head.get(), frames);
+      } else if (LeaderRequests.isRequest(head.get())) {
+        LeaderRequests.answer(head.get(), frames, run);
       } else {
         frames.send(MessageFormat.write(answer(frames, head.get())));
       }

@@ -89,6 +89,21 @@ public record Report(
     return new Report(reward, numbers, failure, stopped, promotions, course, late);
   }
 
+  /** Returns a copy of this report with another sentence about its failure. */
+  public Report explained(String text) {
+    return new Report(reward, numbers, text, stopped, promotions, course, cause);
+  }
+
+  /** The course, unless it is {@linkplain Course#untimed untimed}. */
+  public Optional<Course> timing() {
+    return course.filter(one -> one.startMillis() != 0);
+  }
+
+  /** The version of the user's code that gave this report; empty if it is unknown. */
+  public String code() {
+    return course.map(Course::code).orElse("");
+  }
+
   /** The time limit that has ended the evaluation; empty if none has. */
   public Optional<Duration> timeout() {
     return cause.orElse(null) instanceof FailureCause.TimedOut late

@@ -205,10 +205,14 @@ final class SampleMessages {
             Optional.of(new Limit(Limit.Cause.SLOWEST_WORKER, 0.25))),
         new ControllerProtocol.PauseSearch(),
         new ControllerProtocol.ContinueSearch(),
+        new ControllerProtocol.ExpectNodes(List.of("a", "b")),
+        new HostProtocol.Remove("lstm", ref(refs, "terminal")),
+        new HostProtocol.GetStage("lstm-1", ref(refs, "node")),
+        new HostProtocol.StageOfRun("lstm-1", SearchStage.STOPPED),
         new HostProtocol.Enlist(
             NODE, "lstm-3", 1_000_000, "no corpus", Optional.empty(), ref(refs, "node")),
         new HostProtocol.Enlist(NODE, "lstm-3", 0, "", Optional.of(LOAD), ref(refs, "node")),
-        new HostProtocol.Submit("lstm", "nas.run.seed = 3", 2, 3, ref(refs, "terminal")),
+        new HostProtocol.Submit("lstm", "nas.run.seed = 3", 2, 3, "ada", ref(refs, "terminal")),
         new HostProtocol.Pause("lstm", ref(refs, "terminal")),
         new HostProtocol.Continue("lstm", ref(refs, "terminal")),
         new HostProtocol.Amend("lstm", "a", "b", ref(refs, "terminal")),
@@ -228,7 +232,9 @@ final class SampleMessages {
                     "no space left",
                     Optional.empty(),
                     90.5,
-                    Double.NaN)),
+                    Double.NaN,
+                    "",
+                    false)),
             List.of(
                 new NodeStatus(
                     NODE.name(),
@@ -249,7 +255,8 @@ final class SampleMessages {
             "lstm",
             "nas.run.seed = 3",
             ref(refs, "controller"),
-            new WeightsAddress("10.0.0.7", 40123, "0f1e")));
+            new WeightsAddress("10.0.0.7", 40123, "0f1e"),
+            "run-1"));
   }
 
   // deserialization does not check the message type of an actor reference either

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,8 +47,27 @@ class FolderCopierTest {
             kit.<WeightsProtocol>createTestProbe().ref(),
             new WeightsAddress("localhost", 0, Loopback.KEY),
             settings,
-            copies());
-    copier = new FolderCopier(server.address(), settings);
+            new LeaderFolder() {
+              @Override
+              public Path copies() {
+                return FolderCopierTest.this.copies();
+              }
+
+              @Override
+              public Path code() {
+                return dir.resolve("17/state.txt");
+              }
+
+              @Override
+              public Receipt receive(Delivery delivery, Arrival files) throws IOException {
+                if (delivery.bytes() > 1) {
+                  return Receipt.NO_ROOM;
+                }
+                files.unpack(dir.resolve(delivery.node()).resolve(delivery.evaluation()));
+                return Receipt.TAKEN;
+              }
+            });
+    copier = new FolderCopier(server.address(), settings, "node");
   }
 
   @AfterEach
@@ -81,7 +102,7 @@ class FolderCopierTest {
     Files.createFile(folder.resolve("empty"));
     Files.createSymbolicLink(folder.resolve("link"), Path.of("/etc/passwd"));
 
-    copier.save("17", folder);
+    copier.save("17", folder, () -> {});
     AtomicInteger signsOfLife = new AtomicInteger();
     Path arrived = dir.resolve("arrived");
     copier.load("17", arrived, signsOfLife::incrementAndGet);
@@ -96,9 +117,9 @@ class FolderCopierTest {
 
   @Test
   void the_last_copy_of_an_evaluation_counts() throws IOException {
-    copier.save("17", folder("step 3"));
-    copier.save("17/1", folder("another architecture"));
-    copier.save("17", folder("step 4"));
+    copier.save("17", folder("step 3"), () -> {});
+    copier.save("17/1", folder("another architecture"), () -> {});
+    copier.save("17", folder("step 4"), () -> {});
 
     assertThat(loaded("17").resolve("state.txt")).hasContent("step 4");
     assertThat(loaded("17/1").resolve("state.txt")).hasContent("another architecture");
@@ -111,7 +132,7 @@ class FolderCopierTest {
 
   @Test
   void an_incomplete_copy_does_not_replace_the_former_one() throws IOException {
-    copier.save("17", folder("step 3"));
+    copier.save("17", folder("step 3"), () -> {});
 
     try (FrameChannel frames = copier.request(FolderCopies.SAVE, "17")) {
       OutputStream pieces = PieceStream.to(frames);
@@ -131,7 +152,8 @@ class FolderCopierTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "..", "../17", "17/../../x", "/etc/passwd", "17/1/2", "a"})
   void only_evaluations_have_copies(String name) {
-    assertThatThrownBy(() -> copier.save(name, folder("x"))).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> copier.save(name, folder("x"), () -> {}))
+        .isInstanceOf(IOException.class);
     assertThat(dir.resolve("leader")).doesNotExist();
   }
 
@@ -159,10 +181,38 @@ class FolderCopierTest {
 
   @Test
   void a_copy_that_is_cut_off_is_damaged_and_no_broken_connection() throws IOException {
-    copier.save("17", folder("step".repeat(100)));
+    copier.save("17", folder("step".repeat(100)), () -> {});
     Path copy = copies().resolve("17.zip");
     Files.write(copy, Arrays.copyOf(Files.readAllBytes(copy), 200));
 
     assertThatThrownBy(() -> loaded("17")).isInstanceOf(ZipException.class);
+  }
+
+  @Test
+  void a_node_gets_the_code_and_delivers_the_files_that_the_leader_takes() throws IOException {
+    Path folder = folder("text");
+    List<Path> files = FolderArchive.files(folder);
+    assertThat(copier.code()).asString().isEqualTo("text");
+    assertThat(copier.deliver(new LeaderFolder.Delivery("a", "3/1", 1), folder, files, () -> {}))
+        .isEqualTo(LeaderFolder.Receipt.TAKEN);
+    assertThat(copier.deliver(new LeaderFolder.Delivery("a", "4", 2), folder, files, () -> {}))
+        .isEqualTo(LeaderFolder.Receipt.NO_ROOM);
+    assertThatThrownBy(
+            () ->
+                copier.deliver(
+                    new LeaderFolder.Delivery("a", "../a/5", 1), folder, files, () -> {}))
+        .isInstanceOf(IOException.class);
+    assertThat(FolderArchive.files(dir.resolve("a")))
+        .containsExactly(dir.resolve("a/3/1/state.txt"));
+  }
+
+  @Test
+  void an_archive_is_read_to_its_end_so_that_closing_resets_no_connection() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    FolderArchive.write(folder("text"), bytes, () -> {});
+    bytes.write(new byte[5000]);
+    ByteArrayInputStream in = new ByteArrayInputStream(bytes.toByteArray());
+    FolderArchive.read(in, dir.resolve("arrived"));
+    assertThat(in.available()).isZero();
   }
 }

@@ -52,7 +52,7 @@ class TlsTransferTest {
     WeightsAddress any = new WeightsAddress("localhost", 0, Loopback.KEY);
     server =
         WeightsServer.listen(
-            KIT.system(), store.ref(), any, settings(() -> right), Loopback.NO_COPIES);
+            KIT.system(), store.ref(), any, settings(() -> right), () -> Loopback.NO_COPIES);
   }
 
   @AfterEach

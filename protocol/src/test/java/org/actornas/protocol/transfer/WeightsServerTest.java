@@ -61,7 +61,7 @@ class WeightsServerTest {
   private WeightsAddress listen(TransferSettings settings) throws IOException {
     WeightsAddress any = new WeightsAddress("localhost", 0, Loopback.KEY);
     WeightsServer server =
-        WeightsServer.listen(KIT.system(), store.ref(), any, settings, Loopback.NO_COPIES);
+        WeightsServer.listen(KIT.system(), store.ref(), any, settings, () -> Loopback.NO_COPIES);
     servers.add(server);
     return server.address();
   }

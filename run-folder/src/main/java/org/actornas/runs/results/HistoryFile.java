@@ -90,6 +90,7 @@ public final class HistoryFile {
       double timeoutSeconds,
       boolean stopped,
       int promotions,
+      String code,
       String started,
       double seconds,
       @JsonSetter(contentNulls = Nulls.FAIL) List<double[]> curve) {
@@ -98,7 +99,10 @@ public final class HistoryFile {
       if (timeoutSeconds > 0) {
         report = report.timedOut(Duration.ofMillis(Math.round(timeoutSeconds * 1000)));
       }
-      return started.isEmpty() ? report : report.with(course());
+      if (started.isEmpty()) {
+        return code.isEmpty() ? report : report.with(Course.untimed(code.intern()));
+      }
+      return report.with(course());
     }
 
     private Course course() {
@@ -109,7 +113,8 @@ public final class HistoryFile {
         return new Course(
             Instant.parse(started).toEpochMilli(),
             seconds,
-            curve.stream().map(point -> new Course.Point(point[0], point[1])).toList());
+            curve.stream().map(point -> new Course.Point(point[0], point[1])).toList(),
+            code.intern());
       } catch (DateTimeException | ArithmeticException e) {
         throw new IllegalArgumentException("started is no time: " + started, e);
       }
@@ -124,6 +129,7 @@ public final class HistoryFile {
           .put("stopped", false)
           .put("promotions", 0)
           .put("started", "")
+          .put("code", "")
           .put("seconds", 0)
           .set("curve", JSON.createArrayNode());
 
@@ -160,7 +166,7 @@ public final class HistoryFile {
         .put("promotions", report.promotions());
     report.timeout().ifPresent(limit -> line.put(TIMEOUT, limit.toMillis() / 1000.0));
     report
-        .course()
+        .timing()
         .ifPresent(
             course -> {
               line.put("started", Instant.ofEpochMilli(course.startMillis()).toString());
@@ -169,6 +175,7 @@ public final class HistoryFile {
                   .curve()
                   .forEach(point -> curve.addArray().add(point.step()).add(point.value()));
             });
+    line.put("code", report.code());
     line.properties().removeIf(USUAL.properties()::contains);
     try {
       return (JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);

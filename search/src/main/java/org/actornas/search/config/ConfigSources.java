@@ -206,6 +206,14 @@ public final class ConfigSources {
    */
   public record Changes(String file, String commandLine) {
     public static final Changes NONE = new Changes("", "");
+
+    /** Adds a text to the command line. */
+    public Changes with(String key, String value) {
+      return new Changes(
+          file,
+          WrittenValue.hocon(
+              ConfigFactory.parseString(commandLine).withValue(key, plain(value, key)).root()));
+    }
   }
 
   /** Returns the file and the command line in a form that needs nothing of this machine. */

@@ -1,6 +1,7 @@
 package org.actornas.search.config;
 
 import com.typesafe.config.ConfigObject;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Plan;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.PolicySettings;
@@ -63,6 +65,7 @@ public record SearchConfig(
     Threads threads,
     GpuMath gpuMath,
     Log log,
+    Shipping shipping,
     ClusterConfig cluster,
     Map<String, String> values) {
   /** The keys that affect a search's results. */
@@ -103,6 +106,8 @@ public record SearchConfig(
           "nas.evaluation.gpus",
           "nas.evaluation.cores",
           "nas.evaluation.max-output",
+          "nas.evaluation.max-files",
+          "nas.evaluation.snapshot",
           "nas.evaluation.working-directory",
           "nas.evaluation.link-paths");
 
@@ -322,12 +327,38 @@ public record SearchConfig(
   /** The logging settings. File sizes are in bytes. */
   public record Log(Level console, Level file, long maxFileSize, int maxFiles) {}
 
+  /**
+   * What travels between the user and the worker nodes.
+   *
+   * @param code the text of the submitted {@link CodeVersion}
+   * @param maxFiles the most bytes that a trial sends to the core node, besides its output
+   */
+  public record Shipping(boolean snapshot, String code, long maxFiles) {
+    public CodeVersion version() {
+      CodeVersion submitted = CodeVersion.of(code);
+      return snapshot ? submitted : new CodeVersion("", submitted.script());
+    }
+  }
+
+  /** A node that lacks the user's folder looks for the text under the same relative path. */
+  private String textOnNode() {
+    Path start = evaluation.program().folders().start();
+    Path text = Path.of(corpus.path());
+    return text.isAbsolute()
+            && start.isAbsolute()
+            && !text.equals(start)
+            && !Files.exists(text)
+            && Files.exists(start.relativize(text))
+        ? start.relativize(text).toString()
+        : corpus.path();
+  }
+
   /** Returns a copy that uses the node's folders, devices, thread counts and log settings. */
   public SearchConfig onNode(SearchConfig node, String id, int cores) {
     String text = node.cluster().storage().corpusPath();
     return new SearchConfig(
         new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
-        text.isEmpty() ? corpus : new ConfiguredCorpus(text, corpus.reading()),
+        new ConfiguredCorpus(text.isEmpty() ? textOnNode() : text, corpus.reading()),
         writtenSpace,
         goals,
         startWith,
@@ -354,6 +385,7 @@ public record SearchConfig(
         node.threads().chosen(trainedHidden(), cores),
         node.gpuMath(),
         node.log(),
+        shipping,
         node.cluster(),
         values);
   }

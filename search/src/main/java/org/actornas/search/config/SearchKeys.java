@@ -304,6 +304,11 @@ final class SearchKeys {
               choice("log.file-level", Level.class),
               size("log.max-file-size", 64 * 1024),
               whole("log.max-files", 1, MAX_LOG_FILES)),
+          record(
+              SearchConfig.Shipping.class,
+              flag("evaluation.snapshot"),
+              Key.text("run.code", "a text", any -> true),
+              size("evaluation.max-files", 0)),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
 

@@ -193,7 +193,7 @@ class ToySupernetTest {
               store,
               new WeightsAddress("127.0.0.1", 0, "0f1e"),
               transfer,
-              RunFile.copies(run));
+              () -> RunFile.copies(run));
       remote = KIT.spawn(RemoteStore.create(server.address(), transfer, System::nanoTime));
     }
 

@@ -1,0 +1,79 @@
+package org.actornas.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.ControllerProtocol;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.transfer.FolderArchive;
+import org.actornas.protocol.transfer.LeaderFolder;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Lease;
+import org.actornas.runs.CodeVersion;
+import org.actornas.runs.FailedAttempt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LedFolderTest {
+  @TempDir private Path run;
+  private String holder = "gpu-1-2";
+
+  private LeaderFolder.Receipt deliver(String node, long bytes, String holderAfterwards)
+      throws IOException {
+    return new LedFolder(run, CodeVersion.of(""), () -> CompletableFuture.completedFuture(status()))
+        .receive(
+            new LeaderFolder.Delivery(node, "7/0", bytes),
+            into -> {
+              Files.createFile(into.resolve("of-" + node));
+              holder = holderAfterwards;
+            });
+  }
+
+  private ControllerProtocol.Status status() {
+    WorkerStatus.HeldLease lease =
+        new WorkerStatus.HeldLease(new Lease.LeaseId(7, 1, 1), "evaluate");
+    return new ControllerProtocol.Status(
+        new Standing(1, 1, "", 0, 0, 0, 0, Objectives.REWARD, List.of()),
+        List.of(new WorkerStatus(holder, "cpu", Optional.of(lease), 0, "")),
+        "",
+        0,
+        0,
+        false);
+  }
+
+  @Test
+  void only_the_node_with_the_lease_replaces_the_files_of_a_trial() throws IOException {
+    assertThat(deliver("gpu-1", 1, holder)).isEqualTo(LeaderFolder.Receipt.TAKEN);
+    assertThat(deliver("gpu-1", 1, "b-1")).isEqualTo(LeaderFolder.Receipt.NOT_LEASED);
+    assertThat(deliver("b", Long.MAX_VALUE, holder)).isEqualTo(LeaderFolder.Receipt.NO_ROOM);
+    assertThat(deliver("b", 1, holder)).isEqualTo(LeaderFolder.Receipt.TAKEN);
+    assertThat(deliver("gpu-1", 1, holder)).isEqualTo(LeaderFolder.Receipt.NOT_LEASED);
+    assertThat(FolderArchive.files(run)).containsExactly(run.resolve("evaluations/7/0/of-b"));
+  }
+
+  @Test
+  void the_next_node_gets_no_checkpoint_of_a_failed_attempt_whose_output_stays()
+      throws IOException {
+    Files.createFile(Files.createDirectories(RunFile.copies(run)).resolve("7-0.zip"));
+    new LedFolder(run, CodeVersion.of(""), () -> CompletableFuture.completedFuture(status()))
+        .receive(
+            new LeaderFolder.Delivery("gpu-1", "7/0", 0),
+            into -> {
+              for (String name : List.of(FailedAttempt.MARK, "stderr.txt", "checkpoint")) {
+                Files.createFile(into.resolve(name));
+              }
+            });
+    holder = "b-1";
+    deliver("b", 1, holder);
+    assertThat(FolderArchive.files(run))
+        .containsExactlyInAnyOrder(
+            run.resolve("evaluations/7/0/of-b"), run.resolve("evaluations/failed/7/0/stderr.txt"));
+  }
+}

@@ -1,0 +1,40 @@
+package org.actornas.programs;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A folder of files for a test. */
+record Project(Path folder) {
+  Path write(String name, String text) throws IOException {
+    Files.createDirectories(folder.resolve(name).resolveSibling(""));
+    return Files.writeString(folder.resolve(name), text);
+  }
+
+  Project with(String... names) throws IOException {
+    for (String name : names) {
+      write(name, folder.getFileName() + "'s " + name);
+    }
+    return this;
+  }
+
+  void large(String name, int mebibytes) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(write(name, "").toFile(), "rw")) {
+      file.setLength((long) mebibytes << 20);
+    }
+  }
+
+  ProjectFiles files() throws IOException {
+    return new ProjectFiles(folder, file -> file.endsWith("lab.txt"));
+  }
+
+  List<String> taken() throws IOException {
+    return files().taken().stream().map(file -> folder.relativize(file).toString()).toList();
+  }
+
+  byte[] archive() throws IOException {
+    return CodeArchive.of(folder, files().taken());
+  }
+}
