@@ -38,7 +38,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
-              + " scaling, nodes, ranking, worth, gains, race, search; pytorch, which needs PyTorch; release, which needs"
+              + " scaling, nodes, snapshot, ranking, worth, gains, race, search; pytorch, which needs PyTorch; release, which needs"
               + " --against; optuna, which needs Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes and supernet_optuna, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =

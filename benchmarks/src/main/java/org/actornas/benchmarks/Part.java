@@ -22,6 +22,7 @@ enum Part {
   WORKERS,
   SCALING,
   NODES,
+  SNAPSHOT,
   RANKING,
   WORTH,
   GAINS,
@@ -40,7 +41,7 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, NODES -> List.of("");
+      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, NODES, SNAPSHOT -> List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
           List.of(
@@ -121,6 +122,7 @@ enum Part {
       case WORKERS -> WorkersProcess.measure(variant);
       case SCALING -> ScalingProcess.measure();
       case NODES -> NodesProcess.measure();
+      case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case WORTH -> WorthProcess.measure(Integer.parseInt(variant), directory);
       case GAINS -> GainsProcess.measure(Integer.parseInt(variant), directory);
