@@ -179,22 +179,33 @@ public final class ProjectFiles {
         && folder.toRealPath().equals(place);
   }
 
-  private static String ofFolder(Path folder) {
+  private static String ofFolder(Path folder) throws IOException {
     if (ENVIRONMENTS.contains(name(folder)) || hasAny(folder, "pyvenv.cfg", "conda-meta")) {
       return "an environment";
     }
     boolean isRun =
         hasAny(folder, RunFile.CONFIG.toString())
             && hasAny(folder, RunFile.HISTORY.toString(), RunFile.LOCK.toString());
-    boolean isFetched =
-        hasAny(folder, Program.ARCHITECTURE)
-            && (folder.endsWith(RunFile.BEST.toString()) || hasAny(folder, Program.STDOUT));
+    List<Path> entries = Disk.list(folder);
     return isRun
-            || isFetched
+            || isResult(folder)
+            || (!entries.isEmpty() && entries.stream().allMatch(ProjectFiles::isResult))
             || hasAny(folder, ".host", "http-token")
             || (RUNS.contains(name(folder)) && !hasAny(folder, "__init__.py"))
         ? "runs"
         : "";
+  }
+
+  /** Whether nas fetch or nas report has written a file or folder. */
+  private static boolean isResult(Path path) {
+    return switch (name(path)) {
+      case "report.html", "figures" -> Files.exists(path.resolveSibling("report.html"));
+      case "front" -> hasAny(path, RunFile.FRONT.toString());
+      case "best" -> hasAny(path, Program.ARCHITECTURE);
+      default ->
+          hasAny(path, Program.ARCHITECTURE)
+              && hasAny(path, Program.STDOUT, "trial/" + Program.STDOUT);
+    };
   }
 
   private static boolean hasAny(Path folder, String... names) {

@@ -33,11 +33,16 @@ class ProjectFilesTest {
         "runs/r/history.jsonl",
         "wandb/a.py",
         "r/best/architecture.json",
+        "r/report.html",
+        "r/figures/a.svg",
+        "r/front/pareto.csv",
+        "got/architecture.json",
+        "got/trial/stdout.txt",
         "cluster/http-token",
         "ca.key",
         "lab.txt",
         "env/größe 1.py");
-    assertThat(project.taken()).containsExactly("env/größe 1.py", "r", "runs", "train.py");
+    assertThat(project.taken()).containsExactly("env/größe 1.py", "runs", "train.py");
     assertThat(project.files().leftOut())
         .containsEntry(project.folder().resolve("e"), "an environment");
   }
