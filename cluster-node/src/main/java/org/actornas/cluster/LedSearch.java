@@ -28,7 +28,7 @@ final class LedSearch {
       "it waits for a worker node; nas node --config conf/worker.conf starts one";
 
   private static final String NO_PROGRAMS =
-      "no worker node may run its program, so it waits; start one with nas.cluster.allow-programs = true";
+      "no worker node may run its program, so it waits; start one with nas.cluster.allow-programs = true (NAS_ALLOW_PROGRAMS=true)";
 
   private sealed interface State {}
 
@@ -52,6 +52,7 @@ final class LedSearch {
   private HostedSearch saved;
   private State state = new Queued();
   private boolean hasCommand;
+  private boolean areWorkersSetAside;
 
   /**
    * The progress of the search when it was last paused. Users see it while the search has no
@@ -93,6 +94,7 @@ final class LedSearch {
 
   void onOffered(NodeProtocol.Assigned work, RemainingTime remaining, long nanos) {
     state = new Working(work, remaining, nanos);
+    areWorkersSetAside = false;
     paused = Optional.empty();
   }
 
@@ -101,6 +103,10 @@ final class LedSearch {
     if (state instanceof Working working) {
       working.remaining().epochEnded(took, working.age(nanos));
     }
+  }
+
+  void onWorkers(List<WorkerStatus> workers) {
+    areWorkersSetAside = !workers.isEmpty() && workers.stream().allMatch(WorkerStatus::isSetAside);
   }
 
   void onPaused(Standing standing) {
@@ -174,11 +180,7 @@ final class LedSearch {
       message = NO_PROGRAMS;
     }
     boolean isLed = stage == SearchStage.STARTING || stage == SearchStage.RUNNING;
-    List<WorkerStatus> workers =
-        controller.map(ControllerProtocol.Status::workers).orElse(List.of());
-    boolean areSetAside =
-        isLed && !workers.isEmpty() && workers.stream().allMatch(WorkerStatus::isSetAside);
-    if (message.isEmpty() && areSetAside) {
+    if (message.isEmpty() && isLed && areWorkersSetAside) {
       message = "it waits, because all its workers are set aside";
     }
     return new SearchStatus(
@@ -189,18 +191,20 @@ final class LedSearch {
         message.isEmpty() && isLed ? waiting(nodes) : message,
         controller.or(this::last),
         elapsedSeconds(now),
-        stage == SearchStage.RUNNING
+        stage == SearchStage.RUNNING && !lacksNodes(nodes)
             ? controller.map(status -> remainingSeconds(status, nodes, nanos)).orElse(Double.NaN)
             : Double.NaN,
         saved.submitter(),
-        areSetAside || lacksNodes(nodes));
+        lacksNodes(nodes));
   }
 
   /** Whether the search has its turn, but no node can work on it. */
   boolean lacksNodes(WorkerNodes nodes) {
     return work().isPresent()
         && saved.stage() == SearchStage.RUNNING
-        && (!waiting(nodes).isEmpty() || (hasCommand && !nodes.allowPrograms()));
+        && (areWorkersSetAside
+            || !waiting(nodes).isEmpty()
+            || (hasCommand && !nodes.allowPrograms()));
   }
 
   /**

@@ -78,7 +78,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
 
   private record Removed(HostProtocol.Remove command, Answered answer) implements Command {}
 
-  /** Notices that the last worker node has left, which sends no message. */
+  /** Notices that the last worker node has left or is set aside, which sends no message. */
   private record Review() implements Command {}
 
   private record Retry(String run) implements Command {}
@@ -157,7 +157,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         .onMessage(NotBegun.class, this::onNotBegun)
         .onMessage(Amended.class, this::onAmended)
         .onMessage(Removed.class, this::onRemoved)
-        .onMessage(Review.class, review -> act())
+        .onMessage(Review.class, review -> onReview())
         .onMessage(Retry.class, this::onRetry)
         .onMessage(Released.class, this::onReleased)
         .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
@@ -326,6 +326,11 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     return e;
   }
 
+  private Behavior<Command> onReview() throws IOException {
+    onGetOverview(new HostProtocol.GetOverview(getContext().getSystem().ignoreRef()));
+    return act();
+  }
+
   private void onGetOverview(HostProtocol.GetOverview get) {
     Map<String, CompletableFuture<Optional<ControllerProtocol.Status>>> asked = new HashMap<>();
     for (LedSearch search : searches.open()) {
@@ -355,6 +360,11 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   }
 
   private Behavior<Command> onStatusArrived(StatusArrived arrived) {
+    arrived
+        .running()
+        .forEach(
+            (run, status) ->
+                searches.search(run).ifPresent(search -> search.onWorkers(status.workers())));
     List<HostProtocol.SearchStatus> statuses =
         searches.status(
             arrived.running(), nodes, partners.clock().instant(), partners.nanoTime().getAsLong());

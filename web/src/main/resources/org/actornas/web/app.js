@@ -13,7 +13,7 @@ import { Decisions } from './decisions.js';
 import { Output } from './trial.js';
 import { Log } from './log.js';
 import { Compare } from './compare.js';
-import { Cluster } from './cluster.js';
+import { Cluster, Trouble } from './cluster.js';
 
 const RUN_VIEWS = {
   overview: Overview, architectures: Architectures, controller: Controller, decisions: Decisions, log: Log, output: Output
@@ -67,7 +67,7 @@ function App() {
 
 function View({ view, run, tab, place, query }) {
   switch (view) {
-    case 'run': return html`<${Run} ...${{ run, query }} tab=${Object.hasOwn(RUN_VIEWS, tab) ? tab : 'overview'} />`;
+    case 'run': return html`<${Run} ...${{ run, query, place }} tab=${Object.hasOwn(RUN_VIEWS, tab) ? tab : 'overview'} />`;
     case 'compare': return html`<${Compare} query=${query} />`;
     case 'cluster': return html`<${Cluster} />`;
     case 'log': return html`<h1 tabindex="-1">Log</h1><${Log} run="" query=${query} />`;
@@ -75,7 +75,7 @@ function View({ view, run, tab, place, query }) {
   }
 }
 
-function Run({ run, tab, query }) {
+function Run({ run, tab, query, place }) {
   const { answer, error } = useAnswer(url('api/run', { run }), { run });
   const detail = answer && asShown(answer);
   const optional = { controller: detail?.has_controller,
@@ -88,6 +88,7 @@ function Run({ run, tab, query }) {
       ${tabs.map(name => html`
         <a href=${address(['run', run, name])} aria-current=${name === tab ? 'page' : undefined}>${name}</a>`)}
     </nav>
+    ${place.cluster && ['queued', 'running'].includes(detail?.state) && html`<${Trouble} run=${run} />`}
     ${(!detail || error?.status) && html`<${Waiting} error=${error} />`}
     ${detail && html`<${RUN_VIEWS[tab]} ...${{ run, query, detail }} />`}
     ${detail && (line || decisions) && html`<${ArchitectureDialog} ...${{ detail, line, decisions }} />`}`;

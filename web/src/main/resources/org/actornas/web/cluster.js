@@ -120,6 +120,16 @@ function objectiveValues({ objective: ranked, ...search }) {
   });
 }
 
+/* Says why an open search waits, and which of its nodes do not work. */
+export function Trouble({ run }) {
+  const { answer } = useAnswer(`status?run=${encodeURIComponent(run)}`, { interval: INTERVAL_MS });
+  const lines = answer ? [
+    ...answer.searches.filter(one => one.run === run && one.waiting).map(one => `${run}: ${one.message}`),
+    ...answer.nodes.filter(node => node.run === run && node.failure).map(node => `${node.name}: ${node.failure}`),
+  ] : [];
+  return lines.length > 0 && html`<ul class="notes">${lines.map(line => html`<li class="bad">${line}</li>`)}</ul>`;
+}
+
 function Search({ overview, children }) {
   const { search } = overview;
   const row = overview.searches.find(one => one.run === overview.run);
