@@ -185,6 +185,18 @@ final class Launch {
       return " There is no '%s' in %s. Check its name in evaluation.command."
           .formatted(script.get(), start);
     }
+    Optional<String> data =
+        words.stream()
+            .skip(1)
+            .map(word -> word.substring(word.indexOf('=') + 1))
+            .filter(word -> word.matches("\\w[^\\s]*[./][^\\s]+") && lastError.contains(word))
+            .filter(
+                word -> !word.equals(Program.ARCHITECTURE) && Files.notExists(start.resolve(word)))
+            .findFirst();
+    if (data.isPresent()) {
+      return " There is no '%s' in the folder where nas was started on this machine."
+          .formatted(data.get());
+    }
     boolean hasPlaceholders = !words.equals(settings.command());
     String choices =
         "the program must read its choices from the file that NAS_ARCHITECTURE_FILE names.";

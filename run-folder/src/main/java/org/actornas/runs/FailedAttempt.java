@@ -15,6 +15,9 @@ public final class FailedAttempt {
   /** The empty file that marks such a folder. */
   public static final String MARK = ".failed";
 
+  /** The folder beside the trials that keeps the output of such attempts. */
+  public static final String FOLDER = "failed";
+
   private FailedAttempt() {}
 
   public static boolean isIn(Path folder) {
@@ -27,7 +30,7 @@ public final class FailedAttempt {
   public static void clear(Path evaluations, String name) throws IOException {
     Path folder = evaluations.resolve(name);
     if (isIn(folder)) {
-      Path kept = Files.createDirectories(evaluations.resolve("failed").resolve(name));
+      Path kept = Files.createDirectories(evaluations.resolve(FOLDER).resolve(name));
       for (String output : List.of("stdout.txt", "stderr.txt")) {
         if (Files.exists(folder.resolve(output))) {
           Files.move(

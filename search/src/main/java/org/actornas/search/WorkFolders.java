@@ -82,7 +82,12 @@ public final class WorkFolders {
       command = command.stream().map(word -> inCopy(word, submitted, copy.project())).toList();
     }
     SearchProgram.require(search, project, command);
-    start.requireScript(project, run, "Copy the program's files to this node.");
+    start.requireScript(
+        project,
+        run,
+        snapshot.isEmpty()
+            ? "Copy the program's files to this node."
+            : "The submitted code lacks it too. Check its name, or copy it to the folder in which this node starts.");
     return "nas.%s = %s\nnas.evaluation.command = %s\n"
         .formatted(
             StartFolder.KEY,

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.runs.FailedAttempt;
 import org.actornas.runs.Run;
 import org.actornas.runs.UnreadableRunException;
 
@@ -60,6 +61,8 @@ public record TrialOutput(List<Excerpt> files, String message) {
     if (found.isEmpty()) { // a step with several evaluations has a folder for each
       Disk.list(own).stream().sorted().forEach(inner -> found.addAll(filesIn(inner)));
     }
+    found.addAll(
+        0, filesIn(own.resolveSibling(FailedAttempt.FOLDER).resolve(Long.toString(trial))));
     List<Excerpt> files = new ArrayList<>();
     for (Path file : found) {
       String path = own.relativize(file).toString();

@@ -147,4 +147,13 @@ class TrialFilesTest {
     write("evaluations/2/stdout.txt", "another attempt");
     assertThat(printed(next).get(0).text()).isEqualTo("another attempt");
   }
+
+  @Test
+  void the_output_of_an_attempt_on_another_node_comes_first() throws Exception {
+    write("evaluations/failed/77/stderr.txt", "no data");
+    write("evaluations/77/stdout.txt", "loss=1");
+    assertThat(printed("trial=77"))
+        .extracting(TrialOutput.Excerpt::text)
+        .containsExactly("no data", "loss=1");
+  }
 }

@@ -130,7 +130,7 @@ final class AwaitedFailures {
       print(subject, reason);
     } else if (said.add("show")) {
       screen.print(
-          "More failures are left out. To list all trials: "
+          "More failures like these are left out. To list all trials: "
               + cluster.suggestRemote("show", run, "--csv"));
     }
   }

@@ -111,7 +111,9 @@ final class AwaitedSearches {
           "To continue the search: " + cluster.suggest("resume", run));
       return ExitCode.SEARCH_STOPPED;
     }
-    screen.print("After you have removed the cause: " + cluster.suggest("resume", run));
+    screen.print(
+        "After you have removed the cause: " + cluster.suggest("resume", run),
+        "A resume keeps the settings. For another command or other objectives, submit a new search.");
     return ExitCode.SEARCH_FAILED;
   }
 

@@ -16,6 +16,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.programs.CodeArchive;
+import org.actornas.programs.CommandPaths;
 import org.actornas.programs.ProgramSettings;
 import org.actornas.programs.ProjectFiles;
 import org.actornas.programs.ScriptHash;
@@ -61,6 +62,13 @@ final class ProjectUpload {
       CodeVersion version = new CodeVersion(snapshot, script.text());
       if (!snapshot.isEmpty()) {
         describe(search, project, files.orElseThrow(), version);
+        new CommandPaths(search.command(), project, false)
+            .missingScript()
+            .ifPresent(
+                name ->
+                    lines.accept(
+                        "warning: there is no '%s' in %s, so only nodes that have it can run the search"
+                            .formatted(Printable.of(name), project)));
         script
             .fixedPlace()
             .ifPresent(

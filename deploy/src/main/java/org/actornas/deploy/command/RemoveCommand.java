@@ -133,6 +133,10 @@ final class RemoveCommand implements Callable<Integer> {
     console.print("delete " + run + "? [y/N] ");
     console.flush();
     String answer = answers.readLine();
+    if (answer == null) {
+      console.println("not deleted: there is no answer. Scripts need --yes");
+      console.flush();
+    }
     return answer != null && answer.strip().equalsIgnoreCase("y");
   }
 

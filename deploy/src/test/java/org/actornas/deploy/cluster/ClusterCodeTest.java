@@ -17,6 +17,8 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.transfer.FolderArchive;
+import org.actornas.runs.RunState;
+import org.actornas.search.config.Runs;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -160,6 +162,29 @@ class ClusterCodeTest {
                 Collections.max(
                     history(),
                     Comparator.comparingDouble(line -> line.path("reward").asDouble()))));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_search_whose_last_node_is_set_aside_is_not_running() throws Exception {
+    Files.writeString(
+        project.resolve("read.py"),
+        "import sys, time; open(sys.argv[1]); time.sleep(0.3); print('{\"loss\": 1}')");
+    Files.writeString(
+        project.resolve("s.conf"),
+        CONFIG + "nas.evaluation.command = \"/usr/bin/python3 read.py data/rows {x}\"");
+    NodeProcess good = worker(1);
+    Files.createFile(home(good).resolve("data/rows"));
+    worker(2);
+    cluster.awaitWorkerNodes(2);
+    nas(0, "submit --config s.conf --evaluations 90");
+    cluster.awaitStatus(
+        "a node is set aside",
+        now -> now.path("nodes").toString().matches(".*set aside.*There is no 'data/rows'.*"));
+    nas(0, "drain " + good.name());
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> Runs.at(cluster.run()).state() == RunState.QUEUED);
   }
 
   private static String model(JsonNode trial) {
