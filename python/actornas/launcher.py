@@ -18,6 +18,8 @@ from pathlib import Path
 from typing import IO, TextIO
 from urllib.parse import unquote
 
+from . import carried
+
 # Reads a pipe, which the system closes if the caller is killed.
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
@@ -45,7 +47,7 @@ class ConfigurationError(SearchError, ValueError):
 def find() -> str:
     """Returns the path of nas."""
     given = os.environ.get("NAS_HOME")
-    for home in [Path(given)] if given else _homes():
+    for home in [Path(given)] if given else [carried.HOME, *_homes()]:
         if found := shutil.which(str(home.absolute() / "bin/nas")) or shutil.which(str(home.absolute() / "nas")):
             return found
     if not given and (found := shutil.which("nas")):
