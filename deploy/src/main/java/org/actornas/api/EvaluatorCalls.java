@@ -45,7 +45,7 @@ final class EvaluatorCalls implements EvaluationMethod {
   public Report run(String name, String architectureJson, StepListener steps) {
     Choices choices = JavaValues.choices(architectureJson);
     Report result = attempt(name, choices, steps);
-    for (int i = 1; i < settings.attempts() && result.hasFailed(); i++) {
+    for (int i = 1; i < settings.attempts() && result.hasMalfunctioned(); i++) {
       LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
       result = attempt(name, choices, steps);
     }
@@ -136,14 +136,18 @@ final class EvaluatorCalls implements EvaluationMethod {
 
   private static Report result(Evaluation evaluation) {
     if (!Double.isFinite(evaluation.reward())) {
-      return Report.failed(
-          "The evaluator returned the reward %s, which is not a finite number%s"
-              .formatted(
-                  evaluation.reward(),
-                  evaluation.numbers().isEmpty() || evaluation.numbers().containsKey("loss")
-                      ? ""
-                      : ". To optimize one of %s, name it as an objective"
-                          .formatted(evaluation.numbers().keySet())));
+      String reason =
+          "The evaluator returned the reward %s, which is not a finite number"
+              .formatted(evaluation.reward());
+      boolean lacksObjective =
+          Double.isNaN(evaluation.reward())
+              && !evaluation.numbers().isEmpty()
+              && !evaluation.numbers().containsKey("loss");
+      return lacksObjective
+          ? Report.failed(
+              "%s. To optimize one of %s, name it as an objective"
+                  .formatted(reason, evaluation.numbers().keySet()))
+          : Report.failed(reason).asInvalid();
     }
     return Report.of(
         evaluation.reward(),

@@ -79,7 +79,7 @@ final class AttemptOutput {
   Report result(int exitCode, OutputReading reading, Launch launch) {
     Report result = exitCode == 0 ? reading.result() : Report.failed(ProgramExit.explain(exitCode));
     return result.hasFailed()
-        ? Report.failed(
+        ? result.explained(
             result.failure()
                 + quote(lastError, exitCode == 0)
                 + (sinceNotFound.get() < TRACEBACK ? launch.adviceOnMissingFile(lastError) : ""))

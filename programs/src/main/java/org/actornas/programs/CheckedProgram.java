@@ -47,7 +47,7 @@ public final class CheckedProgram implements EvaluationMethod {
     Report result = program.run(name, architectureJson, steps);
     if (!result.hasFailed()) {
       works.set(true);
-    } else if (!works.get() && result.timeout().isEmpty()) {
+    } else if (!works.get() && !result.isInvalid() && result.timeout().isEmpty()) {
       // A program that lacks something fails as quickly for any architecture.
       Duration limit = Duration.ofNanos(2 * (nanoTime.getAsLong() - started)).plus(MARGIN);
       succeeded.get().ifPresent(json -> check(name, json, limit));

@@ -21,11 +21,20 @@ public interface EvaluationMethod extends AutoCloseable {
     /** Receives a result that has no step. */
     default void printed(Report result) {}
 
-    /** Receives a warning that the command or its output may be misread. It may be repeated. */
+    /**
+     * Receives a reason to doubt the result, with its remedy. The summary lists each distinct text
+     * once, so it should not differ between trials.
+     */
     default void doubted(String reason) {}
 
     /** Receives the unit after a number in a text; empty if it has none. */
     default void sawUnit(String name, String unit) {}
+
+    /** Receives a text that the trial records. It replaces an earlier one of this name. */
+    default void recorded(String name, String text) {}
+
+    /** Receives the line from which a number of the result was read. */
+    default void quoted(String name, String line) {}
   }
 
   /**

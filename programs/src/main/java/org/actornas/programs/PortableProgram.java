@@ -228,6 +228,16 @@ public final class PortableProgram implements EvaluationMethod {
     }
 
     @Override
+    public void recorded(String name, String text) {
+      listener.recorded(name, text);
+    }
+
+    @Override
+    public void quoted(String name, String line) {
+      listener.quoted(name, line);
+    }
+
+    @Override
     public void measured(double step, double reward) {
       listener.measured(step, reward);
     }

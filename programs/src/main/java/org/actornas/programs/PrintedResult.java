@@ -107,7 +107,7 @@ final class PrintedResult {
   }
 
   synchronized void readLine(String line) {
-    objects.readLine(DECORATION.matcher(line).replaceAll(""));
+    objects.readLine(DECORATION.matcher(PrintedTexts.take(line, doubts::recorded)).replaceAll(""));
   }
 
   /**
@@ -316,21 +316,27 @@ final class PrintedResult {
   }
 
   private static Report unreadable(String printed) {
-    return Report.failed(
-        "The program's last result cannot be read: %s. Expected JSON like {\"reward\": 0.9}, of at most %d MiB"
-            .formatted(quote(printed), ProgramOutput.LONGEST_LINE >> 20));
+    Report failure =
+        Report.failed(
+            "The program's last result cannot be read: %s. Expected JSON like {\"reward\": 0.9}, of at most %d MiB"
+                .formatted(quote(printed), ProgramOutput.LONGEST_LINE >> 20));
+    return DIVERGED.matcher(printed).find() ? failure.asInvalid() : failure;
   }
 
   private static Report report(JsonNode object) {
     String name = object.has(REWARD) ? REWARD : LOSS;
     JsonNode value = object.path(name);
     if (!isFinite(value)) {
-      return Report.failed(
-          "The program printed the %s %s, which is not a finite number%s"
-              .formatted(
-                  name,
-                  value.isNumber() ? value.asText() : value,
-                  value.isTextual() ? ", but a text" : ""));
+      Report failure =
+          Report.failed(
+              "The program printed the %s %s, which is not a finite number%s"
+                  .formatted(
+                      name,
+                      value.isNumber() ? value.asText() : value,
+                      value.isTextual() ? ", but a text" : ""));
+      return value.isNumber() || value.asText().matches("(?i)nan|-?inf(inity)?")
+          ? failure.asInvalid()
+          : failure;
     }
     List<NamedNumber> numbers = new ArrayList<>();
     for (Map.Entry<String, JsonNode> field : object.properties()) {

@@ -155,11 +155,11 @@ public final class Program implements EvaluationMethod {
 
       try {
         Report result = attempt(filled, architectureJson, own, steps, limits);
-        for (int i = 1; i < limits.attempts() && result.hasFailed(); i++) {
+        for (int i = 1; i < limits.attempts() && result.hasMalfunctioned(); i++) {
           LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
           result = attempt(filled, architectureJson, own, steps, limits);
         }
-        if (isOnCluster && result.hasFailed()) {
+        if (isOnCluster && result.hasMalfunctioned()) {
           Files.write(Files.createDirectories(own).resolve(FailedAttempt.MARK), new byte[0]);
         }
         shared

@@ -52,27 +52,26 @@ public final class ProgramEngine implements Engine {
   @Override
   public Outcome.Evaluated evaluate(Work.Evaluate work, long weightsVersion, Listener listener) {
     List<Report> reports = new ArrayList<>();
+    TaskRemarks remarks = new TaskRemarks(work.architectures().size());
     for (Architecture architecture : work.architectures()) {
+      remarks.beginTrial();
       boolean isOnly = work.architectures().size() == 1;
       String evaluation = work.minibatch() + (isOnly ? "" : "/" + reports.size());
       RungListener rungs =
           new RungListener(
               reports.isEmpty() ? watch.firstRung() : 0,
               listener,
-              new StepCurve(watch.objective(), work.architectures().size()));
+              new StepCurve(watch.objective(), work.architectures().size()),
+              remarks);
       String choices = json.apply(architecture);
       Report result = program.run(evaluation, choices, rungs);
       if (result.hasFailed()) {
         LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure(), choices);
       } else {
-        watch
-            .ignoredLoss(result)
-            .ifPresent(reason -> LogEvent.SETTING_DOUBTFUL.log(LOG, "evaluation.command", reason));
+        watch.ignoredLoss(result).ifPresent(rungs::doubted);
         watch
             .succeeded(result)
-            .ifPresent(
-                reason ->
-                    LogEvent.SETTING_DOUBTFUL.log(LOG, "evaluation.compare-from-step", reason));
+            .ifPresent(reason -> rungs.doubt("evaluation.compare-from-step", reason));
       }
       reports.add(rungs.withProgress(result));
     }
@@ -84,6 +83,7 @@ public final class ProgramEngine implements Engine {
     private final long first;
     private final Listener listener;
     private final StepCurve curve;
+    private final TaskRemarks remarks;
     private final long startMillis = millis.getAsLong();
     private final long startNanos = nanoTime.getAsLong();
     private int last = -1;
@@ -91,7 +91,8 @@ public final class ProgramEngine implements Engine {
     /** The number of rungs that the program has passed. */
     private int passed;
 
-    RungListener(long first, Listener listener, StepCurve curve) {
+    RungListener(long first, Listener listener, StepCurve curve, TaskRemarks remarks) {
+      this.remarks = remarks;
       this.first = first;
       this.listener = listener;
       this.curve = curve;
@@ -102,7 +103,8 @@ public final class ProgramEngine implements Engine {
       double seconds = TimeUnit.NANOSECONDS.toMicros(nanoTime.getAsLong() - startNanos) / 1e6;
       return result
           .promoted(passed)
-          .with(new Course(startMillis, seconds, curve.points(), program.code()));
+          .with(
+              new Course(startMillis, seconds, curve.points(), program.code(), remarks.ofTrial()));
     }
 
     @Override
@@ -112,9 +114,24 @@ public final class ProgramEngine implements Engine {
 
     @Override
     public void doubted(String reason) {
+      doubt("evaluation.command", reason);
+    }
+
+    void doubt(String setting, String reason) {
+      remarks.doubt(reason); // in each task, because a task's result may be lost
       if (watch.isNew(reason)) {
-        LogEvent.SETTING_DOUBTFUL.log(LOG, "evaluation.command", reason);
+        LogEvent.SETTING_DOUBTFUL.log(LOG, setting, reason);
       }
+    }
+
+    @Override
+    public void recorded(String name, String text) {
+      remarks.record(name, text).ifPresent(this::doubted);
+    }
+
+    @Override
+    public void quoted(String name, String line) {
+      remarks.quote(name, line);
     }
 
     @Override

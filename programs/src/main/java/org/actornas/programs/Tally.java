@@ -231,7 +231,8 @@ public final class Tally {
       }
       if (!Double.isFinite(value)) {
         return Report.failed(
-            "%s the %s %s, which is not a finite number".formatted(source, name, value));
+                "%s the %s %s, which is not a finite number".formatted(source, name, value))
+            .asInvalid();
       }
     }
     return Report.of(

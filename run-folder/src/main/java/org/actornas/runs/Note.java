@@ -1,8 +1,12 @@
 package org.actornas.runs;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.actornas.analysis.measure.Doubts;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -22,6 +26,8 @@ import org.actornas.runs.results.ShownObjectives;
 public record Note(String kind, String text) {
   static final String EXHAUSTED =
       "The search space is exhausted: each of its architectures was evaluated.";
+
+  private static final int MOST_RAISED = 20;
 
   public static Note bad(String text) {
     return new Note("bad", sentence(text));
@@ -67,7 +73,10 @@ public record Note(String kind, String text) {
 
   private static List<Note> aboutTrials(RunSnapshot record) {
     List<Note> notes = new ArrayList<>();
-    failures(record.history(), "evaluations").ifPresent(text -> notes.add(bad(text)));
+    raised(record.history()).forEach(text -> notes.add(new Note("bad", text)));
+    failures(record.history(), Report::hasMalfunctioned, "evaluations")
+        .ifPresent(text -> notes.add(bad(text)));
+    invalid(record).ifPresent(text -> notes.add(new Note("info", text)));
     record
         .ranking()
         .best()
@@ -86,6 +95,36 @@ public record Note(String kind, String text) {
     return notes;
   }
 
+  /** The doubts that trials have raised, each once. */
+  private static List<String> raised(List<Trial> trials) {
+    Map<String, Long> first = new LinkedHashMap<>();
+    for (Trial trial : trials) {
+      trial.result().remarks().doubts().forEach(doubt -> first.putIfAbsent(doubt, trial.step()));
+    }
+    Stream<String> shown =
+        first.entrySet().stream()
+            .limit(MOST_RAISED)
+            .map(
+                one ->
+                    "First in trial %d: %s"
+                        .formatted(one.getValue(), one.getKey().replaceFirst("\\.?$", ".")));
+    int more = first.size() - MOST_RAISED;
+    return more > 0
+        ? Stream.concat(shown, Stream.of("Further doubts in history.jsonl: %d.".formatted(more)))
+            .toList()
+        : shown.toList();
+  }
+
+  /** Counts the invalid combinations of a search without shared weights; empty if it has none. */
+  public static Optional<String> invalid(RunSnapshot record) {
+    long count = record.history().stream().filter(trial -> trial.result().isInvalid()).count();
+    return count == 0 || !record.ranksAllTrials()
+        ? Optional.empty()
+        : Optional.of(
+            "%d of %d evaluations gave no finite number. They count as invalid combinations, and rank last."
+                .formatted(count, record.history().size()));
+  }
+
   private static List<Note> aboutCandidates(RunSnapshot record) {
     List<Note> notes = new ArrayList<>();
     Summary.Samples samples = Summary.Samples.of(record);
@@ -94,7 +133,8 @@ public record Note(String kind, String text) {
     boolean isUsual = record.presentation().program().isPresent() && samples.distinct() > 1;
     Doubts.repetition(samples.scored(), samples.distinct(), noun)
         .ifPresent(text -> notes.add(new Note(isUsual ? "info" : "bad", sentence(text))));
-    Optional<String> failures = failures(record.candidates().toList(), "final candidates");
+    Optional<String> failures =
+        failures(record.candidates().toList(), Report::hasFailed, "final candidates");
     if (failures.isPresent() && record.presentation().program().isPresent()) {
       notes.add(bad(failures.get()));
     } else if (samples.failed() > 0) {
@@ -122,8 +162,9 @@ public record Note(String kind, String text) {
         : Optional.empty();
   }
 
-  private static Optional<String> failures(List<Trial> trials, String noun) {
-    List<Report> failed = trials.stream().map(Trial::result).filter(Report::hasFailed).toList();
+  private static Optional<String> failures(
+      List<Trial> trials, Predicate<Report> counts, String noun) {
+    List<Report> failed = trials.stream().map(Trial::result).filter(counts).toList();
     if (failed.isEmpty()) {
       return Optional.empty();
     }

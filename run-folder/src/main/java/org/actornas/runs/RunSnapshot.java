@@ -14,6 +14,8 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Remarks;
+import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
@@ -201,6 +203,20 @@ public record RunSnapshot(
         .filter(entry -> !entry.report().hasFailed())
         .findFirst()
         .map(Ranking.Entry::trial);
+  }
+
+  /** The remarks of a ranked trial. For a mean, they are those of the first repeat that counts. */
+  public Remarks remarksOf(Trial ranked) {
+    return history.stream()
+        .filter(
+            one ->
+                one.position().equals(ranked.position())
+                    && one.architecture().equals(ranked.architecture()))
+        .map(Trial::result)
+        .filter(one -> one.progress() == ranked.result().progress())
+        .findFirst()
+        .map(Report::remarks)
+        .orElse(Remarks.NONE);
   }
 
   /** The ten best architectures, best first. */

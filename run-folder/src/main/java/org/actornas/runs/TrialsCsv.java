@@ -3,6 +3,7 @@ package org.actornas.runs;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class TrialsCsv {
     if (run.history().stream().map(trial -> trial.result().code()).distinct().count() > 1) {
       csv.add(csv.unused("trial_", "code"), trial -> trial.result().code());
     }
+    csv.addTexts();
     return csv;
   }
 
@@ -139,6 +141,21 @@ public final class TrialsCsv {
     }
     for (String name : numbers) {
       add(unused("result_", name), trial -> trial.result().number(name));
+    }
+  }
+
+  private void addTexts() {
+    List<Map<String, Object>> texts =
+        trials.stream()
+            .map(
+                trial ->
+                    Collections.<String, Object>unmodifiableMap(
+                        trial.result().remarks().textsByName()))
+            .toList();
+    for (String name : texts.stream().flatMap(one -> one.keySet().stream()).distinct().toList()) {
+      columns.put(
+          unused("text_", name),
+          texts.stream().map(one -> one.getOrDefault(name, Double.NaN)).toList());
     }
   }
 

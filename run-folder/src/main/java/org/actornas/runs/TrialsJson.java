@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Remarks;
 
 /**
  * Writes the trials of a search, and its best architectures, as JSON. docs/files.md has the keys.
@@ -48,6 +49,9 @@ public final class TrialsJson {
     into.put("trial", trial.step()).put("feasible", run.objectives().accepts(trial.result()));
     fill(into.putObject("choices"), run.problem().space().choicesOf(trial.architecture()));
     fill(into.putObject("numbers"), numbers);
+    Remarks remarks = run.remarksOf(trial);
+    remarks.textsByName().forEach(into.putObject("texts")::put);
+    remarks.quotesByName().forEach(into.putObject("quotes")::put);
   }
 
   private static void fill(ObjectNode into, Map<String, Object> values) {

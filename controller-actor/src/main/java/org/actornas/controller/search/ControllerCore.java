@@ -40,6 +40,7 @@ public final class ControllerCore<W> {
   private final boolean hasUsersModel;
   private final Budget budget;
   private final Endings endings;
+  private final FirstRemarks remarks;
   private final LeaseDesk<W> desk;
   private final Teamwork teamwork;
   private final SearchLog log;
@@ -84,7 +85,8 @@ public final class ControllerCore<W> {
     this.budget = settings.search().budget();
     this.samplesOnDemand = !settings.search().usesSharedWeights();
     saved.ifPresent(snapshot -> state.restore(snapshot, history));
-    this.endings = new Endings(settings.search(), state);
+    this.endings = new Endings(settings.search(), state, history);
+    this.remarks = new FirstRemarks(history, log);
     this.teamwork = new Teamwork(settings.leases().team(), settings.search(), state, log);
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
     this.health = new SearchHealth(log, settings.subject().guessing());
@@ -204,7 +206,7 @@ public final class ControllerCore<W> {
     this.now = now;
     Optional<Report> failed =
         samplesOnDemand && outcome instanceof Outcome.Evaluated all
-            ? all.reports().stream().filter(Report::hasFailed).findFirst()
+            ? all.reports().stream().filter(Report::hasMalfunctioned).findFirst()
             : Optional.empty();
     if (failed.isPresent() && desk.repeats(lease, workerId, failed.get().failure(), now)) {
       proceed();
@@ -478,7 +480,10 @@ public final class ControllerCore<W> {
     Effects effects = state.apply(event);
     effects.tasks().forEach(desk::add);
     if (!effects.history().isEmpty()) {
-      actions.add(new ControllerAction.RecordHistory<>(effects.history()));
+      endings.count(effects.history());
+      actions.add(
+          new ControllerAction.RecordHistory<>(
+              effects.history().stream().map(remarks::sift).toList()));
     }
     Objective objective = state.objectives().main();
     if (event instanceof SearchEvent.RewardAccepted accepted) {

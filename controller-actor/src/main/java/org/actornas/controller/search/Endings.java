@@ -1,7 +1,9 @@
 package org.actornas.controller.search;
 
+import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
 
 /** Decides with which result a search ends. */
@@ -9,36 +11,83 @@ final class Endings {
   /** The search fails after this many failed program evaluations, unless one has succeeded. */
   private static final int HOPELESS = 10;
 
+  /**
+   * A search with no limit on its trials fails after this many invalid ones, unless one has
+   * succeeded.
+   */
+  private static final int MOST_INVALID = 200;
+
   private final SearchSettings settings;
   private final SearchState state;
 
   /** The number of policy updates before this process resumed the search. */
   private final long earlierUpdates;
 
-  Endings(SearchSettings settings, SearchState state) {
+  /** The number of invalid architectures since then. */
+  private long invalid;
+
+  private boolean hasMalfunction;
+  private String lastInvalid = "";
+
+  Endings(SearchSettings settings, SearchState state, List<Trial> history) {
     this.settings = settings;
     this.state = state;
     this.earlierUpdates = state.updatesInSearch();
+    history.forEach(this::note);
+  }
+
+  /** Counts the trials of a task. */
+  void count(List<Trial> trials) {
+    trials.forEach(this::note);
+    invalid +=
+        trials.stream()
+            .filter(trial -> trial.result().isInvalid())
+            .map(Trial::architecture)
+            .distinct()
+            .count();
+  }
+
+  private void note(Trial trial) {
+    hasMalfunction |= trial.result().hasMalfunctioned();
+    if (trial.result().isInvalid()) {
+      lastInvalid = trial.result().failure();
+    }
   }
 
   /** Gives up a search whose program always fails; empty while there is hope. */
   Optional<SearchEnd> hopeless() {
     int perStep = settings.controller().architecturesPerStep();
     long updates = state.updatesInSearch();
-    return settings.usesSharedWeights()
-            || (updates - earlierUpdates) * perStep < HOPELESS
-            || best().isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            new SearchEnd.Failed(
-                "the program failed for each of the first %d architectures"
-                    .formatted(updates * perStep)));
+    if (settings.usesSharedWeights() || best().isPresent()) {
+      return Optional.empty();
+    }
+    if (hasMalfunction && (updates - earlierUpdates) * perStep - invalid >= HOPELESS) {
+      return Optional.of(
+          new SearchEnd.Failed(
+              "the program failed for each of the first %d architectures%s"
+                  .formatted(
+                      updates * perStep - invalid, invalid == 0 ? "" : " that were not invalid")));
+    }
+    boolean isEndless =
+        settings.budget().replacesEpochs() && !settings.budget().has(Budget.Part.EVALUATIONS);
+    return isEndless && invalid >= MOST_INVALID
+        ? Optional.of(noneValid(invalid + " architectures were invalid, and none was valid"))
+        : Optional.empty();
+  }
+
+  private SearchEnd noneValid(String finding) {
+    return new SearchEnd.Failed(
+        "%s. The last time: %s Check the program, narrow the search space, name a valid combination in start-with, or allow more trials with budget.evaluations"
+            .formatted(finding, lastInvalid.replaceFirst("\\.?$", ".")));
   }
 
   /** The end of a search that has nothing left to do. */
   SearchEnd finished() {
     if (best().isPresent()) {
       return new SearchEnd.Completed(best().get(), state.scored(), state.finalsResult());
+    }
+    if (!settings.usesSharedWeights() && !hasMalfunction && !lastInvalid.isEmpty()) {
+      return noneValid("every architecture was invalid");
     }
     return new SearchEnd.Failed(
         settings.usesSharedWeights()

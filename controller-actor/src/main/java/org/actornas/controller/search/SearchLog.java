@@ -18,6 +18,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
+import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.Budget;
@@ -157,6 +158,14 @@ public final class SearchLog {
         shown.main().name(),
         shown.of(best),
         space.map(all -> all.json(best.architecture())));
+  }
+
+  void numberRead(Trial trial, Remarks.NamedText quote) {
+    double value =
+        quote.name().equals(Objective.REWARD.name())
+            ? trial.reward()
+            : trial.result().number(quote.name());
+    log(LogEvent.NUMBER_READ, trial.step(), quote.name(), value, quote.text());
   }
 
   /** Logs a final candidate that was scored or retrained. */

@@ -36,6 +36,10 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("architectures", "epoch"),
       "A program has evaluated all `architectures` of the search space, so the search ends."),
+  NUMBER_READ(
+      Level.INFO,
+      List.of("trial", "name", "value", "line"),
+      "The `value` of an objective or constraint comes from this `line` of the program. It is logged for the first result after a start or resume."),
   BEST_IMPROVED(
       Level.INFO,
       List.of("trial", "objective", "value", "choices"),
@@ -607,9 +611,11 @@ public enum LogEvent implements Labelled {
   private static final Map<String, LogEvent> BY_LABEL =
       Arrays.stream(values()).collect(toUnmodifiableMap(LogEvent::label, event -> event));
 
-  /** The keys that the line of each event has. */
-  private static final Set<String> COMMON_KEYS =
-      Set.of("time", "level", "event", "run", "node", "role", "thread", "logger");
+  /** The keys that a line of the log may have besides those of its event. */
+  public static final Set<String> COMMON_KEYS =
+      Set.of(
+          "time", "level", "event", "message", "node", "role", "run", "actor", "thread", "logger",
+          "error");
 
   private final Level level;
 

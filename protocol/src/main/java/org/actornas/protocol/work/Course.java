@@ -9,10 +9,18 @@ import java.util.List;
  * @param curve the main objective at some of the reported steps, in their order
  * @param code the version of the user's code; empty if it is unknown
  */
-public record Course(long startMillis, double seconds, List<Point> curve, String code) {
-
+public record Course(
+    long startMillis, double seconds, List<Point> curve, String code, Remarks remarks) {
   public Course {
     curve = List.copyOf(curve);
+  }
+
+  public Course(long startMillis, double seconds, List<Point> curve, String code) {
+    this(startMillis, seconds, curve, code, Remarks.NONE);
+  }
+
+  public Course with(Remarks other) {
+    return new Course(startMillis, seconds, curve, code, other);
   }
 
   public record Point(double step, double value) {}

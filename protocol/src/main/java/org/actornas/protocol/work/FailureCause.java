@@ -8,4 +8,7 @@ import java.time.Duration;
 public sealed interface FailureCause {
   /** The last attempt ran longer than its limit. */
   record TimedOut(Duration limit) implements FailureCause {}
+
+  /** The program worked, but an objective or constraint is infinite or NaN for these choices. */
+  record Invalid() implements FailureCause {}
 }

@@ -89,6 +89,27 @@ public record Report(
     return new Report(reward, numbers, failure, stopped, promotions, course, late);
   }
 
+  /** Returns a copy of this failure with an invalid combination of choices as its cause. */
+  public Report asInvalid() {
+    Optional<FailureCause> invalid = Optional.of(new FailureCause.Invalid());
+    return new Report(reward, numbers, failure, stopped, promotions, course, invalid);
+  }
+
+  /** Whether the failure is the program's verdict on the choices. */
+  @JsonIgnore
+  public boolean isInvalid() {
+    return cause.orElse(null) instanceof FailureCause.Invalid;
+  }
+
+  /** Whether the program itself has failed, so that another attempt or another node may succeed. */
+  public boolean hasMalfunctioned() {
+    return hasFailed() && !isInvalid();
+  }
+
+  public Remarks remarks() {
+    return course.map(Course::remarks).orElse(Remarks.NONE);
+  }
+
   /** Returns a copy of this report with another sentence about its failure. */
   public Report explained(String text) {
     return new Report(reward, numbers, text, stopped, promotions, course, cause);

@@ -36,6 +36,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
+import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.jspecify.annotations.Nullable;
@@ -88,16 +89,22 @@ public final class HistoryFile {
       String time,
       String failure,
       double timeoutSeconds,
+      boolean invalid,
       boolean stopped,
       int promotions,
       String code,
       String started,
       double seconds,
-      @JsonSetter(contentNulls = Nulls.FAIL) List<double[]> curve) {
+      @JsonSetter(contentNulls = Nulls.FAIL) List<double[]> curve,
+      @JsonSetter(contentNulls = Nulls.FAIL) List<String> doubts,
+      @JsonSetter(contentNulls = Nulls.FAIL) Map<String, String> texts,
+      @JsonSetter(contentNulls = Nulls.FAIL) Map<String, String> quotes) {
     Report report() {
       Report report = new Report(reward, NamedNumber.all(numbers), failure, stopped, promotions);
       if (timeoutSeconds > 0) {
         report = report.timedOut(Duration.ofMillis(Math.round(timeoutSeconds * 1000)));
+      } else if (invalid) {
+        report = report.asInvalid();
       }
       if (started.isEmpty()) {
         return code.isEmpty() ? report : report.with(Course.untimed(code.intern()));
@@ -114,7 +121,8 @@ public final class HistoryFile {
             Instant.parse(started).toEpochMilli(),
             seconds,
             curve.stream().map(point -> new Course.Point(point[0], point[1])).toList(),
-            code.intern());
+            code.intern(),
+            Remarks.of(doubts, texts, quotes));
       } catch (DateTimeException | ArithmeticException e) {
         throw new IllegalArgumentException("started is no time: " + started, e);
       }
@@ -131,6 +139,10 @@ public final class HistoryFile {
           .put("started", "")
           .put("code", "")
           .put("seconds", 0)
+          .put("invalid", false)
+          .<ObjectNode>set("doubts", JSON.createArrayNode())
+          .<ObjectNode>set("texts", JSON.createObjectNode())
+          .<ObjectNode>set("quotes", JSON.createObjectNode())
           .set("curve", JSON.createArrayNode());
 
   /** The line of a trial, with its line feed. */
@@ -175,7 +187,11 @@ public final class HistoryFile {
                   .curve()
                   .forEach(point -> curve.addArray().add(point.step()).add(point.value()));
             });
-    line.put("code", report.code());
+    line.put("code", report.code()).put("invalid", report.isInvalid());
+    Remarks remarks = report.remarks();
+    remarks.doubts().forEach(line.putArray("doubts")::add);
+    remarks.textsByName().forEach(line.putObject("texts")::put);
+    remarks.quotesByName().forEach(line.putObject("quotes")::put);
     line.properties().removeIf(USUAL.properties()::contains);
     try {
       return (JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);

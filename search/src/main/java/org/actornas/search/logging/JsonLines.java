@@ -27,10 +27,7 @@ import org.slf4j.event.KeyValuePair;
  */
 final class JsonLines extends EncoderBase<ILoggingEvent> {
   /** Keys that no event may use for its own values. */
-  static final Set<String> RESERVED =
-      Set.of(
-          "time", "level", "event", "message", "node", "role", "run", "actor", "thread", "logger",
-          "error");
+  static final Set<String> RESERVED = LogEvent.COMMON_KEYS;
 
   /** The logging context key under which Akka stores the actor path. */
   private static final String AKKA_SOURCE = "akkaSource";
