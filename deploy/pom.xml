@@ -273,7 +273,7 @@
       </build>
     </profile>
     <profile>
-      <!-- builds the files of a release in target/release: an archive of the distribution, a list of its
+      <!-- builds the files of a release in target/release: an archive of the distribution, a wheel, a list of its
            components (CycloneDX), and checksums. The distribution then also contains man pages -->
       <id>release</id>
       <properties>
