@@ -100,7 +100,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
   }
 
   private Behavior<Command> onHistory(RecordHistory command) {
-    storage.files().history(command.lines());
+    storage.record(command.lines());
     return this;
   }
 

@@ -30,6 +30,7 @@ final class AttemptOutput {
   private final AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
   private final CountDownLatch unread = new CountDownLatch(2);
   private volatile String lastError = "";
+  private volatile String notFound = "";
 
   /** The consumers receive the lines of stdout and of stderr. */
   AttemptOutput(Path own, long maxBytes, Consumer<String> printed, Consumer<String> logged) {
@@ -49,6 +50,9 @@ final class AttemptOutput {
         line -> {
           lastError = line;
           sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
+          if (sinceNotFound.get() == 0) {
+            notFound = line;
+          }
           logged.accept(line);
         });
   }
@@ -82,7 +86,9 @@ final class AttemptOutput {
         ? result.explained(
             result.failure()
                 + quote(lastError, exitCode == 0)
-                + (sinceNotFound.get() < TRACEBACK ? launch.adviceOnMissingFile(lastError) : ""))
+                + (sinceNotFound.get() < TRACEBACK
+                    ? launch.adviceOnMissingFile(lastError, notFound, own)
+                    : ""))
         : result;
   }
 

@@ -74,7 +74,9 @@ public final class CommandTemplate {
 
   /** The texts in braces that stay although they are outside of code. */
   public List<String> unknown() {
-    return inBraces(word -> !word.isCode()).filter(name -> !names.contains(name)).toList();
+    return inBraces(word -> !word.isCode())
+        .filter(name -> !names.contains(name) && !name.equals(DirectoryPlaceholder.NAME))
+        .toList();
   }
 
   /** The names in braces that occur only in code or format strings, where they stay. */
@@ -82,6 +84,37 @@ public final class CommandTemplate {
     List<String> replaced = inBraces(this::isFilled).toList();
     return inBraces(word -> true)
         .filter(name -> names.contains(name) && !replaced.contains(name))
+        .toList();
+  }
+
+  /** The decisions that the command passes, but whose braces stay in a format string. */
+  public List<String> alsoInFormats() {
+    return inBraces(word -> !word.isCode() && !isFilled(word)).filter(passed()::contains).toList();
+  }
+
+  /** Whether the command has a name as in {@code ${lr}}, outside of code. */
+  public boolean isVariable(String name) {
+    return allWords().anyMatch(word -> !word.isCode() && word.text().contains("${" + name + "}"));
+  }
+
+  /** The words in which the value of a decision is filled in. */
+  List<ChangedValues.Use> uses(String name) {
+    String placeholder = "{" + name + "}";
+    return allWords()
+        .filter(this::isFilled)
+        .filter(
+            word ->
+                BRACES
+                    .matcher(word.text())
+                    .results()
+                    .anyMatch(found -> name.equals(found.group(2))))
+        .map(
+            word ->
+                new ChangedValues.Use(
+                    word.text().equals(placeholder),
+                    ALONE.matcher(word.text().replaceAll("[\"']", "")).matches(),
+                    options.contains(name)))
+        .distinct()
         .toList();
   }
 
@@ -95,9 +128,9 @@ public final class CommandTemplate {
   }
 
   /** An argument, or a word of a shell text. */
-  private record Word(String text, boolean isCode) {}
+  record Word(String text, boolean isCode) {}
 
-  private static List<Word> words(ShellText shell, List<ShellText.Span> spans) {
+  static List<Word> words(ShellText shell, List<ShellText.Span> spans) {
     List<String> texts = spans.stream().map(shell::unquoted).toList();
     List<ArgumentRole> inner = ArgumentRole.allOf(texts);
     return IntStream.range(0, texts.size())
@@ -112,15 +145,18 @@ public final class CommandTemplate {
         .mapToObj(i -> new ShellText(command.get(i)));
   }
 
-  private Stream<String> inBraces(Predicate<Word> counts) {
+  private Stream<Word> allWords() {
     return Stream.concat(
-            IntStream.range(0, command.size())
-                .filter(i -> roles.get(i) != ArgumentRole.SHELL)
-                .mapToObj(i -> new Word(command.get(i), roles.get(i) == ArgumentRole.CODE)),
-            shellTexts()
-                .flatMap(
-                    shell ->
-                        shell.commands().stream().flatMap(spans -> words(shell, spans).stream())))
+        IntStream.range(0, command.size())
+            .filter(i -> roles.get(i) != ArgumentRole.SHELL)
+            .mapToObj(i -> new Word(command.get(i), roles.get(i) != ArgumentRole.DATA)),
+        shellTexts()
+            .flatMap(
+                shell -> shell.commands().stream().flatMap(spans -> words(shell, spans).stream())));
+  }
+
+  private Stream<String> inBraces(Predicate<Word> counts) {
+    return allWords()
         .filter(counts)
         .flatMap(word -> BRACES.matcher(word.text()).results())
         .flatMap(found -> Stream.ofNullable(found.group(2)))

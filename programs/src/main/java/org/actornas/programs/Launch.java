@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.programs.ProgramSettings.WorkingDirectory;
+import org.actornas.runs.KeptFiles;
 
 /** Gives the program of an evaluation its arguments, its working folder and its variables. */
 final class Launch {
@@ -33,6 +34,16 @@ final class Launch {
           "(?i)no ?such ?(file|dir)|not ?found|(does ?n.t|does not) exist|no module"
               + " named|ENOENT|(can.?t|cannot|could ?n.?t|could not|unable to)"
               + " (open|find|access)|no rule to make");
+
+  /**
+   * Matches the absolute path that a message names just after or before saying that it is missing.
+   */
+  private static final Pattern MISSING_PATH =
+      Pattern.compile(
+          ("(?i)(?:%1$s)(?:[\\s:,]|ectory|error|exception|file|directory|or|open|at){0,20}+['\"‘`]?/"
+                  + "|(?<![^\\s'\"‘`])/[^:'\"’`]{1,1000}?['\"’`]?:? \\(?"
+                  + "(?:no such file|not found|does not exist)(?!.*['\"‘`])")
+              .formatted(NOT_FOUND.pattern()));
 
   private final ProgramSettings settings;
   private final Path start;
@@ -101,7 +112,8 @@ final class Launch {
     }
     variables.put("NAS_ARCHITECTURE_FILE", own.resolve(Program.ARCHITECTURE).toString());
     variables.put("NAS_TRIAL_DIRECTORY", own.toString());
-    return builder;
+    return builder.command(
+        DirectoryPlaceholder.filled(builder.command(), own.toString(), variables));
   }
 
   /** Describes a process with the folder {@code own} that gets its architectures later. */
@@ -158,6 +170,7 @@ final class Launch {
 
   /** Removes the links, because a copy of the run could otherwise hold the data many times. */
   void unlink(Path own) throws IOException {
+    var unused = own.resolve(KeptFiles.IN_USE).toFile().delete();
     for (Path path : Stream.concat(paths.links().stream(), paths.ownFolders().stream()).toList()) {
       // From the top down, so that nothing is deleted through a link.
       for (int names = 1; names <= path.getNameCount(); names++) {
@@ -168,9 +181,11 @@ final class Launch {
     }
   }
 
-  /** Watches the files that all evaluations share. */
-  SharedFiles sharedFiles() {
-    return new SharedFiles(runsInStart ? List.of() : paths.sharedPaths());
+  /** Keeps the files in the first folder of a kept process from deletion, until {@link #unlink}. */
+  void markInUse(Path own) throws IOException {
+    if (!runsInStart && Files.isDirectory(own)) {
+      Files.write(own.resolve(KeptFiles.IN_USE), new byte[0]);
+    }
   }
 
   /** Whether a line of a program's stderr says that a file or a module is missing. */
@@ -178,8 +193,17 @@ final class Launch {
     return NOT_FOUND.matcher(line).find();
   }
 
-  /** Returns the advice for a program that did not find a file; empty if there is none. */
-  String adviceOnMissingFile(String lastError) {
+  /** Whether a missing file has an absolute path that does not derive from the working folder. */
+  private static boolean isMissingAnywhere(String line, Path own) {
+    return MISSING_PATH.matcher(line).find() && !line.contains(own + File.separator);
+  }
+
+  /**
+   * Returns the advice for a program that did not find a file; empty if there is none.
+   *
+   * @param notFound the last line that {@linkplain #saysNotFound says so}
+   */
+  String adviceOnMissingFile(String lastError, String notFound, Path own) {
     Optional<String> script = paths.missingScript().filter(lastError::contains);
     if (script.isPresent()) {
       return " There is no '%s' in %s. Check its name in evaluation.command."
@@ -203,7 +227,7 @@ final class Launch {
     if (runsInStart) {
       return lastError.contains(Program.ARCHITECTURE) ? " In the start folder, " + choices : "";
     }
-    return settings.folders().start().toString().isEmpty()
+    return settings.folders().start().toString().isEmpty() || isMissingAnywhere(notFound, own)
         ? ""
         : " The program runs in a folder of its own. To run it in %s, set evaluation.working-directory = start.%s"
             .formatted(start, hasPlaceholders ? "" : " There, " + choices);

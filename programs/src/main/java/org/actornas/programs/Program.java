@@ -44,7 +44,6 @@ public final class Program implements EvaluationMethod {
   private final ProgramSettings settings;
   private final CommandTemplate template;
   private final Scoring scoring;
-  private final SharedFiles shared;
   private final Path folder;
 
   /** Whether a process waits for its next trial. */
@@ -67,7 +66,6 @@ public final class Program implements EvaluationMethod {
     this.template = new CommandTemplate(settings.command(), placeholders);
     this.scoring = scoring;
     this.folder = folder.toAbsolutePath().normalize();
-    this.shared = supervisor.launch().sharedFiles();
   }
 
   /** Lets one process serve many trials from now on, if the program connects to its channel. */
@@ -162,19 +160,12 @@ public final class Program implements EvaluationMethod {
         if (isOnCluster && result.hasMalfunctioned()) {
           Files.write(Files.createDirectories(own).resolve(FailedAttempt.MARK), new byte[0]);
         }
-        shared
-            .firstChange()
-            .ifPresent(
-                changed ->
-                    LogEvent.SETTING_DOUBTFUL.log(
-                        LOG,
-                        "evaluation.command",
-                        "%s has changed, and all evaluations share it. If the program keeps its checkpoints there, the results are wrong: give it a name that does not exist in the start folder, and start a new search"
-                            .formatted(changed)));
         return result;
       } finally {
         if (!supervisor.livesIn(own)) {
           filled.unlink(own);
+        } else {
+          filled.markInUse(own);
         }
       }
     } catch (IOException e) {

@@ -14,17 +14,15 @@ import org.actornas.protocol.transfer.FolderArchive;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.transfer.LeaderFolder.Receipt;
-import org.actornas.runs.FailedAttempt;
+import org.actornas.runs.KeptFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends the files of evaluations to the node that leads the search. Calls block. */
 public final class TrialFiles {
   /** The list of the files that an evaluation's folder on the core node lacks. */
-  public static final String LEFT = "left-on-node.txt";
+  public static final String LEFT = KeptFiles.LEFT;
 
-  private static final List<String> OUTPUT =
-      List.of(Program.ARCHITECTURE, Program.STDOUT, Program.STDERR, LEFT, FailedAttempt.MARK);
   private static final Logger LOG = LoggerFactory.getLogger(TrialFiles.class);
 
   private final FolderCopier copier;
@@ -82,6 +80,7 @@ public final class TrialFiles {
     try {
       files.addAll(FolderArchive.files(folder));
       files.removeAll(output(folder));
+      files.remove(folder.resolve(KeptFiles.IN_USE));
       files.sort(Comparator.comparingLong(file -> file.toFile().length()));
       int count = 0;
       for (long room = maxBytes; count < files.size(); count++) {
@@ -135,7 +134,7 @@ public final class TrialFiles {
   }
 
   private static List<Path> output(Path folder) {
-    return OUTPUT.stream().map(folder::resolve).filter(Files::isRegularFile).toList();
+    return KeptFiles.OUTPUT.stream().map(folder::resolve).filter(Files::isRegularFile).toList();
   }
 
   private static long bytes(List<Path> files) {

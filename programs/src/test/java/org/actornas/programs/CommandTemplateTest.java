@@ -57,6 +57,12 @@ class CommandTemplateTest {
           python3 t.py -c {lr}                       | python3 t.py -c 1e-3
           sh -e t.sh -c {sizes}                      | sh -e t.sh -c 64 3.10
           awk -v x={lr} {lr} {lr}                    | awk -v x=1e-3 {lr} 1e-3
+          awk -f p.awk {lr} {lr}                     | awk -f p.awk 1e-3 1e-3
+          gawk -F{lr} --file=p.awk {lr}              | gawk -F1e-3 --file=p.awk 1e-3
+          awk -v a=1 -fp.awk -- {lr}                 | awk -v a=1 -fp.awk -- 1e-3
+          jq -nf p.jq --args {lr}                    | jq -nf p.jq --args 1e-3
+          julia -p {lr} t.jl                         | julia -p 1e-3 t.jl
+          gawk -f p.awk -e {lr} {lr}                 | gawk -f p.awk -e {lr} 1e-3
           jq -c --arg a {lr} {lr}                    | jq -c --arg a 1e-3 {lr}
           sh -c {lr}<architecture.json               | sh -c {lr}<architecture.json
           """)
@@ -133,5 +139,20 @@ class CommandTemplateTest {
         .singleElement()
         .asString()
         .contains("--verbose is left out");
+  }
+
+  @Test
+  void the_folder_of_the_trial_arrives_whole_whatever_its_name() throws IOException {
+    trials = trials.resolve("it's a \"$b\" c");
+    String own = trials.resolve("0").toString();
+    String script =
+        "printf '%s\\n' @ \"@\" '@' @/{epoch} {@} \"$0\" >@/out; cat out"
+            .replace("@", DirectoryPlaceholder.TEXT);
+
+    assertThat(output("sh", "-c", script + " # architecture.json", "-o={nas.trial-directory}/{lr}"))
+        .containsExactly(
+            own, own, own, own + "/{epoch}", DirectoryPlaceholder.TEXT, "-o=" + own + "/1e-3");
+    assertThat(output("sh", "-c", "printf %s {nas.trial-directory}/{text}"))
+        .endsWith(own + "/" + TEXT);
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +19,8 @@ import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a running program reaches the user's files. */
 class ProgramFoldersTest {
@@ -80,18 +81,6 @@ class ProgramFoldersTest {
     assertThat(trials.resolve("0/data/a.csv")).doesNotExist();
     assertThat(start.resolve("data/model")).hasContent("mine");
     assertThat(start.resolve("empty")).isEmptyDirectory();
-  }
-
-  @Test
-  void a_change_of_a_shared_file_is_noticed_once() throws IOException {
-    SharedFiles shared = new SharedFiles(List.of(start.resolve("data")));
-    Files.createDirectory(start.resolve("data/__pycache__"));
-    assertThat(shared.firstChange()).isEmpty();
-
-    Files.setLastModifiedTime(start.resolve("data/a.csv"), FileTime.fromMillis(1000));
-
-    assertThat(shared.firstChange()).contains(start.resolve("data/a.csv"));
-    assertThat(shared.firstChange()).isEmpty();
   }
 
   @Test
@@ -198,5 +187,28 @@ class ProgramFoldersTest {
         new Program(new Supervisor(settings, Map.of(), () -> {}), size, Scoring.DEFAULT, trials)) {
       return program.run("0", "{\"size\": 1}").failure();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          false | FileNotFoundError: [Errno 2] No such file or directory: '/data/a b.csv'
+          false | cat: /data/a.csv: No such file or directory
+          false | java.io.FileNotFoundException: /data/a.csv (No such file or directory)
+          false | Error: ENOENT: no such file or directory, open '/data/a.csv'
+          false | FileNotFoundError: /data/a.csv not found.
+          false | sh: 0: cannot open /data/a.sh: No such file
+          true  | /code/p.sh: line 3: a.csv: No such file or directory
+          true  | /usr/bin/python3: No module named train
+          true  | No such file or directory: '$NAS_TRIAL_DIRECTORY/a.csv'
+          """)
+  void the_start_folder_is_no_remedy_for_an_absolute_path(boolean helps, String error) {
+    String failure =
+        run(WorkingDirectory.TRIAL, "echo \"%s\nat main\" >&2; exit 1".formatted(error)).failure();
+
+    assertThat(failure.contains("working-directory = start")).as(failure).isEqualTo(helps);
   }
 }

@@ -12,6 +12,7 @@ import org.actornas.programs.PortableProgram;
 import org.actornas.programs.Program;
 import org.actornas.programs.ProgramEngine;
 import org.actornas.programs.Scoring;
+import org.actornas.programs.SharedFiles;
 import org.actornas.programs.StepWatch;
 import org.actornas.programs.TrialFiles;
 import org.actornas.programs.TrialSettings;
@@ -53,7 +54,10 @@ public final class ProgramWorkload implements Workload {
   /** Runs the {@link SearchProgram} of a configuration. */
   static Workload of(SearchConfig config) {
     AtomicBoolean works = new AtomicBoolean();
-    return new ProgramWorkload(config, seat -> program(config, seat, works));
+    SharedFiles shared = new SharedFiles(config.evaluation().program());
+    return new ProgramWorkload(
+        config,
+        seat -> shared.watching(program(config, seat, works), RunFile.EVALUATIONS.in(seat.run())));
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import org.actornas.buffer.MemoryBuffer;
 import org.actornas.buffer.state.BufferState;
@@ -28,6 +29,7 @@ import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.KeptFiles;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.results.HistoryFile;
@@ -125,6 +127,12 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
             parts.supernet().isEmpty() || parts.problem().hasUsersModel()
                 ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of();
+        OptionalInt keepFiles = parts.config().shipping().keepFiles();
+        if (keepFiles.isPresent() && parts.supernet().isEmpty()) {
+          KeptFiles kept = new KeptFiles(run, parts.problem().objectives(), keepFiles.getAsInt());
+          kept.add(history);
+          storage.keepOnly(kept);
+        }
         Optional<WiderSpace> wider = Objects.requireNonNull(widened.get());
         if (wider.isPresent()) {
           saved = saved.map(search -> Widening.translated(search, wider.get(), history, parts));

@@ -45,7 +45,7 @@ public final class SettingNotes {
   private static final String PROGRAM =
       """
       evaluation.timeout evaluation.attempts evaluation.max-output evaluation.compare-from-step
-      evaluation.max-files evaluation.score evaluation.cores evaluation.repeats\
+      evaluation.max-files evaluation.keep-files evaluation.score evaluation.cores evaluation.repeats\
       """;
   private static final List<Group> OF_SOME_KINDS =
       List.of(
@@ -186,7 +186,7 @@ public final class SettingNotes {
     idle(true, "evaluation.attempts", withKind + ". Set workers.max-attempts");
     idle(
         true,
-        "evaluation.score evaluation.step-name evaluation.repeats evaluation.keep-alive",
+        "evaluation.score evaluation.step-name evaluation.repeats evaluation.keep-alive evaluation.keep-files",
         withKind + ", but only with kind = command");
     idle(true, "tensorflow.gpu-math", withKind + ", because the program does the computing");
     float factor = config.search().shared().learningRate().initial();
@@ -354,7 +354,7 @@ public final class SettingNotes {
     List<String> reasons = new ArrayList<>();
     if (!paths.shared().isEmpty()) {
       reasons.add(
-          "all evaluations share %s. If the program writes there, use a name that does not exist in %s. If it only reads there, an absolute path avoids this warning"
+          "all evaluations share %s. If the program writes there, use {nas.trial-directory} or a name that does not exist in %s. If it only reads there, an absolute path avoids this warning"
               .formatted(String.join(", ", paths.shared()), start.toAbsolutePath()));
     }
     if (!paths.outputs().isEmpty()) {

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.actornas.programs.ChangedValues;
 import org.actornas.programs.CommandTemplate;
+import org.actornas.programs.DirectoryPlaceholder;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.search.config.SearchConfig;
@@ -33,6 +35,13 @@ final class TuningNotes {
                       .formatted(Printable.of(decision.name()), bounds.min(), bounds.max()))
           .ifPresent(reason -> notes.add(new SettingNote("search-space.decisions", reason)));
     }
+    if (DirectoryPlaceholder.staysIn(config.command())) {
+      notes.add(
+          new SettingNote(
+              COMMAND,
+              DirectoryPlaceholder.TEXT
+                  + " stays unchanged in code, after a $, and in a shell text that has a here-document. Pass it as a further argument, or read the variable NAS_TRIAL_DIRECTORY"));
+    }
     List<SearchSpace.Decision> decisions = SearchProgram.placeholders(config);
     if (decisions.isEmpty()) {
       return notes;
@@ -53,6 +62,18 @@ final class TuningNotes {
               "{%s} stays unchanged in code, in an argument with a field that is no decision, and in a shell text that reads its choices itself or has a here-document. Pass it as a further argument. If the braces belong to the code, evaluation.placeholders = false avoids this warning"
                   .formatted(Printable.of(name))));
     }
+    for (String name : template.alsoInFormats()) {
+      notes.add(
+          new SettingNote(
+              COMMAND,
+              "{%s} stays unchanged in an argument with a field that is no decision. Unless the program fills in both, remove that field"
+                  .formatted(Printable.of(name))));
+    }
+    ChangedValues changed = new ChangedValues(config.evaluation().program(), template);
+    decisions.stream()
+        .flatMap(decision -> changed.warnings(decision).stream())
+        .distinct()
+        .forEach(reason -> notes.add(new SettingNote(COMMAND, Printable.of(reason))));
     List<String> passed = template.passed();
     List<String> others =
         decisions.stream()
@@ -60,6 +81,13 @@ final class TuningNotes {
             .filter(name -> !passed.contains(name))
             .distinct()
             .toList();
+    others.stream()
+        .filter(template::isVariable)
+        .map(
+            name ->
+                "${%1$s} is a variable, which nas does not set. For the value of the decision, write {%1$s}"
+                    .formatted(Printable.of(name)))
+        .forEach(reason -> notes.add(new SettingNote(COMMAND, reason)));
     if (!passed.isEmpty() && !others.isEmpty()) {
       notes.add(
           new SettingNote(
@@ -85,6 +113,10 @@ final class TuningNotes {
             .findFirst();
     if (meant.isPresent()) {
       return meant.map(name -> "Did you mean {" + name + "}?");
+    }
+    if (text.startsWith("nas.")
+        || CommandTemplate.letters(text).matches("(nas)?trialdir(ectory)?")) {
+      return Optional.of("Did you mean " + DirectoryPlaceholder.TEXT + "?");
     }
     Pattern asValue = Pattern.compile("(^|[=\\s])" + Pattern.quote("{" + text + "}") + "($|\\s)");
     return text.matches("\\p{L}[\\w.-]*")

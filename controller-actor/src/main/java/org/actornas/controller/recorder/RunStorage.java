@@ -26,7 +26,9 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.runs.KeptFiles;
 
 /**
  * Gives the leader of a search access to the run's {@linkplain RunFiles record} and checkpoints.
@@ -41,6 +43,7 @@ public final class RunStorage implements AutoCloseable {
   private final RunFiles files;
   private final List<DamagedFileException> damaged;
   private Optional<SavedSearch> saved;
+  private Optional<KeptFiles> kept = Optional.empty();
 
   private RunStorage(
       Identity identity,
@@ -178,6 +181,17 @@ public final class RunStorage implements AutoCloseable {
     return files;
   }
 
+  /** Lets each further checkpoint delete the files of the trials that are not among the best. */
+  public void keepOnly(KeptFiles best) {
+    kept = Optional.of(best);
+  }
+
+  /** Records the trials of one task. */
+  public void record(List<Trial> trials) {
+    files.history(trials);
+    kept.ifPresent(best -> best.add(trials));
+  }
+
   /**
    * Saves a checkpoint that covers everything recorded so far, and waits until it is on disk.
    *
@@ -200,6 +214,7 @@ public final class RunStorage implements AutoCloseable {
           .write(policy.version(), parts.hash(SavedSearchFormat.POLICY), fence);
     }
     deleteCopies(search);
+    kept.ifPresent(best -> best.deleteOthers(isLast));
     return parts.manifest();
   }
 

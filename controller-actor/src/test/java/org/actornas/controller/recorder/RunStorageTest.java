@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
@@ -27,11 +28,13 @@ import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.KeptFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -286,6 +289,27 @@ class RunStorageTest {
     }
     try (RunStorage storage = open()) {
       return storage.takeSaved().orElseThrow().weights().blocks();
+    }
+  }
+
+  @Test
+  void files_are_deleted_only_once_a_checkpoint_has_the_better_trial() throws IOException {
+    Path model =
+        Files.createFile(
+            Files.createDirectories(RunFile.evaluation(run, 0).resolve("0")).resolve("model"));
+    Trial worse = RecorderLines.evaluated(Phase.CONTROLLER, 0, 50);
+    Trial better =
+        Trial.of(
+            1,
+            CellSpace.of(3).mutate(worse.architecture(), new Random(1)),
+            RecorderLines.evaluated(Phase.CONTROLLER, 1, 40).result());
+    try (RunStorage storage = open()) {
+      storage.keepOnly(new KeptFiles(run, Objectives.PERPLEXITY, 1));
+      storage.record(List.of(worse, better));
+      assertThat(model).exists();
+
+      save(storage, snapshot(Phase.CONTROLLER));
+      assertThat(model).doesNotExist();
     }
   }
 }

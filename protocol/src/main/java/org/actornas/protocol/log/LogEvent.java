@@ -244,7 +244,7 @@ public enum LogEvent implements Labelled {
   FOLDER_NOT_TIDIED(
       Level.WARN,
       List.of("folder", "reason"),
-      "A worker node cannot update or delete its files of a run."),
+      "A worker node cannot update or delete its files of a run, or evaluation.keep-files cannot delete those of a trial."),
   WORKER_SET_ASIDE(
       Level.WARN,
       List.of("worker", "seconds", "reason"),

@@ -84,13 +84,18 @@ record Key<T>(
 
   /** A key whose value is a whole number, or {@value #AUTO}, which is read as empty. */
   static Key<OptionalInt> wholeOrAuto(String path, int min, int max) {
+    return wholeOr(AUTO, path, min, max);
+  }
+
+  /** A key whose value is a whole number, or a word, which is read as empty. */
+  static Key<OptionalInt> wholeOr(String word, String path, int min, int max) {
     Key<Integer> whole = whole(path, min, max);
     return new Key<>(
         path,
-        whole.expected() + ", or " + AUTO,
-        List.of(AUTO),
+        whole.expected() + ", or " + word,
+        List.of(word),
         (config, key) ->
-            config.getString(key).strip().equals(AUTO)
+            config.getString(key).strip().equals(word)
                 ? OptionalInt.empty()
                 : OptionalInt.of(whole.parser().apply(config, key)),
         value -> value.stream().boxed().allMatch(whole.allowed()));

@@ -107,6 +107,7 @@ public record SearchConfig(
           "nas.evaluation.cores",
           "nas.evaluation.max-output",
           "nas.evaluation.max-files",
+          "nas.evaluation.keep-files",
           "nas.evaluation.snapshot",
           "nas.evaluation.working-directory",
           "nas.evaluation.link-paths");
@@ -328,12 +329,13 @@ public record SearchConfig(
   public record Log(Level console, Level file, long maxFileSize, int maxFiles) {}
 
   /**
-   * What travels between the user and the worker nodes.
+   * What travels between the user and the worker nodes, and what stays.
    *
    * @param code the text of the submitted {@link CodeVersion}
    * @param maxFiles the most bytes that a trial sends to the core node, besides its output
+   * @param keepFiles how many of the best architectures keep their files; empty for all
    */
-  public record Shipping(boolean snapshot, String code, long maxFiles) {
+  public record Shipping(boolean snapshot, String code, long maxFiles, OptionalInt keepFiles) {
     public CodeVersion version() {
       CodeVersion submitted = CodeVersion.of(code);
       return snapshot ? submitted : new CodeVersion("", submitted.script());

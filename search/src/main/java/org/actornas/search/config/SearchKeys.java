@@ -308,7 +308,8 @@ final class SearchKeys {
               SearchConfig.Shipping.class,
               flag("evaluation.snapshot"),
               Key.text("run.code", "a text", any -> true),
-              size("evaluation.max-files", 0)),
+              size("evaluation.max-files", 0),
+              Key.wholeOr("all", "evaluation.keep-files", 1, 1_000_000_000)),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
 
@@ -327,6 +328,7 @@ final class SearchKeys {
     settings.ifPresent(all -> BudgetKeys.check(all, reader));
     settings.ifPresent(all -> StartWith.check(all, reader));
     settings.ifPresent(all -> SearchRules.checkPlaceholders(all, reader));
+    settings.ifPresent(all -> SearchRules.checkKeptFiles(all, reader));
     reader.rejectUnknownKeys();
     return settings;
   }

@@ -6,6 +6,7 @@ import static org.actornas.search.config.Key.decisions;
 import java.time.Duration;
 import java.util.List;
 import org.actornas.programs.CommandTemplate;
+import org.actornas.programs.DirectoryPlaceholder;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
@@ -185,6 +186,16 @@ final class SearchRules {
   static void checkPlaceholders(SearchConfig config, SettingsReader keys) {
     SearchConfig.Evaluation evaluation = config.evaluation();
     boolean isSupernet = evaluation.kind().reads(Keys.SUPERNET);
+    if ((isSupernet || evaluation.keepsAlive()) && DirectoryPlaceholder.isIn(config.command())) {
+      keys.reject(
+          "evaluation.command",
+          "%s can't be filled in, because one process serves many architectures. %s"
+              .formatted(
+                  DirectoryPlaceholder.TEXT,
+                  isSupernet
+                      ? "Remove it: a supernet has no folder for each trial"
+                      : "Let the program call actornas.directory(), or set evaluation.keep-alive = false"));
+    }
     if (!(isSupernet || evaluation.keepsAlive())
         || !evaluation.trial().placeholders()
         || config.searchesCells()) {
@@ -200,6 +211,17 @@ final class SearchRules {
               .formatted(
                   Printable.of(passed.get(0)),
                   isSupernet ? "kind = supernet" : "keep-alive = true"));
+    }
+  }
+
+  /** Rejects deleting files if any architecture can still become the best. */
+  static void checkKeptFiles(SearchConfig config, SettingsReader keys) {
+    if (config.shipping().keepFiles().isPresent()
+        && config.evaluation().kind().reads(Keys.PROGRAM)
+        && config.evaluation().repeats() == 0) {
+      keys.reject(
+          "evaluation.keep-files",
+          "expected all with nas.evaluation.repeats = 0, because further repeats can make any earlier trial the best");
     }
   }
 }
