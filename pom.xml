@@ -57,6 +57,7 @@
     <logback.version>1.6.10</logback.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <picocli.version>4.7.7</picocli.version>
+    <re2j.version>1.8</re2j.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <jackson.version>2.23.1</jackson.version>
@@ -317,6 +318,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <!-- only its reader of .gitignore is used, which needs no further library -->

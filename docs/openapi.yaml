@@ -770,6 +770,13 @@ components:
         result: {$ref: "#/components/schemas/Result"}
         value: {$ref: "#/components/schemas/Number", description: of the run's objective}
         mean_value: {$ref: "#/components/schemas/Number", description: of the rows that count in mean_reward}
+    NamedTexts:
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [name, text]
+        properties: {name: {type: string}, text: {type: string}}
     RunSummary:
       type: object
       required:
@@ -889,8 +896,10 @@ components:
         best:
           type: [object, "null"]
           additionalProperties: false
-          required: [decisions, text, perplexity, measured_on, report, repeats, stage, result, value, line, step, choices, state]
+          required: [decisions, text, perplexity, measured_on, report, repeats, stage, result, value, line, step, choices, state, quotes, texts]
           properties:
+            quotes: {$ref: "#/components/schemas/NamedTexts", description: the printed line of each objective and constraint}
+            texts: {$ref: "#/components/schemas/NamedTexts", description: what the trial has recorded}
             line: {type: integer}
             step: {type: integer}
             choices: {$ref: "#/components/schemas/Choices"}

@@ -21,6 +21,12 @@ public interface Evaluator {
      *     exception
      */
     void report(long step, Evaluation result);
+
+    /**
+     * Records a text with the trial, such as the path of its model. The last one of a name counts.
+     * Steps that belong to no search drop it.
+     */
+    default void text(String name, String text) {}
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.concurrent.CancellationException;
 import org.actornas.programs.EvaluationMethod;
 import org.actornas.programs.ProgramSettings;
 import org.actornas.programs.Scoring;
+import org.actornas.programs.StepOrder;
 import org.actornas.programs.Tally;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
@@ -89,11 +90,13 @@ final class EvaluatorCalls implements EvaluationMethod {
     private final Choices choices;
     private final StepListener steps;
     private final Tally tally;
+    private final StepOrder order;
     private volatile Report result = Report.failed("The evaluator did not end");
 
     Call(Choices choices, StepListener steps) {
       this.choices = choices;
       this.steps = steps;
+      this.order = new StepOrder(steps);
       this.tally = new Tally(scoring, "The evaluator returned", steps);
     }
 
@@ -113,12 +116,17 @@ final class EvaluatorCalls implements EvaluationMethod {
     }
 
     @Override
+    public void text(String name, String text) {
+      steps.recorded(name, text);
+    }
+
+    @Override
     public void report(long step, Evaluation intermediate) {
       if (Thread.currentThread().isInterrupted()) {
         throw new CancellationException("the search needs no further result of this evaluation");
       }
       if (scoring.takesLastReward()) {
-        steps.measured((double) step, intermediate.reward());
+        order.measured((double) step, intermediate.reward());
         steps.reached(step, result(intermediate));
       } else {
         tally.add(OptionalDouble.of((double) step), numbers(intermediate));

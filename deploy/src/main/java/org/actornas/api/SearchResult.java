@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.runs.Note;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.UnreadableRunException;
@@ -53,6 +54,15 @@ public record SearchResult(Path folder, boolean isComplete, List<Event.Evaluated
    */
   public String csv() {
     return TrialsCsv.of(read());
+  }
+
+  /**
+   * Reads the reasons to doubt the result from the folder, as the summary lists them.
+   *
+   * @throws SearchException if the folder cannot be read
+   */
+  public List<String> doubts() {
+    return Note.doubts(read());
   }
 
   private RunSnapshot read() {

@@ -52,9 +52,27 @@ class EvaluatorCallsTest {
     AtomicInteger calls = new AtomicInteger();
 
     Report result =
-        run((choices, steps) -> Evaluation.reward(calls.incrementAndGet() == 1 ? Double.NaN : 7));
+        run(
+            (choices, steps) -> {
+              if (calls.incrementAndGet() == 1) {
+                throw new IllegalStateException("busy");
+              }
+              return Evaluation.reward(7);
+            });
 
     assertThat(result.reward()).isEqualTo(7);
+  }
+
+  @Test
+  void an_invalid_combination_is_evaluated_once() {
+    AtomicInteger calls = new AtomicInteger();
+    Report result =
+        run(
+            (choices, steps) ->
+                Evaluation.loss(calls.incrementAndGet() * Double.POSITIVE_INFINITY));
+
+    assertThat(result.isInvalid()).isTrue();
+    assertThat(calls).hasValue(1);
   }
 
   @Test

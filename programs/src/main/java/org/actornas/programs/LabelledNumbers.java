@@ -4,10 +4,10 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,7 +58,22 @@ final class LabelledNumbers {
   private static final Pattern WORD = Pattern.compile(" \\p{L}[\\w/]*+(?!\\h*+[-=:\\d])");
 
   private static final String ADVICE =
-      ", and the last one counts. A name may include the word before it, as in \"val loss\"";
+      ", and the last one counts. A name may include the word before it, as in \"val loss\". Or give it a pattern";
+
+  private static final Pattern ALONE =
+      Pattern.compile("\\h*+(?:" + NONE + "|" + VALUE + ")(?<rest>\\D*+)");
+  private static final Pattern SCALE = Pattern.compile(" ?([kKMG])\\b");
+
+  /** Matches a further number that has no label of its own, in brackets or after a separator. */
+  private static final Pattern SECOND =
+      Pattern.compile(
+          "(?:\\h*+[(\\[]\\h*+(?i:(?:avg|average|mean|ema|running|smoothed)[.:=]?\\h*+)?|\\h*+(?:[/,|]|-+>|\u2192)\\h*+|\\h++)"
+              + "(?<number>-?\\d++(?:\\.\\d++)?+(?:[eE][-+]?\\d++)?+)");
+
+  /** Matches what follows a number that has no unit or noun of its own. */
+  private static final Pattern SECOND_END =
+      Pattern.compile(
+          "\\.?\\h*+$|\\h*+[)\\],;|]|/\\d++\\.|\\h++(?:[^\\p{L}%]|[\\w@/-]++\\h*+[=:\\d])");
 
   /** How many characters before a name can qualify it. */
   private static final int CONTEXT = 30;
@@ -67,6 +82,8 @@ final class LabelledNumbers {
   private final Set<String> withSign = new HashSet<>();
   private final Set<String> withoutBest = new HashSet<>();
   private final Map<String, String> splits = new HashMap<>();
+  private final Set<String> inSeveralSplits = new HashSet<>();
+  private final Map<String, RivalLines> rivals = new HashMap<>();
   private final List<String> names;
   private final String stepName;
   private final Pattern wanted;
@@ -97,8 +114,36 @@ final class LabelledNumbers {
                 + ")");
   }
 
-  Map<String, Double> in(String text) {
-    Map<String, Double> numbers = new LinkedHashMap<>();
+  /** Reads a text that is one number, with any unit; empty if it is something else. */
+  static OptionalDouble alone(String name, String text, boolean divides) {
+    Matcher found = ALONE.matcher(text);
+    return found.matches()
+        ? OptionalDouble.of(found.group("none") == null ? value(name, found, divides) : Double.NaN)
+        : OptionalDouble.empty();
+  }
+
+  /** The unit in or after a number that stands {@link #alone}. A factor after it is a unit too. */
+  static String unitOf(String name, String number, String after) {
+    Matcher found = ALONE.matcher(number);
+    String rest =
+        !found.matches() ? after : isBytes(name, found) ? "B" : found.group("rest") + after;
+    return Stream.of(UNIT.matcher(rest), SCALE.matcher(rest))
+        .filter(Matcher::lookingAt)
+        .map(unit -> unit.group(1))
+        .findFirst()
+        .orElse("");
+  }
+
+  RivalLines rivals(String name) {
+    return rivals.computeIfAbsent(name, RivalLines::new);
+  }
+
+  /**
+   * @param text the line without the objects that were read
+   */
+  FoundNumbers in(String text, String line) {
+    FoundNumbers all = new FoundNumbers();
+    Map<String, Double> numbers = all.values();
     StringBuilder rest = new StringBuilder();
     Matcher found = wanted.matcher(text);
     for (int end = 0; found.find(); end = found.end()) {
@@ -108,24 +153,59 @@ final class LabelledNumbers {
       boolean isNone = found.group("none") != null;
       if (name.equals(stepName)) {
         if (!isNone) {
-          numbers.putIfAbsent(name, value(found, false));
+          numbers.putIfAbsent(name, value(name, found, false));
         }
       } else if (counts(name, before, found, after)) {
-        double value = isNone ? Double.NaN : value(found, true);
+        double value = isNone ? Double.NaN : value(name, found, true);
         Double earlier = numbers.put(name, value);
         if (earlier != null && !earlier.equals(value)) {
           doubt(name, "has two values in a line" + ADVICE);
         }
         if (Double.isFinite(value)) {
           check(name, before, found, after);
+          int position =
+              text.length() == line.length() ? found.end() : line.lastIndexOf(found.group());
+          all.sources().put(name, new SourceLine(line, position, doubts(name, value, found, text)));
         }
       }
       found.appendReplacement(rest, ";");
     }
     for (Matcher other = ANY.matcher(found.appendTail(rest)); other.find(); ) {
-      numbers.putIfAbsent(other.group("name"), value(other, false));
+      numbers.putIfAbsent(other.group("name"), value(other.group("name"), other, false));
     }
-    return numbers;
+    return all;
+  }
+
+  private List<String> doubts(String name, double value, Matcher found, String text) {
+    if (hasSecond(
+        value,
+        found,
+        text.substring(found.end(), Math.min(text.length(), found.end() + 2 * CONTEXT)))) {
+      return List.of(
+          "\"%s\" is followed by several numbers, and the first one counts. Give it a pattern whose group is the right one"
+              .formatted(name));
+    }
+    return inSeveralSplits.contains(name)
+        ? List.of()
+        : rivals(name)
+            .after(
+                text.substring(Math.max(0, found.start() - RivalLines.CONTEXT), found.start()),
+                value);
+  }
+
+  /** Whether another value of the same kind follows. A count after a fraction is none. */
+  private static boolean hasSecond(double value, Matcher found, String after) {
+    Matcher unit = UNIT.matcher(after);
+    String ownUnit = unit.lookingAt() ? unit.group() : "";
+    Matcher second = SECOND.matcher(after).region(ownUnit.length(), after.length());
+    if (found.group("total") != null || !second.lookingAt()) {
+      return false;
+    }
+    String number = second.group("number");
+    int end = second.end() + (after.startsWith(ownUnit, second.end()) ? ownUnit.length() : 0);
+    return SECOND_END.matcher(after.substring(end)).lookingAt()
+        && (number.contains(".") || !found.group("number").contains("."))
+        && !RivalLines.agree(value, Double.parseDouble(number));
   }
 
   /** Whether a value is neither in a list, nor a remark on a name that had a clearer value. */
@@ -146,7 +226,7 @@ final class LabelledNumbers {
         && !UNIT.matcher(after).lookingAt()) {
       doubt(
           name,
-          "is also in a sentence, whose number is ignored. If it should count, print = before it");
+          "is also in a sentence, whose number is ignored. If it should count, print = before it, or give it a pattern");
       return false;
     }
     return true;
@@ -156,6 +236,7 @@ final class LabelledNumbers {
     Matcher split = SPLIT.matcher(before);
     String word = split.find() ? split.group(1) : "";
     if (!splits.computeIfAbsent(name, any -> word).equalsIgnoreCase(word)) {
+      inSeveralSplits.add(name);
       doubt(name, "follows different words, such as train and val" + ADVICE);
     }
     if (found.group("sign") == null
@@ -163,9 +244,9 @@ final class LabelledNumbers {
         && WORD.matcher(after).lookingAt()) {
       doubt(
           name,
-          "stands between two numbers, and the second one counts. Print = between the name and its number");
+          "stands between two numbers, and the second one counts. Print = between the name and its number, or give it a pattern");
     }
-    Matcher unit = UNIT.matcher(isBytes(found) ? "B" : after);
+    Matcher unit = UNIT.matcher(isBytes(name, found) ? "B" : after);
     listener.sawUnit(name, unit.lookingAt() ? unit.group(1) : "");
   }
 
@@ -174,8 +255,8 @@ final class LabelledNumbers {
   }
 
   /** Only parameters are counted in billions. */
-  private static boolean isBytes(Matcher found) {
-    return "B".equals(found.group("scale")) && !found.group("name").matches("(?i).*param.*");
+  private static boolean isBytes(String name, Matcher found) {
+    return "B".equals(found.group("scale")) && !name.matches("(?i).*param.*");
   }
 
   private String spelled(String printed) {
@@ -187,7 +268,7 @@ final class LabelledNumbers {
   /**
    * @param divides whether {@code 98/100} is a share, and not a count with its end
    */
-  private static double value(Matcher found, boolean divides) {
+  private static double value(String name, Matcher found, boolean divides) {
     String odd = found.group("odd");
     if (odd != null) {
       return Double.parseDouble(
@@ -201,7 +282,7 @@ final class LabelledNumbers {
         switch (Objects.requireNonNullElse(found.group("scale"), "").strip()) {
           case "k", "K" -> 3;
           case "M" -> 6;
-          case "G", "B" -> isBytes(found) ? 0 : 9;
+          case "G", "B" -> isBytes(name, found) ? 0 : 9;
           default -> 0;
         };
     return number.scaleByPowerOfTen(zeros).doubleValue();

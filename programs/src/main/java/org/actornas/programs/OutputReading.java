@@ -24,6 +24,13 @@ record OutputReading(PrintedResult stdout, PrintedResult stderr) {
               steps.measured(step, reward);
             }
           }
+
+          @Override
+          public void doubted(String reason) {
+            if (scoring.named() && !stdout.hasSteps()) {
+              steps.doubted(reason);
+            }
+          }
         };
     return new OutputReading(stdout, new PrintedResult(scoring, logged, steps));
   }

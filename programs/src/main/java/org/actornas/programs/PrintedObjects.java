@@ -90,11 +90,15 @@ final class PrintedObjects {
     this.texts = texts;
   }
 
-  /** Reads a line. Keeps it for later if it leaves an object open. */
-  void readLine(String line) {
+  /** Passes on an open object that the next line does not continue. */
+  void flushBefore(String line) {
     if (depth > 0 && !continues(line)) {
       flush();
     }
+  }
+
+  /** Reads a line, after {@link #flushBefore}. Keeps it for later if it leaves an object open. */
+  void readLine(String line) {
     int start = depth > 0 ? 0 : line.indexOf('{');
     for (Matcher token = TOKEN.matcher(line).region(Math.max(0, start), line.length());
         start >= 0 && token.find(); ) {

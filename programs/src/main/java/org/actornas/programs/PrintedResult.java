@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,8 @@ final class PrintedResult {
   private final StepListener doubts;
   private final Tally tally;
   private final LabelledNumbers labelled;
+  private final PatternNumbers patterns;
+  private final StepOrder order;
   private final Set<String> wanted;
   private final List<String> resultKeys;
   private final PrintedObjects objects = new PrintedObjects(this::read);
@@ -68,16 +71,19 @@ final class PrintedResult {
   /** The last result, or the failure that has outdated it. */
   private Optional<Report> last = Optional.empty();
 
+  /** The line of the last result, if there is no tally. */
+  private Map<String, SourceLine> lastSource = Map.of();
+
   private boolean isLastInText;
   private boolean hasPlainReward;
 
   /** The last object that is no result, for the error message. */
   private String other = "";
 
-  /** The names that came in a line of JSON. */
-  private final Set<String> inJson = new HashSet<>();
+  /** The numbers that came in a line of JSON. */
+  private final Map<String, Double> inJson = new HashMap<>();
 
-  /** Of these, the names that a text has had since. */
+  /** Of these, the names to which a text has since given another value. */
   private final Set<String> disputed = new HashSet<>();
 
   /** The names that came in a line of JSON with a step. A text does not replace their values. */
@@ -97,23 +103,47 @@ final class PrintedResult {
     this.scoring = scoring;
     this.listener = listener;
     this.tally = new Tally(scoring, "The program printed", listener);
-    this.labelled = new LabelledNumbers(scoring.names(), scoring.stepName(), doubts);
+    this.labelled = new LabelledNumbers(scoring.labels(), scoring.stepName(), doubts);
+    this.patterns = new PatternNumbers(scoring, doubts);
+    this.order = new StepOrder(listener);
     this.wanted = scoring.wanted();
     this.resultKeys = scoring.resultKeys();
   }
 
   boolean hasSteps() {
-    return tally.hasSteps();
+    return tally.hasSteps() || order.hasSteps();
   }
 
   synchronized void readLine(String line) {
-    objects.readLine(DECORATION.matcher(PrintedTexts.take(line, doubts::recorded)).replaceAll(""));
+    String rest = PrintedTexts.take(line, doubts::recorded);
+    String plain = DECORATION.matcher(rest).replaceAll("");
+    objects.flushBefore(plain);
+    patterns.readLine(rest);
+    objects.readLine(plain);
   }
 
   /**
    * Returns the result after the last line. What stderr has counts only if this stream lacks it.
    */
   synchronized Report result(PrintedResult stderr) {
+    return new ReadingReview(scoring, this, stderr, doubts).of(combined(stderr));
+  }
+
+  /** The line of the value that counts in this stream. */
+  synchronized Optional<SourceLine> source(String name) {
+    return tally.source(name).or(() -> Optional.ofNullable(lastSource.get(name)));
+  }
+
+  /** Quotes a line after the last number in which a name's pattern has found something else. */
+  synchronized Optional<String> unread(String name) {
+    return patterns.unread(name);
+  }
+
+  Tally tally() {
+    return tally;
+  }
+
+  private Report combined(PrintedResult stderr) {
     Optional<Report> printed = finish();
     Optional<Report> logged = stderr.finish();
     Optional<Report> result = printed.or(() -> logged);
@@ -132,7 +162,7 @@ final class PrintedResult {
     tally.finishStep();
     for (String name : disputed) {
       doubts.doubted(
-          "\"%s\" is in a line of JSON and in a later text, and the %s counts. Give each number its own name"
+          "\"%s\" is in a line of JSON and in a later text, and the %s counts. Give each number its own name, or give it a pattern"
               .formatted(name, exact.contains(name) ? "JSON" : "text"));
     }
     return last;
@@ -196,9 +226,11 @@ final class PrintedResult {
     JsonNode fields = object.fields().orElse(MissingNode.getInstance());
     hasPlainReward |= !scoring.named() && object.isPlain() && fields.has(REWARD);
     if (scoring.takesLastReward()) {
+      String key = fields.has(REWARD) ? REWARD : LOSS;
+      lastSource = Map.of(key, SourceLine.ofField(object.text(), key, List.of()));
       JsonNode step = fields.path(scoring.stepName());
       if (step.isNumber()) {
-        listener.measured(step.doubleValue(), result.reward());
+        order.measured(step.doubleValue(), result.reward());
         listener.reached(step.longValue(), result);
       } else {
         listener.printed(result);
@@ -215,6 +247,7 @@ final class PrintedResult {
     for (Printed object : found) {
       Map<String, Double> own = new LinkedHashMap<>();
       object.fields().ifPresent(node -> collect("", node, own));
+      own.keySet().removeAll(scoring.patterns().keySet());
       int start =
           Collections.disjoint(wanted, own.keySet()) ? -1 : text.indexOf(object.text(), copied);
       if (start >= 0) {
@@ -225,7 +258,9 @@ final class PrintedResult {
       }
     }
 
-    Map<String, Double> numbers = labelled.in(rest.append(text, copied, text.length()).toString());
+    FoundNumbers all = labelled.in(rest.append(text, copied, text.length()).toString(), text);
+    Map<String, Double> numbers = all.values();
+    numbers.keySet().removeAll(scoring.patterns().keySet());
     if (!scoring.named()) {
       scoring.mainNames().forEach(numbers::remove);
     } else if (resultKeys.stream()
@@ -236,16 +271,32 @@ final class PrintedResult {
     if (text.contains("Namespace(")) {
       numbers.remove(scoring.stepName()); // argparse prints its option --epoch
     }
-    numbers.keySet().stream().filter(inJson::contains).forEach(disputed::add);
+    numbers.forEach(
+        (name, value) -> {
+          if (inJson.containsKey(name) && !RivalLines.agree(value, inJson.get(name))) {
+            disputed.add(name);
+          }
+        });
     disputed.removeAll(fields.keySet());
     numbers
         .entrySet()
         .removeIf(one -> exact.contains(one.getKey()) && Double.isFinite(one.getValue()));
     numbers.putAll(fields);
+    fields.forEach(
+        (name, value) -> {
+          if (wanted.contains(name)) {
+            all.put(
+                name,
+                value,
+                SourceLine.ofField(text, name, labelled.rivals(name).inObject(text, value)));
+          }
+        });
+    all.putAll(patterns.take());
+    all.sources().keySet().retainAll(numbers.keySet());
     if (SUMMARY.matcher(text).lookingAt() && headingHasMain) {
       heading = OptionalDouble.empty();
     }
-    add(numbers, isJson, fields.containsKey(scoring.stepName()));
+    add(all, isJson, fields.containsKey(scoring.stepName()));
   }
 
   private void collect(String prefix, JsonNode object, Map<String, Double> numbers) {
@@ -266,7 +317,8 @@ final class PrintedResult {
   /**
    * @param isWhole whether an object has named its own step, so that no later line belongs to it
    */
-  private void add(Map<String, Double> numbers, boolean isJson, boolean isWhole) {
+  private void add(FoundNumbers found, boolean isJson, boolean isWhole) {
+    Map<String, Double> numbers = found.values();
     double own = numbers.getOrDefault(scoring.stepName(), Double.NaN);
     boolean hasStep = Double.isFinite(own);
     if (hasStep) {
@@ -284,7 +336,7 @@ final class PrintedResult {
           wanted.stream()
               .filter(name -> Double.isFinite(numbers.getOrDefault(name, Double.NaN)))
               .toList();
-      inJson.addAll(finite);
+      finite.forEach(name -> inJson.put(name, numbers.getOrDefault(name, Double.NaN)));
       if (heading.isPresent()) {
         exact.addAll(finite);
       }
@@ -294,7 +346,7 @@ final class PrintedResult {
       tally.mention(numbers.keySet());
     } else {
       step.ifPresent(value -> numbers.put(scoring.stepName(), value));
-      tally.addPart(step, numbers);
+      tally.addPart(step, numbers, found.sources());
     }
     if (isWhole && hasMain) {
       heading = OptionalDouble.empty();

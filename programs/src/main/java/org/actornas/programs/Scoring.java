@@ -12,9 +12,14 @@ import org.actornas.protocol.trial.Objectives;
  *
  * @param named whether the main objective has a name of its own. Otherwise it is the reward, or
  *     minus the loss
+ * @param patterns by the name of a number or of the step. Nothing else is read under such a name
  */
 public record Scoring(
-    Objectives objectives, boolean named, String stepName, TrialSettings.Score score) {
+    Objectives objectives,
+    boolean named,
+    String stepName,
+    TrialSettings.Score score,
+    Map<String, LinePattern> patterns) {
   /** The last reward or loss. */
   public static final Scoring DEFAULT =
       new Scoring(Objectives.REWARD, false, "step", TrialSettings.Score.LAST);
@@ -22,9 +27,16 @@ public record Scoring(
   static final String REWARD = "reward";
   static final String LOSS = "loss";
 
+  public Scoring(Objectives objectives, boolean named, String stepName, TrialSettings.Score score) {
+    this(objectives, named, stepName, score, Map.of());
+  }
+
   /** Whether the last reward or loss is the whole result, so that no {@link Tally} is needed. */
   public boolean takesLastReward() {
-    return !named && !objectives.hasTradeOffs() && score == TrialSettings.Score.LAST;
+    return !named
+        && !objectives.hasTradeOffs()
+        && score == TrialSettings.Score.LAST
+        && patterns.isEmpty();
   }
 
   /** The names under which the main objective may come. */
@@ -49,6 +61,11 @@ public record Scoring(
     return objectives.names().stream().filter(name -> named || !name.equals(REWARD)).toList();
   }
 
+  /** The {@link #names} that have no pattern. */
+  List<String> labels() {
+    return names().stream().filter(name -> !patterns.containsKey(name)).toList();
+  }
+
   /** The names of all numbers that may count. */
   Set<String> wanted() {
     return Stream.concat(names().stream(), mainNames().stream()).collect(Collectors.toSet());
@@ -64,6 +81,6 @@ public record Scoring(
     }
     return score == TrialSettings.Score.BEST
         ? List.of()
-        : names().stream().filter(List.of(REWARD, LOSS)::contains).limit(1).toList();
+        : labels().stream().filter(List.of(REWARD, LOSS)::contains).limit(1).toList();
   }
 }

@@ -107,7 +107,7 @@ public final class StepWatch {
     printed(result);
     if (highest != Long.MIN_VALUE) {
       return Optional.of(
-          "early stopping begins at step %d, but the program ended at step %d, so nothing is stopped. Lower this setting"
+          "early stopping begins at step %d, but the program ended at step %d, so nothing is stopped. Lower evaluation.compare-from-step"
               .formatted(firstRung, highest));
     }
     List<String> quoted = names.stream().map(name -> '"' + name + '"').toList();
@@ -116,7 +116,7 @@ public final class StepWatch {
             ? " Its \"%s\" is on stderr.".formatted(scoring.stepName())
             : names.isEmpty() ? "" : " It has %s instead.".formatted(String.join(", ", quoted));
     return Optional.of(
-        "early stopping is on, but no result of the program has a number \"%1$s\", so nothing is stopped.%2$s Print lines like {\"%1$s\": 1, \"%3$s\": 0.5} on stdout, or set evaluation.step-name"
+        "early stopping is on, but no result of the program has a number \"%1$s\", so nothing is stopped.%2$s Print lines like {\"%1$s\": 1, \"%3$s\": 0.5} on stdout, or set evaluation.step-name or evaluation.step-pattern"
             .formatted(scoring.stepName(), found, scoring.mainName(Map.of())));
   }
 }

@@ -2,6 +2,7 @@ package org.actornas.programs;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,16 +27,23 @@ public final class Tally {
   private static final int MOST_QUOTED = 20;
 
   /** The numbers of one step, or of a result without a step. */
-  private record Row(OptionalDouble step, Map<String, Double> numbers) {}
+  private record Row(
+      OptionalDouble step, Map<String, Double> numbers, Map<String, SourceLine> sources) {
+    Row(OptionalDouble step) {
+      this(step, new LinkedHashMap<>(), new HashMap<>());
+    }
+  }
 
   private final Scoring scoring;
   private final String source;
   private final EvaluationMethod.StepListener listener;
   private final Set<String> needed;
   private final Map<String, Double> latest = new LinkedHashMap<>();
+  private final Map<String, SourceLine> latestSources = new HashMap<>();
   private final Set<String> seen = new LinkedHashSet<>();
   private final Set<String> changing = new HashSet<>();
-  private Row current = new Row(OptionalDouble.empty(), new LinkedHashMap<>());
+  private Row current = new Row(OptionalDouble.empty());
+  private StepOrder order;
   private Optional<Row> earlierBest = Optional.empty();
   private volatile boolean hasSteps;
   private volatile boolean hasHeadings;
@@ -50,12 +58,13 @@ public final class Tally {
     this.scoring = scoring;
     this.source = source;
     this.listener = listener;
+    this.order = new StepOrder(listener);
     this.needed = scoring.wanted();
   }
 
   /** Adds numbers that were reported together. They need not be finite. */
   public synchronized void add(OptionalDouble step, Map<String, Double> numbers) {
-    addPart(step, numbers);
+    addPart(step, numbers, Map.of());
     finishStep();
   }
 
@@ -75,11 +84,13 @@ public final class Tally {
   }
 
   /** Adds numbers that later ones may replace before their step is compared. */
-  synchronized void addPart(OptionalDouble step, Map<String, Double> numbers) {
+  synchronized void addPart(
+      OptionalDouble step, Map<String, Double> numbers, Map<String, SourceLine> sources) {
     if (!step.equals(current.step())) {
       finishStep();
     }
     mention(numbers.keySet());
+    latestSources.putAll(sources);
     Map<String, Double> recorded = new LinkedHashMap<>();
     numbers.forEach(
         (name, value) -> {
@@ -94,17 +105,19 @@ public final class Tally {
     boolean hasMain = numbers.containsKey(scoring.mainName(latest));
     if (step.isEmpty() && !hasMain) {
       recorded.forEach(current.numbers()::putIfAbsent);
+      sources.forEach(current.sources()::putIfAbsent);
       return;
     }
     if (step.isEmpty() || !step.equals(current.step())) {
       earlierBest = best();
-      current = new Row(step, new LinkedHashMap<>());
+      current = new Row(step);
     }
     current.numbers().putAll(recorded);
+    current.sources().putAll(sources);
     if (hasMain) {
       if (step.isPresent()) {
         hasSteps = true;
-        listener.measured(step.getAsDouble(), scoring.reward(numbers));
+        order.measured(step.getAsDouble(), scoring.reward(numbers));
         isPending = true;
       } else {
         listener.printed(report(counted(), List.of()));
@@ -127,6 +140,8 @@ public final class Tally {
   synchronized void forgetSteps() {
     earlierBest = Optional.empty();
     current.numbers().clear();
+    current.sources().clear();
+    order = new StepOrder(listener);
     isPending = false;
   }
 
@@ -164,6 +179,14 @@ public final class Tally {
     return numbers;
   }
 
+  /** The line of the value that counts. */
+  synchronized Optional<SourceLine> source(String name) {
+    return best()
+        .filter(row -> scoring.score() == TrialSettings.Score.BEST)
+        .map(row -> row.sources().get(name))
+        .or(() -> Optional.ofNullable(latestSources.get(name)));
+  }
+
   private synchronized Set<String> seen() {
     return new LinkedHashSet<>(seen);
   }
@@ -182,16 +205,26 @@ public final class Tally {
     return report(numbers, scoring.names());
   }
 
-  private synchronized boolean changes(String name) {
+  synchronized boolean changes(String name) {
     return changing.contains(name);
+  }
+
+  /** Whether one stream has the steps, and the other one the values of the main objective. */
+  synchronized boolean hasStepsApart(Tally stderr) {
+    Tally main = withMain(stderr);
+    return !main.hasHeadings
+        && (hasHeadings || stderr.hasHeadings)
+        && scoring.mainNames().stream().anyMatch(main::changes);
+  }
+
+  private Tally withMain(Tally stderr) {
+    return latest.containsKey(scoring.mainName(latest)) ? this : stderr;
   }
 
   /** Warns where the result would depend on the order between the streams, which is unknown. */
   private void doubtStreams(Tally stderr) {
-    Tally main = latest.containsKey(scoring.mainName(latest)) ? this : stderr;
-    if (!main.hasHeadings
-        && (hasHeadings || stderr.hasHeadings)
-        && scoring.mainNames().stream().anyMatch(main::changes)) {
+    Tally main = withMain(stderr);
+    if (hasStepsApart(stderr)) {
       listener.doubted(
           "the steps and the first objective are on different streams, so there is no curve. Print both on stdout");
     }
@@ -200,9 +233,9 @@ public final class Tally {
     for (String name : scoring.names()) {
       Double value = printed.get(name);
       Tally owner = value == null ? stderr : this;
-      if (value != null && !value.equals(logged.getOrDefault(name, value))) {
+      if (value != null && !RivalLines.agree(value, logged.getOrDefault(name, value))) {
         listener.doubted(
-            "\"%s\" differs between stdout and stderr, and stdout counts. Give each number its own name"
+            "\"%s\" differs between stdout and stderr, and stdout counts. Give each number its own name, or give it a pattern that matches only the right line"
                 .formatted(name));
       }
       if (scoring.score() == TrialSettings.Score.BEST

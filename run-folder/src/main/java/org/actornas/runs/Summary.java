@@ -14,6 +14,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Remarks;
 
 /**
  * The result of a search that has just ended.
@@ -152,6 +153,11 @@ public record Summary(
   /** The best architecture; empty if none has a value. */
   public Optional<Trial> best() {
     return result.ranking().best().map(Ranking.Entry::trial);
+  }
+
+  /** The texts and quotes of the {@link #best}. */
+  public Remarks bestRemarks() {
+    return best().map(result::remarksOf).orElse(Remarks.NONE);
   }
 
   /** The value of the {@link #best}; NaN if there is none. */

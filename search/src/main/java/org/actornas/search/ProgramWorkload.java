@@ -2,12 +2,14 @@ package org.actornas.search;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.CheckedProgram;
 import org.actornas.programs.EvaluationMethod;
+import org.actornas.programs.LinePattern;
 import org.actornas.programs.PortableProgram;
 import org.actornas.programs.Program;
 import org.actornas.programs.ProgramEngine;
@@ -44,11 +46,17 @@ public final class ProgramWorkload implements Workload {
   public static Scoring scoring(SearchConfig config) {
     Objectives objectives = config.problem().objectives();
     TrialSettings trial = config.evaluation().trial();
+    Map<String, LinePattern> patterns = config.goals().patterns();
+    trial
+        .stepPattern()
+        .filter(any -> config.hasCommand())
+        .ifPresent(pattern -> patterns.put(trial.stepName(), pattern));
     return new Scoring(
         objectives,
         !config.goals().objectives().isEmpty() || !objectives.main().measuresReward(),
         config.hasCommand() ? trial.stepName() : Scoring.DEFAULT.stepName(),
-        trial.score());
+        trial.score(),
+        patterns);
   }
 
   /** Runs the {@link SearchProgram} of a configuration. */

@@ -54,7 +54,7 @@ public final class SettingNotes {
           new Group(Keys.PROGRAM, PROGRAM, ", which runs no program"),
           new Group(
               Keys.COMMAND,
-              "evaluation.working-directory evaluation.link-paths evaluation.placeholders evaluation.step-name evaluation.gpus evaluation.keep-alive",
+              "evaluation.working-directory evaluation.link-paths evaluation.placeholders evaluation.step-name evaluation.step-pattern evaluation.gpus evaluation.keep-alive",
               ", but only with kind = command"),
           new Group(Keys.SUPERNET, "study.retrain-minibatches", ", but only with kind = supernet"));
 
@@ -186,7 +186,7 @@ public final class SettingNotes {
     idle(true, "evaluation.attempts", withKind + ". Set workers.max-attempts");
     idle(
         true,
-        "evaluation.score evaluation.step-name evaluation.repeats evaluation.keep-alive evaluation.keep-files",
+        "evaluation.score evaluation.step-name evaluation.step-pattern evaluation.repeats evaluation.keep-alive evaluation.keep-files",
         withKind + ", but only with kind = command");
     idle(true, "tensorflow.gpu-math", withKind + ", because the program does the computing");
     float factor = config.search().shared().learningRate().initial();

@@ -16,6 +16,7 @@ import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.Note;
@@ -185,8 +186,11 @@ record RunDetails(
       int line,
       long step,
       List<@Nullable String> choices,
-      String state) {
+      String state,
+      List<Remarks.NamedText> quotes,
+      List<Remarks.NamedText> texts) {
     static Best of(Ranking.Entry best, RunSnapshot record) {
+      Remarks remarks = record.remarksOf(best.trial());
       CellRow row = CellRow.of(lineOf(best, record), best.trial(), record);
       String data = best.trial().stage() == Phase.CONTROLLER ? "minibatch" : "whole-split";
       return new Best(
@@ -202,7 +206,9 @@ record RunDetails(
           row.line(),
           row.step(),
           row.choices(),
-          row.state());
+          row.state(),
+          remarks.quotes(),
+          remarks.texts());
     }
 
     /** The line of the first trial that counts in a result. */

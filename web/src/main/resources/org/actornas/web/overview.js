@@ -144,5 +144,14 @@ function Best({ run }) {
         <a download href=${url('api/csv', { run: run.run })}>All trials (CSV)</a></p>
       <${Picture} ...${shown} />
       <${Text} ...${shown} />
+      <${NamedTexts} title="Read from its output" texts=${best.quotes} />
+      <${NamedTexts} title="Its texts" texts=${best.texts} />
     </section>`;
+}
+
+function NamedTexts({ title, texts }) {
+  return texts.length > 0 && html`
+    <div class="texts"><h3>${title}</h3>
+      <dl>${texts.map(({ name, text }) => html`<dt>${name}</dt><dd><code>${text}</code></dd>`)}</dl>
+    </div>`;
 }

@@ -235,16 +235,41 @@ class ProgramSearchTest {
             new SearchEnd.Failed("the program failed for each of the first 19 architectures"));
   }
 
+  @Test
+  void invalid_combinations_go_to_no_second_node_and_use_the_whole_budget() {
+    isCluster = true;
+    core = create(5);
+    core.onExpected(List.of("n0", "n1"), now);
+    act();
+    reportUntil(5 * EPOCHS, Report.failed("inf").asInvalid());
+
+    assertThat(end.orElseThrow().toString()).contains("every architecture was invalid");
+  }
+
+  @Test
+  void invalid_combinations_do_not_count_among_the_first_failures() {
+    core = create(100);
+    act();
+    reportUntil(15, Report.failed("inf").asInvalid());
+    failUntil(24);
+    assertThat(end).isEmpty();
+    failUntil(25);
+    assertThat(end.orElseThrow().toString())
+        .contains("first 10 architectures that were not invalid");
+  }
+
   /** Fails evaluations until the history has the given number of lines. */
   private void failUntil(int lines) {
+    reportUntil(lines, Report.failed("it failed"));
+  }
+
+  private void reportUntil(int lines, Report report) {
     request(0);
     while (history.size() < lines) {
       Running next = running.remove();
       now = next.end();
       List<Report> failures =
-          next.lease().work().architectures().stream()
-              .map(architecture -> new Report(Double.NaN, List.of(), "it failed"))
-              .toList();
+          next.lease().work().architectures().stream().map(architecture -> report).toList();
       core.onDone(next.lease().id(), id(0), Outcome.Evaluated.of(failures), Duration.ZERO, now);
       act();
       request(0);

@@ -33,6 +33,7 @@ final class AwaitedSearches {
   private final ClusterClient client;
   private final ClusterOptions cluster;
   private final WaitScreen screen;
+  private final AwaitedQuotes quotes;
   private final List<String> open;
   private final Map<String, AwaitedFailures> failures = new HashMap<>();
   private final Set<ExitCode> ends = EnumSet.noneOf(ExitCode.class);
@@ -42,6 +43,7 @@ final class AwaitedSearches {
     this.client = client;
     this.cluster = cluster;
     this.screen = screen;
+    this.quotes = new AwaitedQuotes(client, screen);
     this.open = new ArrayList<>(runs);
   }
 
@@ -91,6 +93,7 @@ final class AwaitedSearches {
     }
     if (open.contains(status.run())) {
       failuresOf(status.run()).update(status);
+      quotes.update(status);
       screen.progress(status, failuresOf(status.run()).failedTrials());
     }
   }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.deploy.terminal.Numbers;
+import org.actornas.deploy.terminal.RemarkLines;
 import org.actornas.deploy.terminal.ResultTables;
 import org.actornas.deploy.terminal.Sparkline;
 import org.actornas.deploy.terminal.TerminalProbe;
@@ -148,6 +149,7 @@ final class ShowCommand implements Callable<Integer> {
       console.println();
       front.forEach(console::println);
     }
+    RemarkLines.of(record, probe.style()).forEach(console::println);
     console.println();
     probe
         .wrapped(Note.about(record).stream().map(Note::text).map(Printable::of).toList())

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.Note;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
@@ -44,6 +45,7 @@ final class SummaryView {
     view.values(summary.presentation().table(summary));
     summary.result().finalsTable().ifPresent(view::finals);
     view.tradeOffs();
+    view.remarks();
     view.doubts();
     view.time();
     view.files();
@@ -146,6 +148,13 @@ final class SummaryView {
       title(front.get(0));
       front.stream().skip(1).forEach(line -> lines.add("  " + line));
     }
+  }
+
+  private void remarks() {
+    RemarkLines.of(summary.result(), style)
+        .forEach(line -> lines.add(("  " + line).stripTrailing()));
+    Note.invalid(summary.result())
+        .ifPresent(text -> paragraphs("Invalid combinations", List.of(text)));
   }
 
   private void doubts() {

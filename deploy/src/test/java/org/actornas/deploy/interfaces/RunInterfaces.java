@@ -124,7 +124,7 @@ final class RunInterfaces {
             """
             saved=$(dirname "$0")/environment
             [ -f "$saved" ] || { env -0 >environment; mv environment "$saved"; exec sleep 60; }
-            [ -f architecture.json ] && echo '{"reward": 1, "my_cost": 0.5}'
+            [ -f architecture.json ] && echo '{"reward": 1, "my_cost": 0.5, "texts": {"my_note": "a"}}'
             """);
     String config =
         """

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.protocol.architecture.Architecture;
@@ -22,6 +23,8 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Course;
+import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.junit.jupiter.api.Test;
@@ -157,6 +160,17 @@ class HistoryFileTest {
             "\"choices\":{\"layers\":0,\"rate\":0.3},\"reward\":4.0,\"numbers\":{\"error\":0.25},")
         .doesNotContain("perplexity");
     assertThat(read(line, CONDITIONAL).lines()).containsExactly(trial);
+  }
+
+  @Test
+  void a_line_keeps_remarks_and_an_invalid_combination() throws IOException {
+    Remarks remarks = Remarks.of(List.of("why"), Map.of("a", "x\ny"), Map.of("loss", "loss=inf"));
+    Trial trial =
+        byProgram(
+            Architecture.of(0, 0, 1),
+            Report.failed("inf").asInvalid().with(new Course(1, 2, List.of(), "", remarks)));
+
+    assertThat(read(line(trial, CONDITIONAL), CONDITIONAL).lines()).containsExactly(trial);
   }
 
   @Test

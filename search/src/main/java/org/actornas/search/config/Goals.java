@@ -4,8 +4,11 @@ import com.typesafe.config.ConfigObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.actornas.programs.LinePattern;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -14,9 +17,12 @@ import org.actornas.search.text.Printable;
 /**
  * The keys {@code objectives} and {@code constraints}.
  *
- * @param objectives empty for the problem's own
+ * @param objectiveEntries empty for the problem's own
  */
-public record Goals(List<Objective> objectives, List<Constraint> constraints) {
+public record Goals(
+    List<Entry<Objective>> objectiveEntries, List<Entry<Constraint>> constraintEntries) {
+  /** An objective or a constraint, and the pattern that finds its number. */
+  public record Entry<T>(String name, T goal, Optional<LinePattern> pattern) {}
 
   /** The predictor keeps a model for each objective and constraint. */
   private static final int MOST = 8;
@@ -27,28 +33,90 @@ public record Goals(List<Objective> objectives, List<Constraint> constraints) {
           list(
               "objectives",
               "{ name = accuracy, goal = max }",
-              Set.of("name", "goal"),
+              Set.of("name", "goal", "pattern"),
               Goals::objective),
           list(
               "constraints",
               "{ name = params, max = 1e6 }",
-              Set.of("name", "min", "max"),
+              Set.of("name", "min", "max", "pattern"),
               Goals::constraint));
+
+  static final Key<Optional<LinePattern>> STEP_PATTERN =
+      new Key<>(
+          "evaluation.step-pattern",
+          "a regular expression in quotes, such as \"^Round ([0-9]+)\"",
+          List.of(),
+          (config, key) -> {
+            try {
+              return Optional.of(config.getString(key))
+                  .filter(text -> !text.isEmpty())
+                  .map(LinePattern::of);
+            } catch (IllegalArgumentException e) {
+              throw new InvalidValueException(Printable.of(String.valueOf(e.getMessage())));
+            }
+          },
+          any -> true);
+
+  public List<Objective> objectives() {
+    return goals(objectiveEntries);
+  }
+
+  public List<Constraint> constraints() {
+    return goals(constraintEntries);
+  }
+
+  static <T> List<T> goals(List<Entry<T>> entries) {
+    return entries.stream().map(Entry::goal).toList();
+  }
+
+  /** Returns a new map of the patterns, by the names of their numbers. */
+  public Map<String, LinePattern> patterns() {
+    Map<String, LinePattern> patterns = new LinkedHashMap<>();
+    Stream.concat(objectiveEntries.stream(), constraintEntries.stream())
+        .forEach(
+            entry -> entry.pattern().ifPresent(one -> patterns.putIfAbsent(entry.name(), one)));
+    return patterns;
+  }
+
+  /** Reports patterns that could not be applied. */
+  static void checkPatterns(SettingsReader keys) {
+    for (String path : List.of("objectives", "constraints")) {
+      keys.compare(
+          path,
+          "evaluation.kind",
+          (List<Entry<?>> entries, ProblemKind kind) ->
+              (kind.reads(ProblemKind.Keys.COMMAND) && !kind.reads(ProblemKind.Keys.SUPERNET))
+                  || entries.stream().allMatch(entry -> entry.pattern().isEmpty()),
+          "expected no pattern with nas.evaluation.kind = %s, which returns its numbers by name. A pattern reads the output of kind = command");
+    }
+    keys.compare(
+        "constraints",
+        "objectives",
+        (List<Entry<Constraint>> constraints, List<Entry<Objective>> objectives) -> {
+          Map<String, LinePattern> first = new Goals(objectives, constraints).patterns();
+          return constraints.stream()
+              .allMatch(
+                  entry ->
+                      entry.pattern().stream()
+                          .allMatch(own -> own.equals(first.get(entry.name()))));
+        },
+        "an objective of the same name has another pattern. Write the pattern once, or use two names");
+  }
 
   /** Applies the keys to a problem's own objectives. */
   public Objectives over(Objectives own) {
-    List<Objective> all = objectives.isEmpty() ? own.all() : objectives;
-    return new Objectives(all.get(0), own.span(), all.subList(1, all.size()), constraints);
+    List<Objective> all = objectiveEntries.isEmpty() ? own.all() : objectives();
+    return new Objectives(all.get(0), own.span(), all.subList(1, all.size()), constraints());
   }
 
-  private static <T> Key<List<T>> list(
+  private static <T> Key<List<Entry<T>>> list(
       String path, String example, Set<String> keys, BiFunction<String, ConfigObject, T> read) {
     return new Key<>(
         path,
         "a list of at most %d entries, such as [%s]".formatted(MOST, example),
         List.of(),
         (config, key) -> {
-          Map<String, T> all = new LinkedHashMap<>();
+          Map<String, Entry<T>> all = new LinkedHashMap<>();
           for (ConfigObject entry : config.getObjectList(key)) {
             try {
               String name = text(entry, "name");
@@ -56,7 +124,7 @@ public record Goals(List<Objective> objectives, List<Constraint> constraints) {
                   !name.isBlank() && keys.containsAll(entry.keySet()),
                   "expected an entry such as " + example);
               require(
-                  all.put(name, read.apply(name, entry)) == null,
+                  all.put(name, new Entry<>(name, read.apply(name, entry), pattern(entry))) == null,
                   "another entry has this name. Write one entry for each number");
             } catch (IllegalArgumentException e) {
               throw new InvalidValueException(
@@ -92,6 +160,15 @@ public record Goals(List<Objective> objectives, List<Constraint> constraints) {
     require(Double.isFinite(min) || Double.isFinite(max), "expected min, max or both");
     require(min <= max, "expected a min that is not above max");
     return new Constraint(name, min, max);
+  }
+
+  private static Optional<LinePattern> pattern(ConfigObject entry) {
+    return Optional.ofNullable(entry.get("pattern"))
+        .map(
+            value -> {
+              require(value.unwrapped() instanceof String, "expected a pattern in quotes");
+              return LinePattern.of(text(entry, "pattern"));
+            });
   }
 
   private static String text(ConfigObject entry, String key) {

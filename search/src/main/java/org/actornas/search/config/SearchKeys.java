@@ -263,6 +263,7 @@ final class SearchKeys {
                   TrialSettings.class,
                   flag("evaluation.placeholders"),
                   text("evaluation.step-name", "a name, such as epoch", name -> !name.isBlank()),
+                  Goals.STEP_PATTERN,
                   choice("evaluation.score", TrialSettings.Score.class),
                   whole("evaluation.gpus", 1, 1024),
                   whole("evaluation.cores", 0, 4096)),

@@ -29,6 +29,7 @@ final class SearchRules {
 
   /** Reports each broken rule to the {@link SettingsReader}. */
   static void check(SettingsReader keys) {
+    Goals.checkPatterns(keys);
     NodeForm form =
         keys.has("search-space.node", NodeForm.PLAIN) ? NodeForm.PLAIN : NodeForm.HIGHWAY;
     keys.compare(
@@ -85,14 +86,14 @@ final class SearchRules {
     keys.compare(
         "objectives",
         "evaluation.kind",
-        (List<Objective> objectives, ProblemKind kind) ->
-            !kind.reads(Keys.CORPUS) || TimeGoal.allowsObjectives(objectives),
+        (List<Goals.Entry<Objective>> objectives, ProblemKind kind) ->
+            !kind.reads(Keys.CORPUS) || TimeGoal.allowsObjectives(Goals.goals(objectives)),
         "does not fit nas.evaluation.kind = %s: expected { name = perplexity, goal = min } first, and then at most { name = microseconds_per_token, goal = min }");
     keys.compare(
         "constraints",
         "evaluation.kind",
-        (List<Constraint> constraints, ProblemKind kind) ->
-            !kind.reads(Keys.CORPUS) || TimeGoal.allowsConstraints(constraints),
+        (List<Goals.Entry<Constraint>> constraints, ProblemKind kind) ->
+            !kind.reads(Keys.CORPUS) || TimeGoal.allowsConstraints(Goals.goals(constraints)),
         "does not fit nas.evaluation.kind = %s: expected only a positive upper bound on the time, such as { name = microseconds_per_token, max = 40 }");
     keys.compare(
         "search.retrained-cells",
@@ -119,15 +120,15 @@ final class SearchRules {
     keys.compare(
         "objectives",
         "evaluation.kind",
-        (List<Objective> all, ProblemKind kind) ->
-            all.stream().skip(1).noneMatch(Objective::measuresReward),
+        (List<Goals.Entry<Objective>> all, ProblemKind kind) ->
+            Goals.goals(all).stream().skip(1).noneMatch(Objective::measuresReward),
         onlyFirst);
     keys.compare(
         "constraints",
         "objectives",
-        (List<Constraint> bounds, List<Objective> all) ->
+        (List<Goals.Entry<Constraint>> bounds, List<Goals.Entry<Objective>> all) ->
             all.isEmpty()
-                || all.get(0).measuresReward()
+                || all.get(0).goal().measuresReward()
                 || bounds.stream().noneMatch(bound -> bound.name().equals(Objective.REWARD.name())),
         onlyFirst);
     if (keys.has("evaluation.kind", "scratch")) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.worker.engine.Problem;
@@ -75,5 +76,28 @@ class SearchRulesTest {
     SearchRules.check(reader);
 
     return problems.stream().map(ConfigProblem::text).toList();
+  }
+
+  @Test
+  void a_pattern_needs_a_command_one_group_and_no_second_pattern() {
+    Map.of(
+            "evaluation.kind=java",
+            "expected no pattern",
+            "evaluation.step-pattern=Round",
+            "has 0 groups",
+            "constraints=[{name=b,max=1,pattern=\"(\"}]",
+            "cannot be read",
+            "constraints=[{name=a,max=1,pattern=\"b(.)\"}]",
+            "has another pattern")
+        .forEach(
+            (assignment, message) ->
+                assertThatThrownBy(
+                        new ConfigSources()
+                                .assignment("evaluation.kind=command")
+                                .assignment("evaluation.command=true")
+                                .assignment("objectives=[{name=a,goal=min,pattern=\"a(.)\"}]")
+                                .assignment(assignment)
+                            ::resolve)
+                    .hasMessageContaining(message));
   }
 }

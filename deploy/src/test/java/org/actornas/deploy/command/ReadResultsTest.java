@@ -1,0 +1,75 @@
+package org.actornas.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.actornas.deploy.command.SmallSearch.Ended;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows what a program prints to everything that shows its result. */
+@Timeout(120)
+class ReadResultsTest {
+  @TempDir private Path folder;
+
+  private Ended run(String script, String budget) throws IOException {
+    Path program = Files.writeString(folder.resolve("p.sh"), script);
+    Path config =
+        Files.writeString(
+            folder.resolve("s.conf"),
+            """
+            nas {
+              search-space.decisions = [{ name = x, min = 0.0, max = 1.0 }]
+              objectives = [{ name = error, goal = min }]
+              constraints = [{ name = size, max = 9, pattern = "^([0-9]+) weights" }]
+              evaluation { kind = command, command = [sh, "%s"], step-pattern = "^#([0-9]+)" }
+              run { id = r, strategy = random }
+            }
+            """
+                .formatted(program));
+    return SmallSearch.plain("run", "--config=" + config, "--out=" + folder, budget);
+  }
+
+  @Test
+  void quotes_texts_and_doubts_reach_the_results_and_survive_a_resume() throws IOException {
+    Ended first =
+        run(
+            """
+            printf 'building\\r7 weights\\r' >&2
+            echo '#1 error 0.5 (0.7)'
+            echo '{"texts": {"x": "=a,b"}}'
+            """,
+            "--evaluations=2");
+    Path run = folder.resolve("r");
+    assertThat(first.out()).contains("#1 error 0.5 (0.7)", "7 weights", "=a,b", "several numbers");
+    assertThat(first.out() + first.err()).containsOnlyOnce("number-read trial=0 name=size value=7");
+
+    assertThat(SmallSearch.plain("resume", run.toString(), "--evaluations=4", "--json").out())
+        .contains("\"size\":\"7 weights\"", "\"best_texts\":{\"x\":\"=a,b\"}")
+        .containsOnlyOnce("several numbers");
+    assertThat(SmallSearch.plain("show", run.toString()).out())
+        .contains("7 weights", "several numbers");
+    assertThat(SmallSearch.plain("show", run.toString(), "--csv").out())
+        .contains(",text_x\n", ",\"'=a,b\"\n");
+    assertThat(run.resolve("history.jsonl"))
+        .content()
+        .contains("\"curve\":[[1.0,0.5]]")
+        .containsOnlyOnce("several numbers");
+    assertThat(run.resolve("logs/local.jsonl"))
+        .content()
+        .containsPattern("search-finished.*\"objective_error\":0.5");
+  }
+
+  @Test
+  void a_search_with_only_invalid_trials_ends_although_nothing_limits_them() throws IOException {
+    Ended ended = run("echo error=inf", "--target=0");
+
+    assertThat(ended.code()).isEqualTo(5);
+    assertThat(ended.err())
+        .contains("200 architectures were invalid")
+        .doesNotContain("evaluation-repeated");
+  }
+}
