@@ -136,6 +136,7 @@ public final class ProgramEngine implements Engine {
 
     @Override
     public void sawUnit(String name, String unit) {
+      remarks.unit(name, unit);
       watch.changedUnit(name, unit).ifPresent(this::doubted);
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -60,10 +61,7 @@ public final class StepWatch {
   synchronized Optional<String> changedUnit(String name, String unit) {
     return Optional.ofNullable(units.putIfAbsent(name, unit))
         .filter(first -> !first.equals(unit))
-        .map(
-            first ->
-                "the unit of \"%s\" changes from \"%s\" to \"%s\", but nas compares only the numbers. Print it in one unit"
-                    .formatted(name, first, unit));
+        .map(first -> Remarks.changedUnit(name, first, unit));
   }
 
   synchronized void reached(long step) {

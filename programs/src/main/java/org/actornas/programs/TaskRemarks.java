@@ -24,6 +24,8 @@ final class TaskRemarks {
   private final List<String> doubts = new ArrayList<>();
   private final Map<String, String> texts = new LinkedHashMap<>();
   private final Map<String, String> quotes = new LinkedHashMap<>();
+  private final Set<String> withUnit = new HashSet<>();
+  private final Map<String, String> units = new LinkedHashMap<>();
   private int quoteRoom = CHARACTERS_OF_QUOTES;
 
   TaskRemarks(int trials) {
@@ -34,6 +36,7 @@ final class TaskRemarks {
     doubts.clear();
     texts.clear();
     quotes.clear();
+    units.clear();
   }
 
   synchronized void doubt(String reason) {
@@ -71,8 +74,14 @@ final class TaskRemarks {
     }
   }
 
+  synchronized void unit(String name, String unit) {
+    if (withUnit.add(name)) {
+      units.put(name, unit);
+    }
+  }
+
   synchronized Remarks ofTrial() {
-    return Remarks.of(doubts, texts, quotes);
+    return Remarks.of(doubts, texts, quotes, units);
   }
 
   /** Also drops half a surrogate pair, which UTF-8 cannot hold. */

@@ -31,9 +31,10 @@ class OutputReadingTest {
   /** Lines that begin with {@code !} are on stderr. */
   private Report read(String... lines) {
     Objectives objectives = new Objectives(main, Objectives.Span.SEARCH, List.of(), constraints);
+    String stepName = String.join(" ", lines).matches("(?i).*epoch\\b.*") ? "epoch" : "step";
     OutputReading reading =
         OutputReading.of(
-            new Scoring(objectives, !main.measuresReward(), "epoch", score),
+            new Scoring(objectives, !main.measuresReward(), stepName, score),
             new EvaluationMethod.StepListener() {
               @Override
               public void reached(long step, Report result) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.programs.supernet.SupernetResult;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Course;
+import org.actornas.protocol.work.Remarks;
+import org.actornas.protocol.work.Report;
 import org.actornas.runs.json.JsonText;
+import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.SmallRuns;
 
 /** Runs small searches and trainings, and finds what they print, write and pass to programs. */
@@ -84,6 +93,7 @@ final class RunInterfaces {
     inventory.addKeys(
         "json nas train supernet",
         JSON.readTree(JsonText.write(new SupernetResult(1, Map.of("my_loss", 0.5)))));
+    inventory.addKeys("file program history.jsonl", doubtfulLine());
     addLines(inventory, "json nas validate", SmallSearch.plain("validate", "--json"));
     // the exit code depends on the machine
     inventory.addKeys(
@@ -204,5 +214,16 @@ final class RunInterfaces {
     try (Stream<Path> files = Files.list(folder)) {
       return files.sorted().toList();
     }
+  }
+
+  /** A line with the keys that a healthy program does not cause. */
+  private static JsonNode doubtfulLine() throws IOException {
+    Remarks remarks = Remarks.of(List.of("why"), Map.of(), Map.of(), Map.of("my_cost", "ms"));
+    Report report = Report.failed("inf").asInvalid().with(new Course(1, 1, List.of(), "", remarks));
+    SearchSpace space =
+        new SearchSpace(List.of(new SearchSpace.Decision("my_layers", List.of(1, 2), List.of())));
+    return JSON.readTree(
+        HistoryFile.line(
+            Trial.of(0, Architecture.of(0), report), space, Objectives.REWARD, Instant.EPOCH));
   }
 }

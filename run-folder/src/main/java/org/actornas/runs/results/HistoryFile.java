@@ -98,7 +98,8 @@ public final class HistoryFile {
       @JsonSetter(contentNulls = Nulls.FAIL) List<double[]> curve,
       @JsonSetter(contentNulls = Nulls.FAIL) List<String> doubts,
       @JsonSetter(contentNulls = Nulls.FAIL) Map<String, String> texts,
-      @JsonSetter(contentNulls = Nulls.FAIL) Map<String, String> quotes) {
+      @JsonSetter(contentNulls = Nulls.FAIL) Map<String, String> quotes,
+      @JsonSetter(contentNulls = Nulls.FAIL) Map<String, String> units) {
     Report report() {
       Report report = new Report(reward, NamedNumber.all(numbers), failure, stopped, promotions);
       if (timeoutSeconds > 0) {
@@ -122,7 +123,7 @@ public final class HistoryFile {
             seconds,
             curve.stream().map(point -> new Course.Point(point[0], point[1])).toList(),
             code.intern(),
-            Remarks.of(doubts, texts, quotes));
+            Remarks.of(doubts, texts, quotes, units));
       } catch (DateTimeException | ArithmeticException e) {
         throw new IllegalArgumentException("started is no time: " + started, e);
       }
@@ -142,6 +143,7 @@ public final class HistoryFile {
           .put("invalid", false)
           .<ObjectNode>set("doubts", JSON.createArrayNode())
           .<ObjectNode>set("texts", JSON.createObjectNode())
+          .<ObjectNode>set("units", JSON.createObjectNode())
           .<ObjectNode>set("quotes", JSON.createObjectNode())
           .set("curve", JSON.createArrayNode());
 
@@ -192,6 +194,8 @@ public final class HistoryFile {
     remarks.doubts().forEach(line.putArray("doubts")::add);
     remarks.textsByName().forEach(line.putObject("texts")::put);
     remarks.quotesByName().forEach(line.putObject("quotes")::put);
+    ObjectNode units = line.putObject("units");
+    remarks.units().forEach(unit -> units.put(unit.name(), unit.text()));
     line.properties().removeIf(USUAL.properties()::contains);
     try {
       return (JSON.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);

@@ -164,7 +164,9 @@ class HistoryFileTest {
 
   @Test
   void a_line_keeps_remarks_and_an_invalid_combination() throws IOException {
-    Remarks remarks = Remarks.of(List.of("why"), Map.of("a", "x\ny"), Map.of("loss", "loss=inf"));
+    Remarks remarks =
+        Remarks.of(
+            List.of("why"), Map.of("a", "x\ny"), Map.of("loss", "loss=inf"), Map.of("time", "ms"));
     Trial trial =
         byProgram(
             Architecture.of(0, 0, 1),
