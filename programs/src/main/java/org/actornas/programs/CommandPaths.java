@@ -34,7 +34,7 @@ public final class CommandPaths {
       Pattern.compile(
           "o|(out|output|save|log|result|checkpoint|ckpt|run|work|tmp|temp|dest|export|cache|exp|experiment|metric|report|artifact)s?(dir|path|file)?");
   static final Pattern CODE =
-      Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar)");
+      Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar|awk|jq)");
   private static final Pattern MODULE = Pattern.compile("\\w+(\\.\\w+)*");
   private static final Pattern INTERPRETER =
       Pattern.compile("python[\\d.]*|(ba|da|z)?sh|Rscript|julia|node|ruby|perl|lua");
