@@ -34,7 +34,7 @@ public final class CommandPaths {
       Pattern.compile(
           "o|(out|output|save|log|result|checkpoint|ckpt|run|work|tmp|temp|dest|export|cache|exp|experiment|metric|report|artifact)s?(dir|path|file)?");
   static final Pattern CODE =
-      Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar|awk|jq)");
+      Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar)");
   private static final Pattern MODULE = Pattern.compile("\\w+(\\.\\w+)*");
   private static final Pattern INTERPRETER =
       Pattern.compile("python[\\d.]*|(ba|da|z)?sh|Rscript|julia|node|ruby|perl|lua");
@@ -253,7 +253,9 @@ public final class CommandPaths {
   }
 
   private boolean isData(String path) {
-    return !CODE.matcher(path).matches() && !script().equals(Optional.of(path));
+    return !CODE.matcher(path).matches()
+        && !path.matches(".+\\.(awk|jq)")
+        && !script().equals(Optional.of(path));
   }
 
   /** The paths that exist, but get no link, because the program probably writes to them. */

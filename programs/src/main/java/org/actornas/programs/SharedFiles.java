@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 import org.actornas.protocol.work.Report;
-import org.actornas.search.text.Printable;
 
 /**
  * Notices when a trial overwrites a file that another one has written. A file that is written once,
@@ -85,7 +84,7 @@ public final class SharedFiles {
 
   private static String doubt(Path file) {
     return "%s was overwritten during several trials. If they write it, it may not be the best trial's, and a trial may have read another's. Let each trial write to its own folder: %s in a command, NAS_TRIAL_DIRECTORY in a program, or actornas.directory() in Python"
-        .formatted(Printable.of(file.toString()), DirectoryPlaceholder.TEXT);
+        .formatted(file.toString().replaceAll("\\p{Cc}", "?"), DirectoryPlaceholder.TEXT);
   }
 
   private synchronized long begin(SharedPlaces places) {
