@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.actornas.programs.EvaluationMethod;
 import org.actornas.programs.ProgramSettings;
 import org.actornas.programs.Scoring;
 import org.actornas.programs.TrialSettings;
@@ -61,6 +62,32 @@ class EvaluatorCallsTest {
             });
 
     assertThat(result.reward()).isEqualTo(7);
+  }
+
+  @Test
+  void an_evaluator_records_texts() {
+    StringBuilder texts = new StringBuilder();
+    Evaluator evaluator =
+        (choices, steps) -> {
+          steps.text("model", "a.bin");
+          return Evaluation.reward(1);
+        };
+
+    new EvaluatorCalls(evaluator, settings(Duration.ofHours(1), 1), Scoring.DEFAULT, () -> {})
+        .run(
+            "1",
+            ARCHITECTURE,
+            new EvaluationMethod.StepListener() {
+              @Override
+              public void reached(long step, Report result) {}
+
+              @Override
+              public void recorded(String name, String text) {
+                texts.append(name).append('=').append(text);
+              }
+            });
+
+    assertThat(texts).hasToString("model=a.bin");
   }
 
   @Test

@@ -19,6 +19,8 @@ public record LinePattern(Pattern compiled) {
           "(?s)\\(\\?[msU]*i.*(?:[\\x{1C80}-\\x{1C88}]|-\\\\?[^\\x00-\\x{1C7F}]|\\\\x\\{)");
 
   /**
+   * Compiles a pattern.
+   *
    * @throws IllegalArgumentException with a message for the user
    */
   public static LinePattern of(String text) {

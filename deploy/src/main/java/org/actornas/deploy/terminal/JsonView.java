@@ -106,8 +106,6 @@ final class JsonView {
     keys.put("best_choices", best.map(Trial::architecture).map(summary::choices).orElse(Map.of()));
     put(keys, "best_", summary, objective, summary.bestValue());
     keys.put("best_numbers", best.map(trial -> trial.result().numbersByName()).orElse(Map.of()));
-    keys.put("best_quotes", summary.bestRemarks().quotesByName());
-    keys.put("best_texts", summary.bestRemarks().textsByName());
     keys.put("evaluations", samples.scored());
     keys.put("distinct", samples.distinct());
     keys.put("failed", samples.failed());
@@ -120,6 +118,8 @@ final class JsonView {
         summary.result().top().stream().map(entry -> ranked(summary, objective, entry)).toList());
     keys.put("stopped", summary.result().stopped());
     keys.put("exhausted", summary.result().isExhausted());
+    keys.put("best_quotes", summary.bestRemarks().quotesByName());
+    keys.put("best_texts", summary.bestRemarks().textsByName());
     RunSnapshot result = summary.result();
     if (!result.ranksAllTrials()) {
       keys.put("best_stage", best.map(trial -> trial.stage().label()).orElse("none"));
