@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
+      <artifactId>analysis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
       <artifactId>tensorflow</artifactId>
     </dependency>
     <dependency>

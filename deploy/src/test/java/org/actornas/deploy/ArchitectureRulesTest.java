@@ -126,7 +126,7 @@ class ArchitectureRulesTest {
           .whereLayer("analysis")
           .mayOnlyAccessLayers("checkpoint", "protocol")
           .whereLayer("controller")
-          .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
+          .mayOnlyAccessLayers("tensorflow", "runs", "analysis", "checkpoint", "protocol")
           .whereLayer("worker")
           .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
           .whereLayer("weights")

@@ -1,5 +1,6 @@
 package org.actornas.analysis.measure;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -132,17 +133,20 @@ public record Importance(int decision, double share) {
   private static List<Importance> shares(
       SearchSpace space, ResponseSurface surface, RandomGenerator random) {
     double[] changes = new double[space.size()];
+    int[] used = IntStream.range(0, space.size()).filter(surface::dependsOn).toArray();
     for (int draw = 0; draw < DRAWS; draw++) {
       // inactive decisions get levels too, because another decision may activate them
       int[] levels =
           space.decisions().stream().mapToInt(one -> one.levels().draw(random)).toArray();
-      double before = surface.at(levels);
-      for (int step = 0; step < levels.length; step++) {
-        if (surface.dependsOn(step)) {
-          int[] other = levels.clone();
-          other[step] = space.levels(step).draw(random);
-          changes[step] += Math.pow(surface.at(other) - before, 2);
-        }
+      List<int[]> variants = new ArrayList<>(List.of(levels));
+      for (int step : used) {
+        int[] other = levels.clone();
+        other[step] = space.levels(step).draw(random);
+        variants.add(other);
+      }
+      double[] scores = surface.at(variants);
+      for (int i = 0; i < used.length; i++) {
+        changes[used[i]] += Math.pow(scores[i + 1] - scores[0], 2);
       }
     }
     double sum = StatUtils.sum(changes);

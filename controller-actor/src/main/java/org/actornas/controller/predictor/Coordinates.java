@@ -7,14 +7,16 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.actornas.analysis.gaussian.Kernel;
+import org.actornas.analysis.gaussian.Points;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Levels;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
- * Turns architectures into {@link Points}. An ordered decision gives its position, and any other
- * its level. Decisions that list the same choices, such as the layers of a network, also give
- * totals, so that what is good in one layer is expected to be good in the others.
+ * Turns architectures into {@link Points}. Decisions that list the same choices, such as the layers
+ * of a network, also give totals, so that what is good in one layer is expected to be good in the
+ * others.
  */
 public final class Coordinates {
 
@@ -68,18 +70,11 @@ public final class Coordinates {
 
   public Points of(List<Architecture> architectures) {
     double[][] columns = new double[space.size() + totals.size()][architectures.size()];
+    List<int[]> levels = architectures.stream().map(Architecture::decisions).toList();
+    System.arraycopy(Points.of(space, levels).columns(), 0, columns, 0, space.size());
     for (int i = 0; i < architectures.size(); i++) {
-      int[] values = architectures.get(i).decisions();
-      boolean[] active = space.active(values);
-      for (int step = 0; step < values.length; step++) {
-        Levels levels = space.levels(step);
-        if (levels.isOrdered()) {
-          columns[step][i] = active[step] ? levels.position(values[step]) : 0.5;
-        } else {
-          columns[step][i] = active[step] ? values[step] : -1;
-        }
-      }
-      int column = values.length;
+      boolean[] active = space.active(levels.get(i));
+      int column = space.size();
       for (Total total : totals) {
         for (int step : total.steps) {
           columns[column][i] +=

@@ -38,24 +38,13 @@ public final class CostScale {
    * nothing. A cost that is not finite or beyond a leap counts as slightly worse than all others.
    */
   public static double[] compressed(double[] costs) {
-    double[] finite =
-        Arrays.stream(costs)
-            .filter(Double::isFinite)
-            .map(cost -> cost == 0 ? 0 : cost) // -0.0 would be distinct
-            .distinct()
-            .sorted()
-            .toArray();
+    double[] finite = distinct(costs);
     if (finite.length < 2) {
       return normalScores(Arrays.stream(costs).boxed().toList(), Double::compare);
     }
     double unit = finite[finite.length / 2] - finite[0];
     DoubleUnaryOperator scale = cost -> StrictMath.log1p((cost - finite[0]) / unit);
-    int last = finite.length / 2;
-    while (last + 1 < finite.length
-        && finite[last + 1] - finite[0] < LEAP * (finite[last] - finite[0])) {
-      last++;
-    }
-    double worst = finite[last];
+    double worst = worstUsual(costs);
     double failed = 1.1 * scale.applyAsDouble(worst);
     return StatUtils.normalize(
         Arrays.stream(costs)
@@ -77,6 +66,26 @@ public final class CostScale {
     double unit = sizes.length == 0 ? 1 : sizes[sizes.length / 2];
     return Arrays.stream(values)
         .map(value -> Double.isFinite(value) ? FastMath.asinh(value / unit) : 1)
+        .toArray();
+  }
+
+  /** The highest cost that is not beyond a leap. */
+  public static double worstUsual(double[] costs) {
+    double[] finite = distinct(costs);
+    int last = finite.length / 2;
+    while (last + 1 < finite.length
+        && finite[last + 1] - finite[0] < LEAP * (finite[last] - finite[0])) {
+      last++;
+    }
+    return finite.length == 0 ? Double.MAX_VALUE : finite[last];
+  }
+
+  private static double[] distinct(double[] costs) {
+    return Arrays.stream(costs)
+        .filter(Double::isFinite)
+        .map(cost -> cost == 0 ? 0 : cost) // -0.0 would be distinct
+        .distinct()
+        .sorted()
         .toArray();
   }
 }

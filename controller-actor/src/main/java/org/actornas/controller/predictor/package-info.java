@@ -1,4 +1,4 @@
-/** Gaussian processes, and what a search expects to gain from an architecture. */
+/** What a search expects to gain from an architecture. */
 @NullMarked
 package org.actornas.controller.predictor;
 

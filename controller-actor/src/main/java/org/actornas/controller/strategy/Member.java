@@ -21,9 +21,15 @@ import org.actornas.protocol.work.Report;
  * @param numbers the cost of each further objective, then the value of each constraint
  * @param beatenBy the number of members that {@linkplain Merit#beats beat} this one, if there are
  *     trade-offs
+ * @param early the reward at each rung; NaN or missing where it is unknown
  */
 public record Member(
-    Architecture architecture, float reward, int stoppedAfter, List<Float> numbers, int beatenBy) {
+    Architecture architecture,
+    float reward,
+    int stoppedAfter,
+    List<Float> numbers,
+    int beatenBy,
+    List<Float> early) {
 
   static final int NOT_STOPPED = -1;
 
@@ -46,7 +52,8 @@ public record Member(
         .toList();
   }
 
-  static Member of(Architecture architecture, Report report, Objectives objectives) {
+  static Member of(
+      Architecture architecture, Report report, List<Double> early, Objectives objectives) {
     return new Member(
         architecture,
         report.hasFailed() ? Float.NEGATIVE_INFINITY : (float) report.reward(),
@@ -55,7 +62,8 @@ public record Member(
                 objectives.others().stream().map(one -> (float) one.cost(one.of(report))),
                 objectives.constraints().stream().map(one -> (float) one.of(report)))
             .toList(),
-        0);
+        0,
+        early.stream().map(Double::floatValue).toList());
   }
 
   /** Counts how many of the others beat each member. */
@@ -69,7 +77,8 @@ public record Member(
       Merit own = merits.get(compared.size());
       int beatenBy = (int) merits.stream().filter(other -> other.beats(own)).count();
       compared.add(
-          new Member(one.architecture, one.reward, one.stoppedAfter, one.numbers, beatenBy));
+          new Member(
+              one.architecture, one.reward, one.stoppedAfter, one.numbers, beatenBy, one.early));
     }
     return compared;
   }
@@ -105,5 +114,14 @@ public record Member(
 
   int progress() {
     return reward == Float.NEGATIVE_INFINITY ? -1 : wasStopped() ? stoppedAfter : Integer.MAX_VALUE;
+  }
+
+  float rewardAt(int rung) {
+    return rung < early.size() ? early.get(rung) : Float.NaN;
+  }
+
+  /** Whether this search stops trials early. A warm start has stopped members without curves. */
+  static boolean haveCurves(List<Member> members) {
+    return members.stream().anyMatch(one -> one.wasStopped() && !one.early.isEmpty());
   }
 }

@@ -20,6 +20,9 @@ record PopulationFormat(SearchSpace space, Objectives objectives) {
   /** The rungs that each member has passed, or -1. It exists only if a member was stopped early. */
   private static final String STOPS = "stops";
 
+  /** The rewards at the rungs. It exists only with early stopping. */
+  private static final String EARLY = "early-rewards";
+
   /** Exists only with trade-offs. */
   private static final String NUMBERS = "numbers";
 
@@ -48,6 +51,12 @@ record PopulationFormat(SearchSpace space, Objectives objectives) {
     if (population.stream().anyMatch(Member::wasStopped)) {
       variables.put(STOPS, floats(population.stream().map(Member::stoppedAfter)));
     }
+    int rungs = population.stream().mapToInt(member -> member.early().size()).max().orElse(0);
+    variables.put(
+        EARLY,
+        floats(
+            population.stream()
+                .flatMap(member -> IntStream.range(0, rungs).mapToObj(member::rewardAt))));
     variables.values().removeIf(values -> values.length == 0);
     return variables;
   }
@@ -69,8 +78,10 @@ record PopulationFormat(SearchSpace space, Objectives objectives) {
     float[] decisions = variables.getOrDefault(DECISIONS, new float[0]);
     float[] high = variables.getOrDefault(HIGH_BITS, new float[decisions.length]);
     float[] numbers = variables.getOrDefault(NUMBERS, new float[0]);
+    float[] early = variables.getOrDefault(EARLY, new float[0]);
     float[] stops = variables.get(STOPS);
-    if (!Set.of(REWARDS, DECISIONS, STOPS, NUMBERS, HIGH_BITS).containsAll(variables.keySet())
+    if (!Set.of(REWARDS, DECISIONS, STOPS, NUMBERS, HIGH_BITS, EARLY)
+            .containsAll(variables.keySet())
         || (stops != null && stops.length != rewards.length)
         || decisions.length != rewards.length * space.size()
         || high.length != decisions.length
@@ -94,7 +105,8 @@ record PopulationFormat(SearchSpace space, Objectives objectives) {
               rewards[i],
               stops == null ? Member.NOT_STOPPED : (int) stops[i],
               row(i, width()).mapToObj(at -> numbers[at]).toList(),
-              0));
+              0,
+              row(i, early.length / rewards.length).mapToObj(at -> early[at]).toList()));
     }
     return members;
   }

@@ -73,7 +73,12 @@ final class PopulationStrategy implements SearchStrategy {
   public Learned learn(Results results, List<Architecture> remembered) {
     for (int k = 0; k < results.architectures().size(); k++) {
       List<Member> all = new ArrayList<>(population);
-      all.add(Member.of(results.architectures().get(k), results.reports().get(k), objectives));
+      all.add(
+          Member.of(
+              results.architectures().get(k),
+              results.reports().get(k),
+              results.early().get(k),
+              objectives));
       all = Member.compared(all, objectives);
       population = explorer.add(all.subList(0, population.size()), all.get(population.size()));
     }

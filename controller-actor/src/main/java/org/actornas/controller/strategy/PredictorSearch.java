@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.controller.predictor.Climb;
+import org.actornas.controller.predictor.CostScale;
 import org.actornas.controller.predictor.FirstDesign;
+import org.actornas.controller.predictor.Recombination;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
@@ -29,6 +31,12 @@ final class PredictorSearch implements Explorer {
 
   /** The number of trials before the predictor is used. Half of them may still run. */
   private static final int FIRST = 6;
+
+  /** The number of results after which a {@link Recombination} joins in. */
+  private static final int LONG = 100;
+
+  /** The number of results until which a search with early stopping mostly scouts. */
+  private static final int YOUNG = 60;
 
   private static final int MOST_RUNNING = 100;
   private static final int PARENTS = 10;
@@ -124,12 +132,58 @@ final class PredictorSearch implements Explorer {
         context.running().stream()
             .skip(Math.max(0, context.running().size() - MOST_RUNNING))
             .toList();
-    if (population.size() + Math.min(running.size(), FIRST / 2) < FIRST) {
+    if (population.size() + Math.min(running.size(), FIRST / 2) < FIRST
+        || scouts(population, random)) {
       return FirstDesign.next(
           space,
           Stream.concat(population.stream().map(Member::architecture), running.stream()).toList(),
           random);
     }
+    return refined(population, context, random)
+        .orElseGet(() -> predicted(population, running, context, random));
+  }
+
+  /**
+   * Whether to try a place that the model has not chosen. With early stopping that is cheap. It
+   * also keeps the rivals at the first rung weak enough for a slow starter to pass.
+   */
+  private static boolean scouts(List<Member> population, RandomGenerator random) {
+    return Member.haveCurves(population)
+        && random.nextFloat() < (population.size() < YOUNG ? 0.75 : 0.5);
+  }
+
+  /** Makes half of the proposals of a long search for one optimum of ranges. */
+  private Optional<Architecture> refined(
+      List<Member> population, Context context, RandomGenerator random) {
+    if (population.size() <= LONG
+        || sharesWeights()
+        || !objectives.others().isEmpty()
+        || space.decisions().stream().allMatch(one -> one.range().isEmpty())
+        || random.nextFloat() >= 0.5) {
+      return Optional.empty();
+    }
+    List<Member> best =
+        population.stream()
+            .filter(one -> one.progress() == Integer.MAX_VALUE)
+            .sorted(Member.WORST_FIRST.reversed())
+            .limit(LONG)
+            .toList();
+    if (best.size() < Recombination.PARENTS) {
+      return Optional.empty();
+    }
+    double[] costs =
+        objectives.hasTradeOffs()
+            ? CostScale.normalScores(best, Member.WORST_FIRST.reversed())
+            : Target.ofCosts(best, 0).array();
+    return new Recombination(space, best.stream().map(Member::architecture).toList())
+        .next(costs, context.isNew(), random);
+  }
+
+  private Architecture predicted(
+      List<Member> population,
+      List<Architecture> running,
+      Context context,
+      RandomGenerator random) {
     Climb climb = new Climb(space, predictor.rating(population, running, random), context.isNew());
     List<Architecture> good = Member.best(population, PARENTS * objectives.all().size());
     // shared weights are trained on the proposals, which must therefore differ

@@ -1,5 +1,6 @@
 package org.actornas.controller.strategy;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,6 +22,8 @@ import org.actornas.runs.plan.StrategyName;
  *     weights. Each gradient is empty unless the strategy {@linkplain
  *     StrategyName#learnsFromGradients learns from gradients}
  * @param steps the number of controller steps that the architectures come from
+ * @param early the reward of each architecture at each rung, as far as it is known; NaN for a rung
+ *     that it has skipped
  */
 public record Results(
     List<Architecture> architectures,
@@ -28,7 +31,25 @@ public record Results(
     List<Double> advantages,
     Optional<OffPolicy> offPolicy,
     List<List<Double>> gradients,
-    int steps) {
+    int steps,
+    List<List<Double>> early) {
+  /** Results without early stopping. */
+  public Results(
+      List<Architecture> architectures,
+      List<Report> reports,
+      List<Double> advantages,
+      Optional<OffPolicy> offPolicy,
+      List<List<Double>> gradients,
+      int steps) {
+    this(
+        architectures,
+        reports,
+        advantages,
+        offPolicy,
+        gradients,
+        steps,
+        Collections.nCopies(reports.size(), List.of()));
+  }
 
   /**
    * The probabilities of the architectures under the older policy that sampled them.
@@ -64,7 +85,8 @@ public record Results(
                         all(steps, step -> step.offPolicy().orElseThrow().logProbabilities()),
                         first.maxWeight())),
         all(steps, Results::gradients),
-        steps.size());
+        steps.size(),
+        all(steps, Results::early));
   }
 
   private static <T> List<T> all(List<Results> steps, Function<Results, List<T>> part) {

@@ -3,11 +3,14 @@ package org.actornas.controller.strategy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.controller.policy.SampledArchitecture;
@@ -30,6 +33,7 @@ import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.tensorflow.SessionSettings;
+import org.hipparchus.stat.StatUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -162,6 +166,97 @@ class RangeSearchTest {
     assertThat(ranking.bestValue()).isGreaterThan(-1e-3);
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {Double.NaN, -1e6})
+  void scattered_failures_and_spikes_do_not_hide_the_optimum(double mishap) {
+    assertThat(
+            predicted(
+                    Objectives.REWARD,
+                    one -> untried.tried() % 5 == 0 ? bowl(one).rewarded(mishap) : bowl(one))
+                .bestValue())
+        .isGreaterThan(-1e-5);
+  }
+
+  @Test
+  void a_mild_spike_is_removed_and_a_region_of_failures_stays() {
+    Random draws = new Random(1);
+    List<Member> results =
+        Stream.generate(() -> SPACE.draw(draws))
+            .limit(80)
+            .map(
+                one ->
+                    Member.of(
+                        one,
+                        x(one) < 0.3 ? Report.failed("no memory") : bowl(one),
+                        List.of(),
+                        Objectives.REWARD))
+            .collect(Collectors.toCollection(ArrayList::new));
+    Member spike =
+        Member.of(
+            Architecture.of(UNIT.level(0.6), UNIT.level(0.3), 0),
+            Report.of(-0.5, List.of()),
+            List.of(),
+            Objectives.REWARD);
+    results.add(spike);
+    assertThat(new Mishaps(new Models(SPACE)).removedFrom(results))
+        .doesNotContain(spike)
+        .containsAll(results.stream().filter(one -> x(one.architecture()) < 0.25).toList())
+        .hasSizeGreaterThan(70);
+  }
+
+  @Test
+  void a_long_search_gets_through_the_ripples_of_ackley_s_function() {
+    SearchSpace wide =
+        new SearchSpace(
+            IntStream.range(0, 10).mapToObj(i -> new Decision("x" + i, UNIT, List.of())).toList());
+    Explorer search = new PredictorSearch(wide, Objectives.REWARD, false);
+    Random draws = new Random(1);
+    List<Member> population = List.of();
+    for (int trial = 0; trial < 280; trial++) {
+      Architecture one = search.explore(population).apply(draws);
+      double[] z =
+          IntStream.of(one.decisions()).mapToDouble(level -> UNIT.position(level) - 0.33).toArray();
+      double waves = DoubleStream.of(z).map(x -> Math.cos(40 * Math.PI * x)).sum() / z.length;
+      double reward =
+          20 * Math.expm1(-4 * Math.sqrt(StatUtils.sumSq(z) / z.length)) + Math.exp(waves) - Math.E;
+      population =
+          search.add(
+              population,
+              Member.of(one, Report.of(reward, List.of()), List.of(), Objectives.REWARD));
+    }
+    // the best local optimum is at -1.16
+    assertThat(Collections.max(population, Member.WORST_FIRST).reward()).isGreaterThan(-1);
+  }
+
+  @Test
+  void curves_tell_where_slow_starters_end_and_survive_a_checkpoint() {
+    Random draws = new Random(1);
+    // a larger x starts worse and ends better, and those above 0.5 were stopped
+    List<Member> results =
+        Stream.generate(() -> SPACE.draw(draws))
+            .limit(40)
+            .map(
+                one ->
+                    Member.of(
+                        one,
+                        x(one) > 0.5
+                            ? Report.of(-x(one), List.of()).asLast()
+                            : Report.of(x(one), List.of()),
+                        List.of(-x(one)),
+                        Objectives.REWARD))
+            .toList();
+    double[] ratings =
+        new RewardPredictor(SPACE, Objectives.REWARD)
+            .rating(results, List.of(), draws)
+            .apply(
+                Stream.of(0.45, 0.6)
+                    .map(x -> Architecture.of(UNIT.level(x), UNIT.level(0.5), 0))
+                    .toList());
+    assertThat(ratings[1]).isGreaterThan(ratings[0]);
+    PopulationFormat format = new PopulationFormat(SPACE, Objectives.REWARD);
+    assertThat(format.read(format.write(results), 99)).isEqualTo(results);
+  }
+
   @Test
   void the_predictor_goes_to_the_bound_of_a_constraint() {
     assertThat(predicted(BOUNDED, RangeSearchTest::bowl).bestValue()).isBetween(-0.165, -0.1599);
@@ -235,7 +330,10 @@ class RangeSearchTest {
             .map(
                 one ->
                     Member.of(
-                        one, x(one) < 0.35 ? Report.of(0, List.of()).asLast() : bowl(one), BOUNDED))
+                        one,
+                        x(one) < 0.35 ? Report.of(0, List.of()).asLast() : bowl(one),
+                        List.of(),
+                        BOUNDED))
             .toList();
     List<Architecture> small = List.of(Architecture.of(UNIT.level(0.2), UNIT.level(0.5), 0));
 

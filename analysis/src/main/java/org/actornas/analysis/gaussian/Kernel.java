@@ -1,4 +1,4 @@
-package org.actornas.controller.predictor;
+package org.actornas.analysis.gaussian;
 
 /**
  * Says how alike the costs of two architectures are: the Matérn 5/2 function of their distance.

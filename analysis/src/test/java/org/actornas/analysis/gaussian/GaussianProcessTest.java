@@ -1,13 +1,12 @@
-package org.actornas.controller.predictor;
+package org.actornas.analysis.gaussian;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class GaussianProcessTest {
 
@@ -18,7 +17,7 @@ class GaussianProcessTest {
 
   @Test
   void a_fit_ignores_an_irrelevant_decision_and_predicts_the_function() {
-    Kernel kernel = KernelFit.of(new double[] {1, 1}, points, costs);
+    Kernel kernel = KernelFit.of(new Kernel(new double[] {1, 1}, 0.01), points, costs);
 
     assertThat(kernel.weights()[1]).isLessThan(kernel.weights()[0] / 100);
     assertThat(
@@ -41,9 +40,12 @@ class GaussianProcessTest {
     assertThat(after.deviations()[20]).isLessThan(before.deviations()[20] / 50);
   }
 
-  @ParameterizedTest
-  @CsvSource({"2, 0.6974", "0, -0.9189", "-3, -7.8697", "-10, -55.553"})
-  void the_expected_improvement_is_right_far_into_the_tail(double z, double logarithm) {
-    assertThat(Improvement.logExcess(z)).isCloseTo(logarithm, within(0.002));
+  @Test
+  void the_quick_means_agree_and_a_spike_is_the_largest_surprise() {
+    costs[7] += 5;
+    GaussianProcess model =
+        new GaussianProcess(new Kernel(new double[] {9, 0}, 0.1), points, costs);
+    assertThat(model.means(points)).containsExactly(model.predict(points).means(), within(1e-9));
+    assertThat(IntStream.range(0, 30).filter(i -> model.surprises()[i] > 3)).containsExactly(7);
   }
 }

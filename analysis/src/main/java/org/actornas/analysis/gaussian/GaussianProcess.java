@@ -1,4 +1,4 @@
-package org.actornas.controller.predictor;
+package org.actornas.analysis.gaussian;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -75,15 +75,46 @@ public final class GaussianProcess {
             .toArray());
   }
 
+  /** Predicts only the means, which takes much less time. */
+  public double[] means(Points others) {
+    double[] alpha = factor.unwound(residuals);
+    double[] means = new double[others.size()];
+    Arrays.fill(means, mean);
+    for (int i = 0; i < alpha.length; i++) {
+      Cholesky.add(means, alpha[i], kernel.row(points, i, others, means.length), 0, means.length);
+    }
+    return means;
+  }
+
+  /**
+   * How many standard deviations each cost is above what the other costs predict (equation 5.12).
+   * There must be no running points.
+   */
+  public double[] surprises() {
+    double[] precisions = new double[residuals.length];
+    for (double[] row : factor.inverse()) {
+      for (int i = 0; i < row.length; i++) {
+        precisions[i] += row[i] * row[i];
+      }
+    }
+    double[] alpha = factor.unwound(residuals);
+    return IntStream.range(0, alpha.length)
+        .mapToDouble(i -> alpha[i] / Math.sqrt(variance * precisions[i]))
+        .toArray();
+  }
+
+  /** The log likelihood of the costs, up to a constant. There must be no running points. */
+  public double logLikelihood() {
+    return -(residuals.length + 1) * StrictMath.log(variance) / 2 - factor.logDeterminant();
+  }
+
   /**
    * The gradient of the log likelihood (equation 5.9) by the logarithm of each weight and of the
    * noise, [D + 1]. There must be no running points.
    */
   double[] gradient() {
     int n = points.size();
-    double[][] inverse = new double[n][n];
-    IntStream.range(0, n).forEach(i -> inverse[i][i] = 1);
-    factor.whiten(inverse);
+    double[][] inverse = factor.inverse();
     double[] alpha = new double[n];
     for (int k = 0; k < n; k++) {
       Cholesky.add(alpha, residuals[k], inverse[k], 0, k + 1);

@@ -1,4 +1,6 @@
-package org.actornas.controller.predictor;
+package org.actornas.analysis.gaussian;
+
+import java.util.stream.IntStream;
 
 /**
  * The factor L of a symmetric matrix L L^T. All inner loops add one row to another, which the JVM
@@ -53,5 +55,35 @@ final class Cholesky {
       add(result, -result[i], upper[i], i + 1, upper.length);
     }
     return result;
+  }
+
+  /** The logarithm of the determinant of L. */
+  double logDeterminant() {
+    return IntStream.range(0, upper.length).mapToDouble(i -> StrictMath.log(upper[i][i])).sum();
+  }
+
+  /** Returns L^-T times a vector. */
+  double[] unwound(double[] vector) {
+    double[] result = vector.clone();
+    for (int i = result.length - 1; i >= 0; i--) {
+      for (int j = i + 1; j < result.length; j++) {
+        result[i] -= upper[i][j] * result[j];
+      }
+      result[i] /= upper[i][i];
+    }
+    return result;
+  }
+
+  /** Returns L^-1. */
+  double[][] inverse() {
+    double[][] rows = new double[upper.length][upper.length];
+    for (int i = 0; i < upper.length; i++) {
+      rows[i][i] = 1;
+      for (int k = 0; k < i; k++) {
+        add(rows[i], -upper[k][i], rows[k], 0, k + 1);
+      }
+      scale(rows[i], 1 / upper[i][i]);
+    }
+    return rows;
   }
 }

@@ -1,4 +1,4 @@
-package org.actornas.controller.predictor;
+package org.actornas.analysis.gaussian;
 
 import java.util.Arrays;
 
@@ -9,7 +9,6 @@ import java.util.Arrays;
 public final class KernelFit {
 
   private static final int STEPS = 16;
-  private static final double USUAL_NOISE = 0.01;
 
   // the standard deviations of the priors
   private static final double WEIGHT_SPREAD = 1.2;
@@ -20,10 +19,13 @@ public final class KernelFit {
 
   private KernelFit() {}
 
-  public static Kernel of(double[] usualWeights, Points points, double[] costs) {
-    int size = usualWeights.length;
+  /**
+   * @param usual the most probable kernel before any cost is known
+   */
+  public static Kernel of(Kernel usual, Points points, double[] costs) {
+    int size = usual.weights().length;
     double[] prior = new double[size + 1];
-    Arrays.setAll(prior, i -> StrictMath.log(i == size ? USUAL_NOISE : usualWeights[i]));
+    Arrays.setAll(prior, i -> StrictMath.log(i == size ? usual.noise() : usual.weights()[i]));
     double[] logs = prior.clone();
     double[] moves = new double[size + 1];
 
