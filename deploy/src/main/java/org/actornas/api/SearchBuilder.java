@@ -101,6 +101,16 @@ public final class SearchBuilder {
     return set("budget.target", target);
   }
 
+  /** Starts no further trial after this many in a row have brought no improvement. */
+  public SearchBuilder patience(int trials) {
+    return set("budget.patience", trials);
+  }
+
+  /** Spends the last trials on repeats of the best architectures, whose fresh mean then decides. */
+  public SearchBuilder confirmations(int trials) {
+    return set("budget.confirmations", trials);
+  }
+
   /** Sets the number of epochs, and how many architectures each epoch evaluates. */
   public SearchBuilder epochs(int epochs, int evaluations) {
     return set("search.epochs", epochs).set("search.controller-steps", evaluations);

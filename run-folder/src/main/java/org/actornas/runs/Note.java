@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.analysis.measure.Doubts;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
@@ -82,6 +83,14 @@ public record Note(String kind, String text) {
         .best()
         .flatMap(best -> incomplete(best, record.shown().main()))
         .ifPresent(text -> notes.add(bad(text)));
+    if (record.best().filter(Trial::confirms).isPresent()) {
+      mean(record).ifPresent(text -> notes.add(new Note("info", text)));
+    } else if (record.state() == RunState.FINISHED
+        && record.problem().schedule().budget().confirmations() > 0) {
+      notes.add(
+          bad(
+              "The best result is not confirmed, so it may owe something to luck. Resume the search with a larger budget."));
+    }
     if (record.state() == RunState.FINISHED && record.isExhausted()) {
       notes.add(new Note("info", EXHAUSTED));
     }
@@ -148,6 +157,22 @@ public record Note(String kind, String text) {
                       record.objectives().main().name())));
     }
     return notes;
+  }
+
+  /** Says how many results the best value rests on; empty if it is that of an ordinary trial. */
+  static Optional<String> mean(RunSnapshot record) {
+    return record
+        .ranking()
+        .best()
+        .filter(best -> best.counted() > 1)
+        .map(
+            best ->
+                "The best %s is the mean of %d %s. Its standard error is %s."
+                    .formatted(
+                        record.shown().main().name(),
+                        best.counted(),
+                        best.trial().confirms() ? "fresh confirmations" : "evaluations",
+                        NumberText.fourDigits(record.ranking().standardError(best))));
   }
 
   private static Optional<String> incomplete(Ranking.Entry best, Objective objective) {

@@ -60,6 +60,9 @@ public final class TrialsCsv {
     csv.addPosition();
     csv.addOutcome();
     csv.addValues();
+    if (run.history().stream().anyMatch(Trial::confirms)) {
+      csv.add(csv.unused("trial_", "confirms"), Trial::confirms);
+    }
     if (run.history().stream().map(trial -> trial.result().code()).distinct().count() > 1) {
       csv.add(csv.unused("trial_", "code"), trial -> trial.result().code());
     }

@@ -38,9 +38,7 @@ public record ValueTable(String title, List<Row> rows, List<String> notes) {
               summary.bestValue(),
               numbers));
       rows.addAll(averages(summary, "distinct"));
-      if (best.counted() > 1) {
-        notes.add("The best %s is the mean of %d evaluations.".formatted(name, best.counted()));
-      }
+      Note.mean(summary.result()).ifPresent(notes::add);
     }
     long stopped = summary.result().stopped();
     if (stopped > 0) {

@@ -36,6 +36,7 @@ import org.actornas.runs.ShownPhase;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.Patience;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.ResolvedConfig;
@@ -272,12 +273,16 @@ public record RunDirectory(String id, Path path) {
                   .filter(
                       one -> one.stage() == Phase.CONTROLLER && one.epoch() == run.epochs().size())
                   .min(run.objectives().bestFirst());
+      Patience patience = new Patience(schedule.budget(), run.objectives());
+      patience.add(run.history());
       Optional<Budget.Part> reached =
-          schedule.reachedAtEnd(
-              BudgetUse.trialsIn(run.history(), config.evaluation().repeats()),
-              Duration.ofMillis(Math.round(1000 * seconds)),
-              best,
-              run.objectives());
+          schedule
+              .reachedAtEnd(
+                  BudgetUse.trialsIn(run.history(), config.evaluation().repeats()),
+                  Duration.ofMillis(Math.round(1000 * seconds)),
+                  best,
+                  run.objectives())
+              .or(patience::reached);
       if (reached.isEmpty()) {
         return;
       }
@@ -293,7 +298,11 @@ public record RunDirectory(String id, Path path) {
                       part.label(),
                       schedule.budget().text(part),
                       part.label(),
-                      part == Budget.Part.TARGET ? "better value" : "larger total"));
+                      switch (part) {
+                        case TARGET -> "better value";
+                        case PATIENCE -> "larger number";
+                        case EVALUATIONS, TIME -> "larger total";
+                      }));
     } catch (UnreadableRunException e) {
       throw new SearchFailedException(Reason.FILES, String.valueOf(e.getMessage()), e);
     }

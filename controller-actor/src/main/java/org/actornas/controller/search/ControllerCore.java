@@ -247,7 +247,7 @@ public final class ControllerCore<W> {
    * @param report the program's report so far. The lease has only one architecture
    */
   public void onRung(LeaseId lease, String workerId, int rung, Report report, W ref) {
-    if (!desk.isHeld(lease, workerId)) {
+    if (!desk.isHeld(lease, workerId) || state.runsConfirmations()) {
       return;
     }
     boolean goesOn = state.earlyStopping().goesOn(rung, lease.taskId(), report.reward());
@@ -306,7 +306,7 @@ public final class ControllerCore<W> {
       case TRAINING -> happened(new SearchEvent.TrainingSampled(cells, teamwork.planLeases()));
       case STEP -> {
         reviewBudget(); // it may have been reached while the strategy was busy
-        if (!state.isClosed()) {
+        if (state.admits(asked)) {
           happened(
               new SearchEvent.StepSampled(
                   policyVersion,
@@ -491,7 +491,9 @@ public final class ControllerCore<W> {
       effects.history().forEach(line -> checkpoints.evaluated(line.result()));
       state
           .best()
-          .filter(best -> samplesOnDemand && state.objectives().accepts(best.result()))
+          .filter(
+              best ->
+                  samplesOnDemand && !best.confirms() && state.objectives().accepts(best.result()))
           .filter(best -> effects.history().stream().anyMatch(line -> line.step() == best.step()))
           .ifPresent(best -> log.bestImproved(best, state.objectives()));
     } else if (event instanceof SearchEvent.CandidatesScored scored) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -48,7 +49,12 @@ final class ControllerSteps {
    * @param drift whether rewards have no known scale, and change as shared weights train. Each is
    *     then ranked among the latest ones that the policy has learned from
    */
-  record Rewards(Objectives objectives, float entropyWeight, int repeats, boolean drift) {
+  record Rewards(
+      Objectives objectives,
+      float entropyWeight,
+      int repeats,
+      boolean drift,
+      SuccessiveHalving halving) {
 
     /** Whether a reward is replaced with its rank. */
     boolean areRanked() {
@@ -217,7 +223,8 @@ final class ControllerSteps {
             advantages,
             offPolicy,
             firsts.stream().map(outcome::gradients).toList(),
-            1),
+            1,
+            Collections.nCopies(firsts.size(), rewards.halving().rewardsOf(step.task.id()))),
         staleness,
         updated);
   }

@@ -1,6 +1,8 @@
 package org.actornas.controller.search;
 
+import java.util.Optional;
 import org.actornas.controller.strategy.Results;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.results.EpochSummary;
 
 /** An action that the controller takes next. */
@@ -9,8 +11,17 @@ public sealed interface Next {
   /** Wait for workers. */
   record Wait() implements Next {}
 
-  /** Let the policy sample architectures {@code firstCounter .. firstCounter + count - 1}. */
-  record Sample(Purpose purpose, long firstCounter, int count) implements Next {}
+  /**
+   * Let the policy sample architectures {@code firstCounter .. firstCounter + count - 1}.
+   *
+   * @param confirmed the architecture that the step repeats instead
+   */
+  record Sample(Purpose purpose, long firstCounter, int count, Optional<Architecture> confirmed)
+      implements Next {
+    public Sample(Purpose purpose, long firstCounter, int count) {
+      this(purpose, firstCounter, count, Optional.empty());
+    }
+  }
 
   enum Purpose {
     TRAINING,

@@ -61,6 +61,7 @@ public final class SearchState {
   private final Coverage coverage;
   private final BestTrial best;
   private final Spending spending;
+  private final Confirmations confirmations;
   private final FinalsPace pace;
 
   /**
@@ -77,7 +78,8 @@ public final class SearchState {
       ControllerSettings.Subject subject,
       Optional<ControllerSettings.Distinct> distinct) {
     this.coverage = new Coverage(distinct, subject.startWith(), settings.usesSharedWeights());
-    this.spending = new Spending(settings, subject.finals().isPresent());
+    this.confirmations = new Confirmations(settings.budget().confirmations(), subject.objectives());
+    this.spending = new Spending(settings, subject.objectives(), subject.finals().isPresent());
     this.pace =
         new FinalsPace(settings, subject.finalsRules().limits(), subject.finalsRules().variants());
     this.settings = settings;
@@ -88,7 +90,11 @@ public final class SearchState {
         new PolicyProgress(
             settings,
             new ControllerSteps.Rewards(
-                objectives, rewardEntropyWeight, coverage.repeats(), subject.hasUsersModel()));
+                objectives,
+                rewardEntropyWeight,
+                coverage.repeats(),
+                subject.hasUsersModel(),
+                halving));
     this.finals = new FinalStages(settings.candidates(), subject, pace);
     this.best = new BestTrial(objectives);
     this.phase = firstPhase();
@@ -157,6 +163,12 @@ public final class SearchState {
     Optional<Next.Update> update = dueUpdate();
     if (update.isPresent() && (settings.asynchrony().isOverlapped() || !stepIsDue())) {
       return update.get();
+    }
+    if (stepIsDue() && isConfirming()) {
+      Optional<Architecture> again = confirmations.next(runningOnce());
+      return again.isEmpty()
+          ? update.map(Next.class::cast).orElseGet(Next.Wait::new)
+          : new Next.Sample(Next.Purpose.STEP, nextArchitecture, 1, again);
     }
     return stepIsDue()
         ? draw(
@@ -261,7 +273,12 @@ public final class SearchState {
 
   private Effects acceptReward(SearchEvent.RewardAccepted event) {
     require(policy.isOpen(event.taskId()), event);
-    List<Trial> history = policy.rewarded(epoch, event);
+    List<Trial> history =
+        policy.rewarded(epoch, event).stream()
+            .map(line -> confirmations.isRival(line.architecture()) ? line.asConfirmation() : line)
+            .toList();
+    history.forEach(confirmations::add);
+    spending.ended(history);
     for (Trial line : history) {
       statistics = statistics.evaluated(line, objectives);
       best.add(line);
@@ -301,7 +318,31 @@ public final class SearchState {
   }
 
   /** Whether no further trial may start, because the search space or the budget is used up. */
-  boolean isClosed() {
+  private boolean isClosed() {
+    return isConfirming()
+        ? confirmations.areAllStarted(spending, runningOnce(), triesNoMore())
+        : triesNoMore();
+  }
+
+  /** Whether a step may still start that was due before the strategy was asked. */
+  boolean admits(Next.Sample step) {
+    return !isClosed() && step.confirmed().isPresent() == isConfirming();
+  }
+
+  private boolean isConfirming() {
+    return confirmations.haveTurn(spending, runningOnce(), triesNoMore());
+  }
+
+  /** Confirmations never run beside other trials. */
+  boolean runsConfirmations() {
+    return runningOnce().stream().anyMatch(confirmations::isRival);
+  }
+
+  private List<Architecture> runningOnce() {
+    return policy.openTasks().stream().map(task -> task.architectures().get(0)).toList();
+  }
+
+  private boolean triesNoMore() {
     return coverage.isComplete() || spending.allowed(1) <= 0;
   }
 
@@ -466,6 +507,8 @@ public final class SearchState {
     coverage.restore(objectives, lasting, running());
     best.restore(snapshot.best(), lasting);
     halving.restore(snapshot.rungs());
+    lasting.forEach(confirmations::add);
+    spending.ended(lasting);
     spending.started(
         settings.usesSharedWeights()
             ? snapshot.trials(settings)

@@ -1,11 +1,13 @@
 package org.actornas.controller.search;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.Patience;
 import org.actornas.runs.plan.SearchSettings;
 
 /** Counts what a search has spent of its epochs and its {@link Budget}. */
@@ -16,11 +18,13 @@ final class Spending {
   /** The percentage of a budget of time after which no epoch of shared training begins. */
   private final int percent;
 
+  private final Patience patience;
   private long started;
   private Duration time = Duration.ZERO;
   private Optional<Budget.Part> reached = Optional.empty();
 
-  Spending(SearchSettings settings, boolean hasFinals) {
+  Spending(SearchSettings settings, Objectives objectives, boolean hasFinals) {
+    this.patience = new Patience(settings.budget(), objectives);
     this.percent =
         !settings.usesSharedWeights()
             ? 100
@@ -32,15 +36,34 @@ final class Spending {
     started += trials;
   }
 
+  void ended(List<Trial> trials) {
+    patience.add(trials);
+  }
+
+  /** The number of trials that may start even after the target or the patience is reached. */
+  long unspent() {
+    return shareOfTime() >= 1 ? 0 : settings.mostTrials() - started;
+  }
+
+  /** The used share of the budget of time; 0 if there is none. */
+  double shareOfTime() {
+    return settings.budget().has(Budget.Part.TIME)
+        ? (double) time.toMillis() / settings.budget().time().toMillis()
+        : 0;
+  }
+
   /** Checks the budget. The first part that is reached stays reached. */
   void review(Duration spent, Optional<Trial> best, Objectives objectives) {
     time = spent;
     reached =
-        reached.or(
-            () ->
-                settings
-                    .budget()
-                    .reached(started, time.multipliedBy(100).dividedBy(percent), best, objectives));
+        reached
+            .or(
+                () ->
+                    settings
+                        .budget()
+                        .reached(
+                            started, time.multipliedBy(100).dividedBy(percent), best, objectives))
+            .or(patience::reached);
   }
 
   Optional<Budget.Part> reached() {

@@ -30,8 +30,9 @@ final class StrategyRequests<W> {
   ControllerAction<W> open(Next next, Coverage coverage, List<Architecture> running) {
     open = Optional.of(next);
     if (next instanceof Next.Sample sample) {
-      boolean isStep = sample.purpose() == Next.Purpose.STEP;
-      List<Architecture> given = coverage.first(sample);
+      boolean isStep = sample.purpose() == Next.Purpose.STEP && sample.confirmed().isEmpty();
+      List<Architecture> given =
+          sample.confirmed().map(List::of).orElseGet(() -> coverage.first(sample));
       return new ControllerAction.Draw<>(
           sample.firstCounter(),
           sample.count(),

@@ -13,7 +13,7 @@ import org.actornas.protocol.work.Rungs;
  * asynchronous successive halving (ASHA; Li et al., 2020), in which no program waits for another
  * one.
  */
-final class SuccessiveHalving {
+public final class SuccessiveHalving {
   /** Bounds the cost of a comparison and the size of a checkpoint. */
   private static final int KEPT = 1000;
 
@@ -27,7 +27,7 @@ final class SuccessiveHalving {
    * @param reward the reward of the program; NaN if its training has diverged. A diverged program
    *     is always stopped
    */
-  boolean goesOn(int rung, long task, double reward) {
+  public boolean goesOn(int rung, long task, double reward) {
     while (rewards.size() <= rung) {
       rewards.add(new TreeMap<>());
     }
@@ -38,6 +38,11 @@ final class SuccessiveHalving {
     all.put(task, reward);
     long better = all.values().stream().filter(other -> other > reward).count();
     return !Double.isNaN(reward) && better < Math.max(1, all.size() / Rungs.FACTOR);
+  }
+
+  /** The reward of a task at each rung; NaN where it has none. */
+  public List<Double> rewardsOf(long task) {
+    return rewards.stream().map(rung -> rung.getOrDefault(task, Double.NaN)).toList();
   }
 
   List<Map<Long, Double>> snapshot() {

@@ -28,12 +28,19 @@ final class BudgetOptions {
       description = "Start no trial after one has reached this value of the objective.")
   private @Nullable String target;
 
+  @Option(
+      names = "--patience",
+      paramLabel = "N",
+      description = "Start no trial after N in a row have brought no improvement.")
+  private @Nullable String patience;
+
   /** The values that are given, by the name that an option and its key share. */
   Map<String, String> given() {
     Map<String, String> given = new LinkedHashMap<>();
     Optional.ofNullable(evaluations).ifPresent(value -> given.put("evaluations", value));
     Optional.ofNullable(time).ifPresent(value -> given.put("time", value));
     Optional.ofNullable(target).ifPresent(value -> given.put("target", value));
+    Optional.ofNullable(patience).ifPresent(value -> given.put("patience", value));
     return given;
   }
 }

@@ -172,6 +172,9 @@ final class JsonView {
     put(keys, "", summary, objective, objective.of(entry.report()));
     keys.put("numbers", entry.report().numbersByName());
     keys.put("evaluations", entry.evaluations());
+    if (entry.counted() > 1) {
+      keys.put("standard_error", summary.result().ranking().standardError(entry));
+    }
     keys.put("stopped", entry.report().stopped());
     Objectives objectives = summary.result().objectives();
     if (!objectives.constraints().isEmpty()) {

@@ -20,13 +20,19 @@ import org.actornas.protocol.work.Report;
 /**
  * Ranks architectures by their trials. Repeats count as the {@link Objectives.Span} says. An
  * architecture that failed in one of its repeats ranks below those that did not. Of two equal
- * results, the earlier one wins. Not thread-safe.
+ * results, the earlier one wins.
+ *
+ * <p>An architecture with {@linkplain Trial#confirms confirmations} counts by these alone, because
+ * luck has helped its first result. It ranks above all earlier ones without any. Not thread-safe.
  */
 public final class Ranking {
   private final Objectives objectives;
   private final Map<Architecture, List<Trial>> trials = new HashMap<>();
   private final Map<Architecture, Entry> entries = new HashMap<>();
   private final NavigableSet<Entry> bestFirst;
+
+  /** The step of the last confirmation. */
+  private long confirmed = -1;
 
   /**
    * The result of an architecture.
@@ -60,6 +66,10 @@ public final class Ranking {
                             || !entry.report().isComplete()
                             || !objectives.succeeded(entry.trial()))
                 .thenComparing(entry -> !objectives.succeeded(entry.trial()))
+                .thenComparing(
+                    entry ->
+                        !objectives.accepts(entry.report())
+                            || (!entry.trial().confirms() && entry.step() < confirmed))
                 .thenComparing(Entry::trial, objectives.bestFirst())
                 .thenComparing(entry -> entry.architecture().text()));
   }
@@ -72,11 +82,23 @@ public final class Ranking {
     List<Trial> rivals = before == null ? all : List.of(before.trial(), trial);
     Entry entry =
         objectives.span() == Objectives.Span.SEARCH
-            ? mean(all)
+            ? mean(fresh(all))
             : new Entry(Collections.min(rivals, objectives.bestFirst()), all.size(), 1, false);
     Optional.ofNullable(entries.put(trial.architecture(), entry)).ifPresent(bestFirst::remove);
     bestFirst.add(entry);
+    if (entry.trial().confirms() && trial.step() > confirmed) {
+      bestFirst.clear();
+      confirmed = trial.step();
+      bestFirst.addAll(entries.values());
+    }
     return entry;
+  }
+
+  private static List<Trial> fresh(List<Trial> all) {
+    return all.size() > 1
+            && all.stream().anyMatch(one -> one.confirms() && one.result().isComplete())
+        ? all.stream().filter(Trial::confirms).toList()
+        : all;
   }
 
   private static Entry mean(List<Trial> all) {
@@ -88,6 +110,21 @@ public final class Ranking {
         mean.isComplete()
             && all.stream().anyMatch(one -> one.step() == first.step() && one.result().hasFailed());
     return new Entry(first.with(mean), all.size(), counted.size(), unstable);
+  }
+
+  /**
+   * The standard error of an entry's mean in the main objective; NaN unless it has several results.
+   */
+  public double standardError(Entry entry) {
+    if (entry.counted() < 2) {
+      return Double.NaN;
+    }
+    double squares =
+        trials.getOrDefault(entry.architecture(), List.of()).stream()
+            .filter(one -> meanOf(one).isPresent())
+            .mapToDouble(one -> Math.pow(objectives.of(one) - objectives.of(entry.trial()), 2))
+            .sum();
+    return Math.sqrt(squares / (entry.counted() - 1) / entry.counted());
   }
 
   /** All architectures, best first. Those without a value come last. */
@@ -141,6 +178,7 @@ public final class Ranking {
   /** The result whose mean a trial counts in; empty if it counts in none. */
   public Optional<Entry> meanOf(Trial trial) {
     return Optional.ofNullable(entries.get(trial.architecture()))
+        .filter(entry -> entry.trial().confirms() == trial.confirms())
         .filter(entry -> objectives.span() == Objectives.Span.SEARCH && objectives.succeeded(trial))
         .filter(entry -> entry.report().progress() == trial.result().progress());
   }

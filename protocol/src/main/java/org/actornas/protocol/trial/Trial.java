@@ -1,5 +1,8 @@
 package org.actornas.protocol.trial;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
 
@@ -20,8 +23,19 @@ public record Trial(Position position, Architecture architecture, Report result,
    * @param epoch the number of the epoch, from 1
    * @param step the number of the controller step in the whole search, from 0. After the last
    *     epoch, it is the number of the candidate, from 0
+   * @param confirms whether the trial repeats an architecture that was chosen for its earlier
+   *     result. Only the history stores it
    */
-  public record Position(Phase stage, int epoch, long step) {}
+  @JsonIgnoreProperties("confirms")
+  public record Position(Phase stage, int epoch, long step, boolean confirms) {
+    @JsonCreator
+    public Position(
+        @JsonProperty("stage") Phase stage,
+        @JsonProperty("epoch") int epoch,
+        @JsonProperty("step") long step) {
+      this(stage, epoch, step, false);
+    }
+  }
 
   /**
    * The policy, the worker and the weights that led to a result.
@@ -43,6 +57,14 @@ public record Trial(Position position, Architecture architecture, Report result,
 
   public long step() {
     return position.step();
+  }
+
+  public boolean confirms() {
+    return position.confirms();
+  }
+
+  public Trial asConfirmation() {
+    return new Trial(new Position(stage(), epoch(), step(), true), architecture, result, origin);
   }
 
   public double reward() {

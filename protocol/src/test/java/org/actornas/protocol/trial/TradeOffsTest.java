@@ -84,4 +84,20 @@ class TradeOffsTest {
     assertThat(Objectives.PERPLEXITY.deciding(history, 1)).containsExactly(history.get(2));
     assertThat(Objectives.PERPLEXITY.deciding(history, 2)).isEqualTo(history);
   }
+
+  @Test
+  void a_confirmed_architecture_counts_by_its_fresh_results_until_a_later_trial_beats_it() {
+    Ranking ranking = new Ranking(Objectives.REWARD);
+    double[] rewards = {9, 8, 1, 3};
+    for (int step = 0; step < rewards.length; step++) {
+      Trial trial =
+          Trial.of(step, Architecture.of(step == 1 ? 1 : 0), Report.of(rewards[step], List.of()));
+      var unused = ranking.add(step > 1 ? trial.asConfirmation() : trial);
+    }
+    assertThat(ranking.bestValue()).isEqualTo(2);
+    assertThat(ranking.standardError(ranking.best().orElseThrow())).isEqualTo(1);
+
+    var unused = ranking.add(Trial.of(4, Architecture.of(2), Report.of(5, List.of())));
+    assertThat(ranking.bestValue()).isEqualTo(5);
+  }
 }

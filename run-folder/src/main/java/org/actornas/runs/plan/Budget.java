@@ -20,17 +20,29 @@ import org.actornas.protocol.work.Report;
  * @param time summed over all processes that have led the search; 0 for any time
  * @param target the value of the main objective that is good enough
  * @param replacesEpochs whether the search has as many epochs as the budget needs
+ * @param patience the number of trials in a row without an improvement; 0 for any number
+ * @param confirmations the number of last trials that repeat the best architectures
  */
 public record Budget(
-    int evaluations, Duration time, OptionalDouble target, boolean replacesEpochs) {
+    int evaluations,
+    Duration time,
+    OptionalDouble target,
+    boolean replacesEpochs,
+    int patience,
+    int confirmations) {
 
   public static final Budget NONE = new Budget(0, Duration.ZERO, OptionalDouble.empty(), false);
+
+  public Budget(int evaluations, Duration time, OptionalDouble target, boolean replacesEpochs) {
+    this(evaluations, time, target, replacesEpochs, 0, 0);
+  }
 
   /** A part of a budget. Its label is the name of its key and of its option. */
   public enum Part implements Labelled {
     EVALUATIONS,
     TIME,
-    TARGET
+    TARGET,
+    PATIENCE
   }
 
   /** The parts that are set. */
@@ -43,6 +55,7 @@ public record Budget(
       case EVALUATIONS -> evaluations > 0;
       case TIME -> !time.isZero();
       case TARGET -> target.isPresent();
+      case PATIENCE -> patience > 0;
     };
   }
 
@@ -76,6 +89,7 @@ public record Budget(
       case EVALUATIONS -> Integer.toString(evaluations);
       case TIME -> time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
       case TARGET -> Double.toString(target.orElseThrow());
+      case PATIENCE -> Integer.toString(patience);
     };
   }
 }

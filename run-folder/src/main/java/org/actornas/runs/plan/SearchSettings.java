@@ -68,6 +68,14 @@ public record SearchSettings(
         trials, usesSharedWeights() ? spent.plus(spent.dividedBy(2)) : spent, best, objectives);
   }
 
+  /** The number of trials that both the epochs and the budget allow. */
+  public long mostTrials() {
+    long ofEpochs = (long) ((double) mostEpochs() * trialsPerEpoch());
+    return budget.has(Budget.Part.EVALUATIONS)
+        ? Math.min(ofEpochs, budget.evaluations())
+        : ofEpochs;
+  }
+
   public long trialsPerEpoch() {
     return (long) controller.steps() * controller.architecturesPerStep();
   }

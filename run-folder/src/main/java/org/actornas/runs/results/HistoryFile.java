@@ -90,6 +90,7 @@ public final class HistoryFile {
       String failure,
       double timeoutSeconds,
       boolean invalid,
+      boolean confirms,
       boolean stopped,
       int promotions,
       String code,
@@ -141,6 +142,7 @@ public final class HistoryFile {
           .put("code", "")
           .put("seconds", 0)
           .put("invalid", false)
+          .put("confirms", false)
           .<ObjectNode>set("doubts", JSON.createArrayNode())
           .<ObjectNode>set("texts", JSON.createObjectNode())
           .<ObjectNode>set("units", JSON.createObjectNode())
@@ -189,7 +191,9 @@ public final class HistoryFile {
                   .curve()
                   .forEach(point -> curve.addArray().add(point.step()).add(point.value()));
             });
-    line.put("code", report.code()).put("invalid", report.isInvalid());
+    line.put("code", report.code())
+        .put("invalid", report.isInvalid())
+        .put("confirms", trial.confirms());
     Remarks remarks = report.remarks();
     remarks.doubts().forEach(line.putArray("doubts")::add);
     remarks.textsByName().forEach(line.putObject("texts")::put);
@@ -296,7 +300,7 @@ public final class HistoryFile {
   private static Trial trial(Line line, Architecture architecture) {
     // the name of the worker is interned, because a few names occur in up to millions of lines
     return new Trial(
-        new Trial.Position(Phase.labelled(line.stage), line.epoch, line.step),
+        new Trial.Position(Phase.labelled(line.stage), line.epoch, line.step, line.confirms),
         architecture,
         line.report(),
         new Trial.Origin(

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.actornas.runs.plan.Budget;
@@ -33,7 +34,9 @@ final class BudgetKeys {
               List.of(NONE),
               BudgetKeys::target,
               target -> Double.isFinite(target.orElse(0))),
-          EPOCHS.as(OptionalInt::isEmpty));
+          EPOCHS.as(OptionalInt::isEmpty),
+          Key.whole("budget.patience", 0),
+          Key.whole("budget.confirmations", 0));
 
   static final Key<List<Stretch>> ROUNDS =
       new Key<>(
@@ -82,13 +85,23 @@ final class BudgetKeys {
     if (budget.replacesEpochs() && budget.parts().isEmpty()) {
       keys.reject(
           EPOCHS.path(),
-          "nothing would end the search: set --epochs, --evaluations, --time or --target");
+          "nothing would end the search: set --epochs, --evaluations, --time, --target or --patience");
     } else if (budget.replacesEpochs()
         && !budget.has(Budget.Part.EVALUATIONS)
         && config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
       keys.reject(
           EPOCHS.path(),
           "expected a number, or --evaluations: the learning rate of shared weights falls with each epoch, so their number needs a limit");
+    }
+    if (budget.patience() > 0
+        && config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+      keys.reject(
+          "budget.patience",
+          "expected 0 with shared weights, whose trials can't be compared across epochs");
+    }
+    if (budget.confirmations() > 0) {
+      whyNoConfirmations(config, budget)
+          .ifPresent(reason -> keys.reject("budget.confirmations", reason));
     }
     int rounds = config.finals().rounds().size();
     int needed = FinalsPlan.halvings(config.finals().finalists()) + 1;
@@ -98,5 +111,24 @@ final class BudgetKeys {
           "expected at least %d rounds with nas.finals.candidates = %d"
               .formatted(needed, config.finals().finalists()));
     }
+  }
+
+  private static Optional<String> whyNoConfirmations(SearchConfig config, Budget budget) {
+    if (config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)
+        || config.evaluation().kind().reads(ProblemKind.Keys.CORPUS)) {
+      return Optional.of("expected 0 unless nas.evaluation.kind is command or java");
+    } else if (config.goals().objectives().size() > 1) {
+      return Optional.of(
+          "expected 0 with several objectives, which have no single winner. Use nas.evaluation.repeats, or turn the others into constraints");
+    } else if (config.evaluation().repeats() == 0
+        || config.search().controller().architecturesPerStep() > 1) {
+      return Optional.of(
+          "expected 0 unless nas.evaluation.repeats is at least 1 and nas.policy.architectures-per-step is 1");
+    }
+    long trials = config.search().mostTrials();
+    return Optional.of(
+            "expected less than the search's %d trials, because confirmations count among them"
+                .formatted(trials))
+        .filter(any -> budget.confirmations() >= trials);
   }
 }
