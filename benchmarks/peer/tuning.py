@@ -1,5 +1,6 @@
 """Optuna's side of the benchmark. Each line of input is [method, arguments...] and gets one line of JSON."""
 
+import functools
 import importlib
 import json
 import subprocess
@@ -16,7 +17,21 @@ SAMPLERS = {
     "multivariate TPE": ("TPESampler", {"multivariate": True, "group": True, "constant_liar": True}),
     "GP": ("GPSampler", {}),
     "NSGA-II": ("NSGAIISampler", {}),
+    "CMA-ES": ("CmaEsSampler", {}),
 }
+
+# After a sampler's name: Optuna learns nothing from failures. Otherwise they count as the worst result.
+IGNORING = " without failures"
+
+
+@functools.cache
+def adapt_cmaes() -> None:
+    """Lets Optuna use a cmaes before 0.9, which lacks two features that are off by default."""
+    cmaes = vars(importlib.import_module("cmaes"))
+    if "CMAwM" not in cmaes:
+        create = cmaes["CMA"].__init__
+        cmaes["CMA"].__init__ = lambda self, lr_adapt, **options: create(self, **options)
+        cmaes["CMAwM"] = type(None)
 
 
 def suggest(trial: Any, name: str, decision: dict[str, Any]) -> Any:
@@ -35,22 +50,33 @@ class Peer:
         return str(optuna.__version__)
 
     def create(self, sampler: str, seed: int, objectives: int, decisions: list[dict[str, Any]]) -> None:
-        kind, options = SAMPLERS[sampler]
+        kind, options = SAMPLERS[sampler.removesuffix(IGNORING)]
+        self.failure = float("nan") if sampler.endswith(IGNORING) else 1e30
+        if kind == "CmaEsSampler":
+            adapt_cmaes()
         self.decisions = decisions
         self.study = optuna.create_study(
-            directions=["minimize"] * objectives, sampler=getattr(optuna.samplers, kind)(seed=seed, **options)
+            directions=["minimize"] * objectives,
+            sampler=getattr(optuna.samplers, kind)(seed=seed, **options),
+            pruner=optuna.pruners.SuccessiveHalvingPruner(min_resource=1, reduction_factor=3),
         )
 
     def ask(self) -> dict[int, Any]:
-        trial = self.study.ask()
+        trial = self.last = self.study.ask()
         values: dict[int, Any] = {}
         for step, decision in enumerate(self.decisions):
             if all(values.get(condition["step"]) in condition["values"] for condition in decision["when"]):
                 values[step] = suggest(trial, str(step), decision)
         return values
 
-    def tell(self, trial: int, costs: list[float]) -> None:
-        self.study.tell(trial, costs)
+    def tell(self, trial: int, costs: list[Any]) -> None:
+        self.study.tell(trial, [self.failure if cost == "NaN" else cost for cost in costs])
+
+    def stops(self, epoch: int, loss: float) -> bool:
+        self.last.report(loss, epoch)
+        if stopped := bool(self.last.should_prune()):
+            self.study.tell(self.last, state=optuna.trial.TrialState.PRUNED)
+        return stopped
 
     def at_random(self) -> None:
         """Lets trials be random until model() is called, to fill a study quickly."""

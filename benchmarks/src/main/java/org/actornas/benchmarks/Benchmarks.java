@@ -39,7 +39,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
               + " scaling, nodes, snapshot, ranking, worth, gains, race, search; pytorch, which needs PyTorch; release, which needs"
-              + " --against; optuna, which needs Optuna; supernet_overhead, supernet_memory,"
+              + " --against; optuna and conditions, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes and supernet_optuna, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.complementOf(
@@ -47,6 +47,7 @@ public final class Benchmarks implements Callable<Integer> {
               Part.PYTORCH,
               Part.RELEASE,
               Part.OPTUNA,
+              Part.CONDITIONS,
               Part.SUPERNET_OVERHEAD,
               Part.SUPERNET_MEMORY,
               Part.SUPERNET_NODES,
@@ -63,6 +64,13 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "CSV",
       description = "Tables of results for optuna, which may be compressed by gzip.")
   private List<Path> tables = new ArrayList<>();
+
+  @Option(
+      names = "--curves",
+      arity = "1..*",
+      paramLabel = "CSV",
+      description = "Tables of learning curves for conditions.")
+  private List<Path> curves = new ArrayList<>();
 
   @Option(
       names = "--against",
@@ -134,10 +142,12 @@ public final class Benchmarks implements Callable<Integer> {
       err.println("benchmarks: PyTorch was not found. Set NAS_PYTORCH to a Python that has it.");
       return 1;
     }
-    if ((parts.contains(Part.OPTUNA) || parts.contains(Part.SUPERNET_OPTUNA))
+    if ((parts.contains(Part.OPTUNA)
+            || parts.contains(Part.CONDITIONS)
+            || parts.contains(Part.SUPERNET_OPTUNA))
         && !Optuna.isInstalled()) {
       err.println(
-          "benchmarks: Optuna was not found. Install optuna, pytorch-cpu, scipy and greenlet from conda-forge, and set NAS_OPTUNA to their Python.");
+          "benchmarks: Optuna was not found. Install optuna, cmaes, pytorch-cpu, scipy and greenlet from conda-forge, and set NAS_OPTUNA to their Python.");
       return 1;
     }
     Files.createDirectories(directory);
@@ -153,6 +163,10 @@ public final class Benchmarks implements Callable<Integer> {
     if (parts.contains(Part.OPTUNA)) {
       say(Part.OPTUNA, tables.isEmpty() ? "without tables; name them with --tables" : "");
       results.addAll(OptunaProcess.measure(tables, directory));
+    }
+    if (parts.contains(Part.CONDITIONS)) {
+      say(Part.CONDITIONS, curves.isEmpty() ? "without curves; name them with --curves" : "");
+      results.addAll(ConditionsProcess.measure(curves, directory));
     }
     if (parts.contains(Part.SEARCH)) {
       say(Part.SEARCH, "");

@@ -104,6 +104,11 @@ final class Optuna implements AutoCloseable {
       public void tell(int trial, double[] costs) throws IOException {
         call("tell", trial, costs);
       }
+
+      @Override
+      public boolean stops(int trial, int epoch, double loss) throws IOException {
+        return call("stops", epoch, loss).asBoolean();
+      }
     };
   }
 

@@ -121,7 +121,7 @@ final class OptunaProcess {
     return OURS.contains(tuner) ? tuner : "Optuna %s, %s".formatted(optuna.version(), tuner);
   }
 
-  private static double error(double[] values) {
+  static double error(double[] values) {
     return Math.sqrt(StatUtils.variance(values) / values.length);
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.actornas.controller.search.SuccessiveHalving;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.UntriedProposals;
@@ -14,6 +15,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Rungs;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.tensorflow.SessionSettings;
@@ -27,6 +29,7 @@ final class OwnTuner implements Tuner {
   private final SearchStrategy strategy;
   private final CounterRandom random;
   private final Untried untried;
+  private final SuccessiveHalving halving = new SuccessiveHalving();
   private final Map<Integer, Architecture> running = new LinkedHashMap<>();
 
   /**
@@ -62,11 +65,31 @@ final class OwnTuner implements Tuner {
 
   @Override
   public void tell(int trial, double[] costs) {
-    Report report = SECOND.report(costs[costs.length - 1], -costs[0]);
+    learn(trial, SECOND.report(costs[costs.length - 1], -costs[0]));
+  }
+
+  @Override
+  public boolean stops(int trial, int epoch, double loss) {
+    int rung = Rungs.reached(1, epoch);
+    if (rung == Rungs.reached(1, epoch - 1L) || halving.goesOn(rung, trial, -loss)) {
+      return false;
+    }
+    learn(trial, Report.of(-loss, List.of()).promoted(rung).asLast());
+    return true;
+  }
+
+  private void learn(int trial, Report report) {
     List<Architecture> done = List.of(Objects.requireNonNull(running.remove(trial)));
     var unused =
         strategy.learn(
-            new Results(done, List.of(report), List.of(0.0), Optional.empty(), List.of(), 1),
+            new Results(
+                done,
+                List.of(report),
+                List.of(0.0),
+                Optional.empty(),
+                List.of(),
+                1,
+                List.of(halving.rewardsOf(trial))),
             List.of());
   }
 }

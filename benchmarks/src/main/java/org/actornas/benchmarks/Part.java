@@ -29,6 +29,7 @@ enum Part {
   RACE,
   SEARCH,
   OPTUNA,
+  CONDITIONS,
   RELEASE,
   SUPERNET_OVERHEAD,
   SUPERNET_MEMORY,
@@ -65,6 +66,7 @@ enum Part {
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH,
           OPTUNA,
+          CONDITIONS,
           RELEASE,
           SUPERNET_OVERHEAD,
           SUPERNET_MEMORY,

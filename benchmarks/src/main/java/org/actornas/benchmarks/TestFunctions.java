@@ -1,14 +1,17 @@
 package org.actornas.benchmarks;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Condition;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
+import org.hipparchus.stat.StatUtils;
 
 /** Functions of ranges, each shifted so that its minimum is 0. */
 final class TestFunctions {
@@ -58,6 +61,37 @@ final class TestFunctions {
 
   private TestFunctions() {}
 
+  /** A function of the distances from an optimum, which moves with the seed. */
+  static TuningTask around(int seed, int size, ToDoubleFunction<double[]> shape) {
+    double[] optimum = new SplittableRandom(seed).doubles(size, 0.15, 0.85).toArray();
+    return task(
+        "",
+        values ->
+            shape.applyAsDouble(
+                IntStream.range(0, size)
+                    .mapToDouble(i -> get(values, "x" + i) - optimum[i])
+                    .toArray()),
+        IntStream.range(0, size).mapToObj(i -> real("x" + i, 0, 1)).toList());
+  }
+
+  static double bowl(double[] z) {
+    return 10 * StatUtils.sumSq(z);
+  }
+
+  static double ackley(double[] z) {
+    double waves = Arrays.stream(z).map(one -> Math.cos(40 * Math.PI * one)).sum() / z.length;
+    return 20
+        + Math.E
+        - 20 * Math.exp(-4 * Math.sqrt(StatUtils.sumSq(z) / z.length))
+        - Math.exp(waves);
+  }
+
+  /** Schwefel's ridge, a valley that follows no axis. */
+  static double valley(double[] z) {
+    return 10
+        * IntStream.rangeClosed(1, z.length).mapToDouble(i -> square(StatUtils.sum(z, 0, i))).sum();
+  }
+
   private static TuningTask task(
       String name, ToDoubleFunction<Map<String, Object>> cost, List<Decision> decisions) {
     return new TuningTask(
@@ -67,11 +101,11 @@ final class TestFunctions {
         List.of());
   }
 
-  private static Decision real(String name, double min, double max) {
+  static Decision real(String name, double min, double max) {
     return new Decision(name, NumberRange.real(min, max, false), List.of());
   }
 
-  private static double get(Map<String, Object> values, String name) {
+  static double get(Map<String, Object> values, String name) {
     return Double.parseDouble(String.valueOf(values.get(name)));
   }
 

@@ -16,7 +16,11 @@ interface Tuner {
   /** Returns the values of the next trial. Trials are numbered from 0. */
   Map<String, Object> ask() throws IOException;
 
+  /** Ends a trial. A cost of NaN is a failure. */
   void tell(int trial, double[] costs) throws IOException;
+
+  /** Reports a loss before the last epoch, and returns whether this has ended the trial. */
+  boolean stops(int trial, int epoch, double loss) throws IOException;
 
   /** Simulates workers whose trials take 0.5 to 1.5 units. Returns the costs as they arrive. */
   default List<double[]> run(TuningTask task, int workers, int seed) throws IOException {

@@ -42,18 +42,7 @@ record TuningTask(
    */
   static Optional<TuningTask> table(Path file, String second) throws IOException {
     String name = String.valueOf(file.getFileName());
-    List<List<String>> lines;
-    try (InputStream in =
-        name.endsWith(".gz")
-            ? new GZIPInputStream(Files.newInputStream(file))
-            : Files.newInputStream(file)) {
-      lines =
-          new String(in.readAllBytes(), StandardCharsets.UTF_8)
-              .lines()
-              .filter(line -> !line.isBlank())
-              .map(line -> List.of(line.split(",", -1)))
-              .toList();
-    }
+    List<List<String>> lines = cells(file);
     List<String> head = lines.isEmpty() ? List.of() : lines.get(0);
     int size = Math.max(head.indexOf("reward"), head.indexOf("loss"));
     if (size < 1) {
@@ -96,6 +85,19 @@ record TuningTask(
                             .toList()),
                     () -> file + " has no row " + values),
             List.copyOf(costs.values())));
+  }
+
+  static List<List<String>> cells(Path file) throws IOException {
+    try (InputStream in =
+        file.toString().endsWith(".gz")
+            ? new GZIPInputStream(Files.newInputStream(file))
+            : Files.newInputStream(file)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.isBlank())
+          .map(line -> List.of(line.split(",", -1)))
+          .toList();
+    }
   }
 
   private static Object choice(String cell) {
