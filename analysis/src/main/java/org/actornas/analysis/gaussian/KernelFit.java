@@ -20,6 +20,8 @@ public final class KernelFit {
   private KernelFit() {}
 
   /**
+   * Fits a kernel.
+   *
    * @param usual the most probable kernel before any cost is known
    */
   public static Kernel of(Kernel usual, Points points, double[] costs) {

@@ -133,6 +133,7 @@ final class PredictorSearch implements Explorer {
             .skip(Math.max(0, context.running().size() - MOST_RUNNING))
             .toList();
     if (population.size() + Math.min(running.size(), FIRST / 2) < FIRST
+        || population.stream().noneMatch(one -> Float.isFinite(one.reward()))
         || scouts(population, random)) {
       return FirstDesign.next(
           space,
