@@ -5,7 +5,7 @@ from .randomness import rows, seed_all
 from .results import Architecture, Trials, load
 from .searching import search
 from .serving import supernet
-from .trial import choices, report, stopped, trials
+from .trial import choices, directory, report, stopped, trials
 
 __all__ = [
     "Architecture",
@@ -13,6 +13,7 @@ __all__ = [
     "SearchError",
     "Trials",
     "choices",
+    "directory",
     "load",
     "report",
     "rows",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any
@@ -33,13 +34,13 @@ def _decision(name: str, values: object) -> Mapping[str, object]:
     return {"choices": values}
 
 
-def goals(objectives: Mapping[str, str]) -> list[dict[str, object]]:
+def goals(objectives: Mapping[str, str | Mapping[str, object]]) -> list[dict[str, object]]:
     if not isinstance(objectives, Mapping):
         raise ConfigurationError(f'objectives is {objectives!r}. It must be like {{"accuracy": "max"}}.')
-    return [{"name": name, "goal": goal} for name, goal in objectives.items()]
+    return [{"name": name, **(one if isinstance(one, Mapping) else {"goal": one})} for name, one in objectives.items()]
 
 
-def limits(constraints: Mapping[str, Mapping[str, float]]) -> list[dict[str, object]]:
+def limits(constraints: Mapping[str, Mapping[str, object]]) -> list[dict[str, object]]:
     if not isinstance(constraints, Mapping) or not all(isinstance(one, Mapping) for one in constraints.values()):
         raise ConfigurationError(f'constraints is {constraints!r}. It must be like {{"params": {{"max": 1e6}}}}.')
     return [{"name": name, **bounds} for name, bounds in constraints.items()]
@@ -60,16 +61,23 @@ def hocon(keys: Mapping[str, object]) -> str:
     lines = []
     for key, value in sorted(keys.items()):
         try:
-            text = json.dumps(value, default=_plain, allow_nan=False, ensure_ascii=False)
+            text = as_json(value)
         except (TypeError, ValueError) as error:
             raise ConfigurationError(f"{key}: {error}") from None
         lines.append(f"nas.{'.'.join(map(json.dumps, key.split('.')))} = {text}\n")
     return "".join(lines)
 
 
+def as_json(value: object) -> str:
+    return json.dumps(value, default=_plain, allow_nan=False, ensure_ascii=False)
+
+
 def _plain(value: object) -> object:
     if isinstance(value, os.PathLike):
         return os.fspath(value)
+    if isinstance(value, re.Pattern):
+        flags = "".join(flag for flag in "imsx" if value.flags & re.RegexFlag[flag.upper()])
+        return f"(?{flags}){value.pattern}" if flags else value.pattern
     if isinstance(value, timedelta):
         return f"{round(value.total_seconds() * 1000)}ms"
     if isinstance(value, range):

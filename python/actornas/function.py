@@ -10,15 +10,19 @@ import selectors
 import shlex
 import signal
 import socket
+import subprocess
 import sys
 import threading
 import traceback
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import Any, NoReturn, TextIO
+from typing import NoReturn
 
+from .calling import Calls
+from .fresh import FreshProcesses
+from .inherited import reseed, reset_fork
 from .launcher import NasProcess
-from .trial import Current, TrialEnded, report, trials
+from .trial import Current, TrialEnded, text_stream
 
 # A resumed search keeps its command, so all paths are in a variable.
 COMMAND = ["sh", "-c", 'eval "${ACTORNAS_RELAY:?only actornas.search can continue the search of a function}"']
@@ -33,11 +37,12 @@ class _Relay:
     def __init__(self, connection: socket.socket) -> None:
         self.connection = connection
         connection.settimeout(None)
-        self.streams = [_text(number) for number in socket.recv_fds(connection, 1, 2)[1]]
+        self.streams = [text_stream(number) for number in socket.recv_fds(connection, 1, 2)[1]]
         with connection.makefile("rb") as reader:
             line = reader.readline()
         # empty if nas has already ended the relay
         self.variables: dict[str, str] = json.loads(line) if line.endswith(b"\n") else {}
+        self.process: subprocess.Popen[bytes] | None = None
 
     def tell(self, kind: str, number: int) -> None:
         with contextlib.suppress(OSError):
@@ -51,12 +56,12 @@ class _Relay:
 
 
 class FunctionServer:
-    """Calls a function in this thread, or in one fork for each worker."""
+    """Calls a function in this thread, or in one process for each worker."""
 
-    def __init__(self, function: Callable[[dict[str, Any]], object], objectives: Sequence[str], folder: Path) -> None:
-        self._function = function
-        self._objectives = objectives
-        self._forks: dict[int, _Relay] = {}
+    def __init__(self, calls: Calls, folder: Path, in_processes: bool) -> None:
+        self._calls = calls
+        self._fresh = FreshProcesses(calls, folder) if in_processes else None
+        self._children: dict[int, _Relay] = {}
         self._listener = socket.socket(socket.AF_UNIX)
         self._listener.bind(str(folder / "socket"))
         self._listener.listen()
@@ -64,114 +69,107 @@ class FunctionServer:
         command = ["exec", sys.executable, "-I", "-S", str(folder / "relay.py"), str(folder / "socket")]
         self.variables = {"ACTORNAS_RELAY": shlex.join(command)}
 
-    def serve(self, nas: NasProcess, forks: bool) -> None:
+    def serve(self, nas: NasProcess) -> None:
         """Returns when nas has ended."""
         while nas.runs():
             with selectors.PollSelector() as selector:
-                for one in (self._listener, *(relay.connection for relay in self._forks.values())):
+                for one in (self._listener, *(relay.connection for relay in self._children.values())):
                     selector.register(one, selectors.EVENT_READ)
                 readable = [key.fileobj for key, _ in selector.select(_TICK_SECONDS)]
-            for pid, relay in list(self._forks.items()):
-                self._reap(pid, kill=relay.connection in readable)
+            for pid, relay in list(self._children.items()):
+                if self._fresh and relay.process and self._fresh.has_declined(pid):
+                    _kill_group(pid)
+                    relay.process.wait()
+                    self._start(self._children.pop(pid), self._fresh, nas)
+                else:
+                    self._reap(pid, kill=relay.connection in readable)
             if self._listener in readable:
                 relay = _Relay(self._listener.accept()[0])
                 if not relay.variables:
                     relay.close()
-                elif forks:
-                    self._fork(relay, nas)
+                elif self._fresh:
+                    self._start(relay, self._fresh, nas)
                 else:
                     self._run_here(relay)
+            self._calls.notes.show_new()
 
     def close(self) -> None:
         self._listener.close()
-        for pid in list(self._forks):
+        for pid in list(self._children):
             self._reap(pid, kill=True)
 
     def _run_here(self, relay: _Relay) -> None:
         variables, folder = dict(os.environ), os.getcwd()
-        outer = Current.streams, Current.stop  # the caller may itself be a trial
+        # The caller may itself be a trial.
+        outer = Current.streams, Current.stop, Current.decode, Current.holds, Current.reported
         try:
             _set_variables(relay.variables)
             with contextlib.suppress(TrialEnded), _ending_with(relay) as done:
-                code = self._run_trials(relay.streams[0], relay.streams[1])
+                code = self._calls.run(relay.streams[0], relay.streams[1])
                 done.set()
                 relay.tell("exit", code)
         finally:
-            Current.streams, Current.stop = outer
+            Current.streams, Current.stop, Current.decode, Current.holds, Current.reported = outer
             relay.close()
             _set_variables(variables)
             os.chdir(folder)
 
-    def _fork(self, relay: _Relay, nas: NasProcess) -> None:
-        pid = nas.fork()
-        if pid == 0:
-            self._run_in_fork(relay)
-        self._forks[pid] = relay
-        with contextlib.suppress(OSError):
-            os.setpgid(pid, pid)  # the fork does so too, because either process may run first
+    def _start(self, relay: _Relay, fresh: FreshProcesses, nas: NasProcess) -> None:
+        if obstacle := fresh.obstacle():
+            self._calls.notes.add_warning(
+                f"The function cannot move to a fresh process ({obstacle}), so it runs in forks of this one. "
+                "CUDA, TensorFlow, JAX and your own pools or threads may fail or hang there if you have used them. "
+                "For fresh processes, install cloudpickle, and create what cannot move inside the function."
+            )
+            relay.process = None
+            pid = nas.fork(lambda: self._run_in_fork(relay))
+            with contextlib.suppress(OSError):
+                os.setpgid(pid, pid)  # the fork does so too, because either process may run first
+        else:
+            relay.process = fresh.start(relay.variables, *relay.streams)
+            pid = relay.process.pid
+        self._children[pid] = relay
         relay.tell("fork", pid)
 
     def _run_in_fork(self, relay: _Relay) -> NoReturn:
-        codes = [1]
+        code = 1
         try:
             os.setpgid(0, 0)
             os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
             for number, stream in enumerate(relay.streams, 1):
                 os.dup2(stream.fileno(), number)
             self._listener.close()
-            for one in (relay, *self._forks.values()):
+            for one in (relay, *self._children.values()):
                 one.close()
             os.environ.update(relay.variables)
-            with contextlib.redirect_stdout(_text(1)) as out, contextlib.redirect_stderr(_text(2)) as err:
-
-                def run() -> None:
-                    threads = os.environ.get("OMP_NUM_THREADS", "")
-                    if "torch" in sys.modules and threads.isdigit():
-                        sys.modules["torch"].set_num_threads(max(1, int(threads)))
-                    codes.append(self._run_trials(out, err))
-
-                # In the forked thread, GNU OpenMP would wait for ever for the caller's helper threads.
-                thread = threading.Thread(target=run, daemon=False)
-                thread.start()
-                thread.join()
+            out, err = text_stream(1), text_stream(2)
+            with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
+                reset_fork()
+                reseed(self._calls.function)
+                code = self._calls.run(out, err)
                 out.flush()
+        except Exception:  # noqa: BLE001 - the exit below would hide it
+            traceback.print_exc(file=text_stream(2))
         finally:
-            os._exit(codes[-1])
+            os._exit(code)
 
     def _reap(self, pid: int, kill: bool) -> None:
+        relay = self._children[pid]
         if kill:
             _kill_group(pid)
-        ended, status = os.waitpid(pid, 0 if kill else os.WNOHANG)
-        if ended:
-            relay = self._forks.pop(pid)
+        if relay.process:
+            code = relay.process.wait() if kill else relay.process.poll()
+            if not kill and self._fresh and self._fresh.has_declined(pid):
+                return  # a fork takes over
+        else:
+            ended, status = os.waitpid(pid, 0 if kill else os.WNOHANG)
+            code = os.waitstatus_to_exitcode(status) if ended else None
+        if code is not None:
+            del self._children[pid]
             _kill_group(pid)
-            code = os.waitstatus_to_exitcode(status)
             if not kill:
                 relay.tell("exit", code if code >= 0 else 128 - code)
             relay.close()
-
-    def _run_trials(self, out: TextIO, err: TextIO) -> int:
-        """Returns the exit code that a program would have."""
-        Current.streams = out, err
-        try:
-            for choices in trials():
-                with contextlib.suppress(TrialEnded):
-                    self._report(self._function(choices))
-        except Exception:  # noqa: BLE001 - any failure of the user's function is that of one trial
-            with contextlib.suppress(OSError):
-                traceback.print_exc(file=err)
-            return 1
-        return 0
-
-    def _report(self, result: Any) -> None:
-        if isinstance(result, Mapping):
-            report(result)
-        elif isinstance(result, (tuple, list)):
-            if len(result) != len(self._objectives):
-                raise ValueError(f"The function returned {len(result)} values for the objectives {self._objectives}.")
-            report(dict(zip(self._objectives, result)))
-        elif result is not None:
-            report({self._objectives[0]: result})
 
 
 @contextlib.contextmanager
@@ -218,7 +216,3 @@ def _set_variables(source: Mapping[str, str]) -> None:
 def _kill_group(pid: int) -> None:
     with contextlib.suppress(OSError):
         os.killpg(pid, signal.SIGKILL)
-
-
-def _text(descriptor: int) -> TextIO:
-    return open(descriptor, "w", buffering=1, encoding="utf-8", errors="backslashreplace", closefd=descriptor > 2)

@@ -13,17 +13,20 @@ import subprocess
 import sys
 import threading
 import weakref
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import Future
 from pathlib import Path
-from typing import IO, TextIO
+from typing import IO, NoReturn, TextIO
 from urllib.parse import unquote
 
 from . import carried
+from .progress import Progress
 
 # Reads a pipe, which the system closes if the caller is killed.
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
 _COUNT_SECONDS = 10
+_NOTEBOOK_SECONDS = 0.5
 _GUARD_PIPES: weakref.WeakSet[IO[bytes]] = weakref.WeakSet()
 
 
@@ -144,21 +147,22 @@ class NasProcess:
         with self._printing, contextlib.suppress(OSError, ValueError):
             print(line, end="", file=stream, flush=True)
 
-    def show_count(self, history: Path) -> None:
-        """Counts the results now and then, because without a terminal nas prints only whole epochs."""
+    def show_progress(self, progress: Progress) -> None:
+        """Shows the results now and then, because without a terminal nas prints only whole epochs."""
+        stream = sys.stderr
 
-        def count() -> None:
-            position = results = 0
-            while not self._ended.wait(_COUNT_SECONDS):
-                with contextlib.suppress(OSError), history.open("rb") as file:
-                    file.seek(position)
-                    new = file.read().count(b"\n")
-                    position, results = file.tell(), results + new
-                    if new:
-                        self._print(f"evaluations so far: {results}\n", sys.stderr)
+        def follow() -> None:
+            has_ended = False
+            while not has_ended:
+                has_ended = self._ended.wait(_NOTEBOOK_SECONDS if progress.in_notebook else _COUNT_SECONDS)
+                with self._printing:
+                    is_new = progress.advance()
+                if is_new and not progress.in_notebook:
+                    self._print(progress.line() + "\n", stream)
 
         if self._process.stdout:
-            threading.Thread(target=count, daemon=True).start()
+            self._readers.append(threading.Thread(target=follow, daemon=True))
+            self._readers[-1].start()
 
     def runs(self) -> bool:
         return self._process.poll() is None
@@ -166,16 +170,28 @@ class NasProcess:
     def exit_code(self) -> int:
         return self._process.wait()
 
-    def fork(self) -> int:
-        """Forks this process. The fork inherits no locked stream."""
-        with self._printing:
-            sys.stdout.flush()
-            sys.stderr.flush()
-            return os.fork()
+    def fork(self, run: Callable[[], NoReturn]) -> int:
+        """Calls a function in the main thread of a fork, and returns the fork's id. It inherits no locked stream."""
+        forked: Future[int] = Future()
+
+        def fork() -> None:
+            try:
+                with self._printing:
+                    pid = os.fork()
+                forked.set_result(pid or run())
+            except Exception as error:  # noqa: BLE001 - the waiting thread raises it
+                forked.set_exception(error)
+
+        sys.stdout.flush()
+        sys.stderr.flush()
+        # The forking thread becomes the main one. In a used thread, GNU OpenMP would wait for the caller's helpers.
+        threading.Thread(target=fork, daemon=False).start()
+        return forked.result()
 
     def wait(self) -> None:
         """Waits for the end, and raises SearchError unless nas has succeeded."""
         code = self._process.wait()
+        self._ended.set()
         for reader in self._readers:
             reader.join()
         if code:

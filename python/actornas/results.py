@@ -8,20 +8,31 @@ import os
 import shutil
 import tempfile
 import warnings
+from collections.abc import Mapping
 from datetime import datetime
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from .declared import DeclaredChoices
 from .launcher import SearchError, call, checked
+from .notes import warn
 
 
-class Architecture(NamedTuple):
-    """An architecture with its results. Repeats count by their mean."""
-
+class _Fields(NamedTuple):
     trial: int
     choices: dict[str, Any]
     numbers: dict[str, float | None]
     feasible: bool
+
+
+class Architecture(_Fields):
+    """An architecture with its results. Repeats count by their mean."""
+
+    # These are no fields, so that the tuple unpacks into four values.
+    standard_error: float | None = None
+    texts: Mapping[str, str] = MappingProxyType({})
+    quotes: Mapping[str, str] = MappingProxyType({})
 
 
 class Trials(list[dict[str, Any]]):
@@ -31,6 +42,7 @@ class Trials(list[dict[str, Any]]):
         super().__init__({**row, "started": _time(row["started"])} for row in shown["trials"])
         self.folder = Path(shown["folder"])
         self.state: str = shown["state"]
+        self.doubts: list[str] = shown.get("doubts", [])
         self.front = [_architecture(one) for one in shown["front"]]
         self._best = _architecture(shown["best"]) if shown["best"] else None
         self._cluster = cluster
@@ -81,6 +93,24 @@ def load(run: str | os.PathLike[str], *, cluster: str | None = None) -> Trials:
     return Trials(json.loads(shown.stdout), cluster=cluster)
 
 
+def concluded(trials: Trials, declared: DeclaredChoices) -> Trials:
+    """Restores the declared choices in the result of search(), and warns of its doubts."""
+    for row in trials:
+        declared.restore_row(row)
+    for one in filter(None, (trials._best, *trials.front)):
+        one.choices.update(declared.decode(one.choices))
+    for doubt in trials.doubts:
+        warn(doubt)
+    return trials
+
+
+def warn_of_old_trials(place: str, count: int) -> None:
+    warn(
+        f"This call continues the interrupted search {place}, with {count} old trial{'' if count == 1 else 's'}. "
+        "If your code or data have changed, give the search a new name, as in name='second'."
+    )
+
+
 def last_failure(run: str | os.PathLike[str], cluster: str | None = None) -> str:
     """Returns a line to add to the error of a search, if its last trial has failed."""
     with contextlib.suppress(SearchError):
@@ -104,7 +134,10 @@ def _core(cluster: str | None) -> list[str]:
 
 
 def _architecture(shown: dict[str, Any]) -> Architecture:
-    return Architecture(*(shown[key] for key in Architecture._fields))
+    one = Architecture(*(shown[key] for key in Architecture._fields))
+    one.standard_error = shown.get("standard_error")
+    one.texts, one.quotes = shown.get("texts", {}), shown.get("quotes", {})
+    return one
 
 
 def _time(text: str | None) -> datetime | None:

@@ -14,10 +14,21 @@ from pathlib import Path
 from typing import Any
 
 from . import configuration, submitting
+from .calling import Calls
+from .declared import DeclaredChoices
 from .fingerprint import fingerprint
 from .function import COMMAND, FunctionServer
 from .launcher import ConfigurationError, NasProcess, SearchError, wrong_argument
-from .results import Trials, last_failure, load, warn_of_stored
+from .notes import Notes, warn
+from .progress import Progress
+from .results import (
+    Trials,
+    concluded,
+    last_failure,
+    load,
+    warn_of_old_trials,
+    warn_of_stored,
+)
 
 # The path of a socket has at most 104 bytes.
 _LONGEST_FOLDER = 70
@@ -30,9 +41,11 @@ def search(
     evaluations: int | None = None,
     time: str | float | timedelta | None = None,
     target: float | None = None,
+    patience: int | None = None,
+    confirmations: int | None = None,
     epochs: int | None = None,
-    objectives: Mapping[str, str] | None = None,
-    constraints: Mapping[str, Mapping[str, float]] | None = None,
+    objectives: Mapping[str, str | Mapping[str, object]] | None = None,
+    constraints: Mapping[str, Mapping[str, object]] | None = None,
     supernet: bool = False,
     workers: int | None = None,
     strategy: str | None = None,
@@ -50,16 +63,18 @@ def search(
         evaluations: The budget of trials.
         time: The budget of time, in seconds or as in `"2h"`.
         target: The value of the first objective that ends the search.
+        patience: How many trials without an improvement end the search.
+        confirmations: How many trials at the end of the budget repeat the best architectures.
         epochs: The length of a supernet's search.
-        objectives: The numbers that count, as in `{"accuracy": "max"}`.
-        constraints: Their limits, as in `{"params": {"max": 1e6}}`.
+        objectives: The numbers that count, as in `{"accuracy": "max"}` or `{"top1": {"goal": "max", "pattern": p}}`.
+        constraints: Their limits, as in `{"params": {"max": 1e6}}`. Each may have a `"pattern"` too.
         supernet: Whether the command calls `actornas.supernet`.
-        workers: How many trials run at once. With more than one, a function runs in forks of this process.
+        workers: How many trials run at once. With more than one, a function runs in fresh processes.
         strategy: How architectures are chosen, such as `"random"`.
         seed: The seed of the search.
         name: The run's folder in `runs/`. An existing run is continued.
         settings: Any other keys, as in `{"evaluation.timeout": "2h"}`.
-        quiet: Whether to print nothing.
+        quiet: Whether to print nothing but warnings.
         cluster: The address of a core node that runs the command, as in `"http://lab:8558"`. NAS_TOKEN has its token.
 
     Raises:
@@ -69,9 +84,10 @@ def search(
     keys: dict[str, Any] = {"evaluation.kind": "supernet" if supernet else "command"}
     if callable(objective):
         keys |= {"evaluation.keep-alive": True, "evaluation.working-directory": "start", "workers.count": 1}
-    if any(limit is not None for limit in (evaluations, time, target)):
+    if any(limit is not None for limit in (evaluations, time, target, patience)):
         # replaces the whole budget of an earlier call
         keys |= {"budget.evaluations": 0, "budget.time": 0, "budget.target": "none"}
+        keys |= {"budget.patience": 0, "budget.confirmations": 0}
     given = {
         "evaluation.command": COMMAND if callable(objective) else objective,
         "search-space.decisions": configuration.decisions(space),
@@ -80,6 +96,8 @@ def search(
         "budget.evaluations": evaluations,
         "budget.time": timedelta(seconds=time) if isinstance(time, (int, float)) else time,
         "budget.target": target,
+        "budget.patience": patience,
+        "budget.confirmations": confirmations,
         "search.epochs": epochs,
         "workers.count": workers,
         "run.strategy": strategy,
@@ -91,6 +109,7 @@ def search(
         raise ConfigurationError('The space is empty. It must be like {"units": [8, 16]}.')
     if callable(objective) and keys["evaluation.kind"] != "command":
         raise ConfigurationError('A supernet needs a command, such as [sys.executable, "net.py"], not a function.')
+    declared = DeclaredChoices()
     if cluster is not None:
         if callable(objective):
             raise ConfigurationError(
@@ -98,31 +117,38 @@ def search(
                 'actornas.report(), and give a command such as ["python3", "train.py"].'
             )
         run = str(keys.pop("run.id", None) or "")
-        return submitting.search(cluster, keys, run, _stem(objective, {**keys, "cluster": cluster}), quiet)
+        stem = _stem(objective, {**keys, "cluster": cluster})
+        return concluded(submitting.search(cluster, keys, run, stem, quiet), declared)
+    if callable(objective):
+        keys = declared.encode(keys)
     runs = Path(keys.get("run.directory", "runs")).absolute()
     folder = runs / str(keys.pop("run.id", None) or _name(objective, keys, runs))
     try:
-        _run(objective, keys, runs, folder, quiet)
+        _run(objective, keys, declared, runs, folder, quiet)
     except KeyboardInterrupt:
         if callable(objective) and not quiet:
             print("To continue, repeat the call of search(). nas resume cannot run a function.", file=sys.stderr)
         raise
-    return load(folder)
+    return concluded(load(folder), declared)
 
 
-def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, quiet: bool) -> None:
+def _run(
+    objective: object, keys: Mapping[str, Any], declared: DeclaredChoices, runs: Path, folder: Path, quiet: bool
+) -> None:
     resumes = (folder / "config.conf").exists()
+    history = folder / "history.jsonl"
     if resumes and not quiet:
-        print(f"continuing the search in {folder}", file=sys.stderr)
+        count = history.read_bytes().count(b"\n") if history.exists() else 0
+        print(f"continuing the search in {folder}, old trials: {count}", file=sys.stderr)
     with contextlib.ExitStack() as stack:
         parent = None if len(os.fsencode(tempfile.gettempdir())) <= _LONGEST_FOLDER else "/tmp"
         scratch = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="actornas-", dir=parent)))
         file = scratch / "search.conf"
         file.write_text(configuration.hocon(keys), encoding="utf-8")
-        server = None
+        server, notes = None, Notes(scratch, quiet)
         if callable(objective):
-            names = [one["name"] for one in keys.get("objectives", ())] or ["loss"]
-            server = stack.enter_context(contextlib.closing(FunctionServer(objective, names, scratch)))
+            server = FunctionServer(Calls(objective, keys, declared, notes), scratch, keys["workers.count"] != 1)
+            stack.callback(server.close)
         run = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
         reason = scratch / "reason"
         reason.touch()
@@ -130,9 +156,9 @@ def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, q
         nas = NasProcess(["run", run, f"--config={file}"], variables, scratch, quiet)
         stack.callback(nas.close)
         if not quiet and keys["evaluation.kind"] == "command":
-            nas.show_count(folder / "history.jsonl")
+            nas.show_progress(Progress(history, keys))
         if server:
-            server.serve(nas, forks=keys["workers.count"] != 1)
+            server.serve(nas)
         try:
             nas.wait()
         except ConfigurationError as error:
@@ -140,7 +166,10 @@ def _run(objective: object, keys: Mapping[str, Any], runs: Path, folder: Path, q
                 raise wrong_argument(error, file) from None
             warn_of_stored(f"in {folder}")
         except SearchError as error:
-            raise SearchError(f"{error}{last_failure(folder)}") from None
+            raise SearchError("\n".join([f"{error}{last_failure(folder)}", *notes.tracebacks[-1:]])) from None
+        if quiet:
+            for text in notes.tracebacks:
+                warn(text)
 
 
 def _stem(objective: object, keys: Mapping[str, object]) -> str:
@@ -157,6 +186,7 @@ def _name(objective: object, keys: Mapping[str, object], runs: Path) -> str:
     numbers = [run.name.removeprefix(stem) for run in runs.glob(stem + "*")]
     last = max((int(number) for number in numbers if number.isdecimal()), default=0)
     with contextlib.suppress(SearchError):
-        if last and load(runs / f"{stem}{last}").state == "unfinished":
+        if last and (old := load(runs / f"{stem}{last}")).state == "unfinished":
+            warn_of_old_trials(f"in {old.folder}", len(old))
             return f"{stem}{last}"
     return f"{stem}{last + 1}"

@@ -19,7 +19,7 @@ from .launcher import (
     checked,
     wrong_argument,
 )
-from .results import Trials, last_failure, load, warn_of_stored
+from .results import Trials, last_failure, load, warn_of_old_trials, warn_of_stored
 
 # Exit codes of nas.
 _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
@@ -38,7 +38,9 @@ def search(cluster: str, keys: Mapping[str, object], given: str, stem: str, quie
     if not given and state in (None, "failed"):
         name, state = stem + secrets.token_hex(3), None
         awaited.write_text(name, encoding="utf-8")
-    if state and not quiet:
+    if state and not given:
+        warn_of_old_trials(f"{name} at {cluster}", len(load(name, cluster=cluster)))
+    elif state and not quiet:
         print(f"continuing the search {name} at {cluster}", file=sys.stderr)
     try:
         if state in _OPEN:  # its budget can change only after its end

@@ -8,8 +8,9 @@ import os
 import queue
 import sys
 import threading
-from collections.abc import Iterator, Mapping
-from typing import Any, SupportsFloat, TextIO
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+from typing import Any, ClassVar, SupportsFloat, TextIO
 
 from .channel import Channel
 
@@ -27,6 +28,19 @@ class Current:
     stop = threading.Event()
     # The trial's stdout and stderr, while search() runs a function.
     streams: tuple[TextIO, TextIO] | None = None
+    decode: ClassVar[Callable[[Any], dict[str, Any]]] = dict
+    # Whether nas reads only the reports in those streams.
+    holds = False
+    reported: ClassVar[dict[str, object]] = {}
+
+
+def mark(word: str) -> str:
+    """Returns a line that tells nas how to treat the output that follows. docs/protocol.md has the words."""
+    return f"\0nas:{word}\n"
+
+
+def text_stream(descriptor: int) -> TextIO:
+    return open(descriptor, "w", buffering=1, encoding="utf-8", errors="backslashreplace", closefd=descriptor > 2)
 
 
 def choices() -> dict[str, Any]:
@@ -38,21 +52,35 @@ def choices() -> dict[str, Any]:
             "This process has no trial. Name the program in evaluation.command, with evaluation.kind = command. "
             """To try it alone, set a variable such as NAS_ARCHITECTURE='{"lr": 0.1}'."""
         )
-    return dict(json.loads(text))
+    return Current.decode(json.loads(text))
 
 
-def report(numbers: Mapping[str, SupportsFloat] | None = None, /, **named: SupportsFloat) -> None:
+def directory() -> Path:
+    """Returns the current trial's own folder. Outside a search, it returns the current folder."""
+    return Path(os.environ.get("NAS_TRIAL_DIRECTORY", "")).absolute()
+
+
+def report(
+    numbers: Mapping[str, SupportsFloat | str | Path] | None = None, /, **named: SupportsFloat | str | Path
+) -> None:
     """Reports numbers, as in `report(loss=0.3, step=2)` or `report({"val/acc": 0.9})`.
 
-    A value may be a NumPy scalar or a tensor with one element.
+    A value may be a NumPy scalar or a tensor with one element. A str or a path is recorded as a text.
     """
     if numbers is not None and not isinstance(numbers, Mapping):
         raise TypeError(f"report() got {numbers!r:.80}. Give each number a name, as in report(loss=0.3).")
-    line = json.dumps({name: _number(name, value) for name, value in {**(numbers or {}), **named}.items()})
-    if Current.streams and stopped():
-        raise TrialEnded
+    values = {name: _value(name, value) for name, value in {**(numbers or {}), **named}.items()}
+    texts = {name: value for name, value in values.items() if isinstance(value, str)}
+    lines = json.dumps({"texts": texts}) + "\n" if texts else ""
+    if not texts or len(texts) < len(values):
+        lines += json.dumps({name: value for name, value in values.items() if name not in texts}) + "\n"
+    if Current.streams:
+        if stopped():
+            raise TrialEnded
+        Current.reported.update(values)
+        lines = mark("read") + lines + (mark("hold") if Current.holds else "")
     stream = _streams()[0] if "NAS_TRIAL_DIRECTORY" in os.environ else sys.stdout
-    stream.write(line + "\n")
+    stream.write(lines)
     stream.flush()
 
 
@@ -117,7 +145,9 @@ def _read(path: str) -> str:
         return file.read()
 
 
-def _number(name: str, value: SupportsFloat) -> float:
+def _value(name: str, value: Any) -> float | str:
+    if isinstance(value, (str, os.PathLike)) and name not in ("loss", "reward", "step"):
+        return os.fsdecode(value)
     with contextlib.suppress(TypeError, ValueError, RuntimeError):
         plain = value.item() if hasattr(value, "item") else value
         if not isinstance(plain, (str, bytes)):

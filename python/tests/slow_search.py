@@ -128,7 +128,9 @@ class SlowSearchTest(SearchCase):
     def test_forks_train_although_the_caller_has_used_the_threads_of_pytorch(self):
         import torch
 
-        def objective(choices):
+        unpicklable = (n for n in ())
+
+        def objective(choices, _=unpicklable):
             weights = torch.ones(600, 600, requires_grad=True)
             (weights @ weights).sum().backward()
             return weights.grad.mean() * choices["n"]

@@ -29,7 +29,7 @@ class SearchTest(SearchCase):
         self.assertIn("TypeError", trials[seen.index(None)]["failure"])
         self.assertEqual(dict(os.environ), variables)
 
-    def test_several_workers_are_forks_whose_crash_costs_one_trial(self):
+    def test_several_workers_are_processes_whose_crash_costs_one_trial(self):
         def objective(choices):
             print("size is", choices["n"])
             if choices["n"] == 2:
@@ -55,7 +55,7 @@ class SearchTest(SearchCase):
     def test_arguments_of_a_wrong_form_are_explained(self):
         for message, arguments in {
             "ambiguous": {"space": {"n": (1, 5)}},
-            "no JSON value": {"space": {"n": [len, max]}},
+            "no JSON value": {"settings": {"run.seed": len}},
             "is the text": {"space": {"n": "1,2"}},
             "is empty": {"space": {}},
             "objectives is": {"objectives": ["acc"]},

@@ -32,6 +32,9 @@ class TrialTest(unittest.TestCase):
     def test_a_report_is_a_line_of_json(self):
         self.assertEqual(printed({"a/b": True}, loss=float("nan"), step=2), '{"a/b": 1, "loss": NaN, "step": 2}\n')
 
+    def test_texts_have_a_line_of_their_own(self):
+        self.assertEqual(printed(loss=1, model="a.pt"), '{"texts": {"model": "a.pt"}}\n{"loss": 1}\n')
+
     def test_a_value_that_is_no_number_is_named(self):
         for value in ("0.5", None, [1, 2]):
             self.assertRaisesRegex(TypeError, "^loss is", printed, loss=value)

@@ -25,8 +25,8 @@ final class AttemptOutput {
 
   private final Path own;
   private final long maxBytes;
-  private final Consumer<String> printed;
-  private final Consumer<String> logged;
+  private final HeldLines printed;
+  private final HeldLines logged;
   private final AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
   private final CountDownLatch unread = new CountDownLatch(2);
   private volatile String lastError = "";
@@ -36,8 +36,8 @@ final class AttemptOutput {
   AttemptOutput(Path own, long maxBytes, Consumer<String> printed, Consumer<String> logged) {
     this.own = own;
     this.maxBytes = maxBytes;
-    this.printed = printed;
-    this.logged = logged;
+    this.printed = new HeldLines(printed);
+    this.logged = new HeldLines(logged);
   }
 
   /** Begins to read both streams. */
@@ -48,7 +48,7 @@ final class AttemptOutput {
         Program.STDERR,
         threads,
         line -> {
-          lastError = line;
+          lastError = HeldLines.CONTROLS.contains(line) ? lastError : line;
           sinceNotFound.set(Launch.saysNotFound(line) ? 0 : sinceNotFound.get() + 1);
           if (sinceNotFound.get() == 0) {
             notFound = line;
@@ -73,6 +73,10 @@ final class AttemptOutput {
   /** Returns whether both streams end soon. An unkillable process can hold them open. */
   boolean awaitEnd() throws InterruptedException {
     return unread.await(LAST_OUTPUT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  boolean isLoading() {
+    return printed.isLoading();
   }
 
   String lastError() {

@@ -19,6 +19,9 @@ final class ProgramOutput implements Runnable {
   private final Consumer<String> lines;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
+  /** The last bytes, if they may be the beginning of a control line. */
+  private String undecided = "";
+
   /**
    * @param lines the consumer of all non-blank lines
    */
@@ -33,13 +36,40 @@ final class ProgramOutput implements Runnable {
     byte[] bytes = new byte[CHUNK];
     try (file) {
       for (int count = stream.read(bytes); count >= 0; count = stream.read(bytes)) {
-        file.write(bytes, count);
-        split(bytes, count);
+        take(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
       }
+      pass(undecided);
     } catch (IOException e) {
       // Treat this as the end of the output. It can happen if an unkillable process holds the pipe.
     }
     endLine();
+  }
+
+  /** Keeps the control lines of {@link HeldLines} out of the file. Each character is one byte. */
+  private void take(String chunk) {
+    String text = undecided + chunk;
+    int from = 0;
+    int end = text.length();
+    for (int at = text.indexOf(0); at >= 0; at = text.indexOf(0, at + 1)) {
+      for (String control : HeldLines.CONTROLS) {
+        if (text.startsWith(control, at) && text.startsWith("\n", at + control.length())) {
+          pass(text.substring(from, at));
+          endLine();
+          lines.accept(control);
+          from = at + control.length() + 1;
+        } else if (text.regionMatches(at, control, 0, text.length() - at)) {
+          end = at;
+        }
+      }
+    }
+    pass(text.substring(from, end));
+    undecided = text.substring(end);
+  }
+
+  private void pass(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+    file.write(bytes, bytes.length);
+    split(bytes, bytes.length);
   }
 
   /**

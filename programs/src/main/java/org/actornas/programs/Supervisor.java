@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.actornas.protocol.transfer.DaemonThreads;
@@ -29,6 +30,9 @@ public final class Supervisor implements AutoCloseable {
   static final Duration FAREWELL = Duration.ofSeconds(2);
 
   private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
+
+  /** How long a program may say that it is loading, before that time counts. */
+  private static final Duration LONGEST_LOAD = Duration.ofMinutes(5);
 
   /**
    * A process that has not been ended yet.
@@ -47,6 +51,8 @@ public final class Supervisor implements AutoCloseable {
   private @Nullable Running running;
   private @Nullable ControlSocket socket;
   private Duration left = Duration.ZERO;
+  private Duration leftToLoad = Duration.ZERO;
+  private BooleanSupplier isLoading = () -> false;
   private boolean hasLeftNothing;
   private boolean closed;
   private Supplier<String> versions = () -> "";
@@ -125,6 +131,8 @@ public final class Supervisor implements AutoCloseable {
   /** Begins to read what the process prints, up to its end or the end of its trial. */
   synchronized void read(AttemptOutput output) throws IOException {
     requireOpen();
+    isLoading = output::isLoading;
+    leftToLoad = LONGEST_LOAD;
     output.read(running().stdout(), running().stderr(), threads);
   }
 
@@ -140,7 +148,11 @@ public final class Supervisor implements AutoCloseable {
   /** Counts a time in which the socket was silent, and throws if waiting is of no use. */
   void waited(Duration time) throws IOException {
     progress.run();
-    left = left.minus(time);
+    if (isLoading.getAsBoolean() && !leftToLoad.isNegative()) {
+      leftToLoad = leftToLoad.minus(time);
+    } else {
+      left = left.minus(time);
+    }
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedIOException();
     }

@@ -33,6 +33,7 @@ public final class TrialsJson {
     run.best().ifPresent(best -> describe(all.putObject("best"), best, run, objectives));
     ArrayNode front = all.putArray("front");
     run.front().forEach(entry -> describe(front.addObject(), entry.trial(), run, objectives));
+    Note.doubts(run).forEach(all.putArray("doubts")::add);
     ArrayNode trials = all.putArray("trials");
     TrialsCsv.rows(run).forEach(row -> fill(trials.addObject(), row));
     try {
@@ -49,6 +50,9 @@ public final class TrialsJson {
     into.put("trial", trial.step()).put("feasible", run.objectives().accepts(trial.result()));
     fill(into.putObject("choices"), run.problem().space().choicesOf(trial.architecture()));
     fill(into.putObject("numbers"), numbers);
+    run.ranking().all().stream()
+        .filter(entry -> entry.counted() > 1 && entry.architecture().equals(trial.architecture()))
+        .forEach(entry -> fill(into, Map.of("standard_error", run.ranking().standardError(entry))));
     Remarks remarks = run.remarksOf(trial);
     remarks.textsByName().forEach(into.putObject("texts")::put);
     remarks.quotesByName().forEach(into.putObject("quotes")::put);

@@ -1,0 +1,72 @@
+"""Shows the number of trials and the best result where nas has no terminal to draw on."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import math
+import statistics
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+_WIDTH = 20
+
+
+class Progress:
+    """Follows the history of a run. In a notebook, it owns one line of the cell's output."""
+
+    def __init__(self, history: Path, keys: Mapping[str, Any]) -> None:
+        self._history = history
+        self._keys = keys
+        self._position = 0
+        self._steps: set[int] = set()
+        self._rewards: dict[str, list[float]] = {}
+        self._name, self._sign = "reward", 1
+        self._display = None
+        ipython = sys.modules.get("IPython")
+        if ipython and hasattr(ipython.get_ipython(), "kernel"):
+            self._display = ipython.display.display({"text/plain": self.line()}, raw=True, display_id=True)
+
+    @property
+    def in_notebook(self) -> bool:
+        return self._display is not None
+
+    def advance(self) -> bool:
+        """Reads the new results, and returns whether there were any."""
+        before = self._position
+        with contextlib.suppress(OSError), self._history.open("rb") as file:
+            if self._history.stat().st_size < before:  # a resume has dropped the results after the checkpoint
+                self._position, self._steps, self._rewards = 0, set(), {}
+            file.seek(self._position)
+            while (line := file.readline()).endswith(b"\n"):
+                self._position += len(line)
+                with contextlib.suppress(ValueError, KeyError, TypeError):
+                    self._add(json.loads(line))
+        if self._display and self._position != before:
+            self._display.update({"text/plain": self.line()}, raw=True)
+        return self._position != before
+
+    def _add(self, trial: Mapping[str, Any]) -> None:
+        self._steps.add(trial["step"])
+        numbers = trial["numbers"]
+        if trial.get("failure") or trial.get("stopped"):
+            return
+        for limit in self._keys.get("constraints", ()):
+            if not float(limit.get("min", -math.inf)) <= numbers[limit["name"]] <= float(limit.get("max", math.inf)):
+                return
+        goals = self._keys.get("objectives")
+        name = goals[0]["name"] if goals else "loss"
+        if goals or numbers.get(name) == -trial["reward"]:
+            self._name, self._sign = name, 1 if goals and goals[0].get("goal") == "max" else -1
+        self._rewards.setdefault(str(trial["choices"]), []).append(trial["reward"])
+
+    def line(self) -> str:
+        count, total = len(self._steps), self._keys.get("budget.evaluations")
+        text = f"evaluations so far: {count}"
+        if isinstance(total, int) and total > 0:
+            text = f"[{'#' * (_WIDTH * min(count, total) // total):.<{_WIDTH}}] {text} of {total}"
+        if self._rewards:
+            text += f", best {self._name}: {self._sign * max(map(statistics.fmean, self._rewards.values())) + 0:.6g}"
+        return text

@@ -1,0 +1,128 @@
+"""Tests a function in fresh processes, in forks and in a notebook."""
+
+import contextlib
+import json
+import math
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+import actornas
+import nbclient
+import nbformat
+from search_case import SearchCase
+
+SCRIPT = """
+import functools, json, os, pickle, signal, sys, time
+from random import random, seed
+import actornas, joblib, numpy, options
+from options import table
+
+class Net: pass
+rng = numpy.random.default_rng(0)
+table["size"] = options.size = options.Config.size = 7
+sys.is_caller = True
+def helper(): pass
+%s
+
+def objective(choices):
+    helper()
+    signal.signal(signal.SIGALRM, signal.SIG_IGN)
+    assert choices["kind"] is Net and options.size == options.Config.size == 7
+    assert table is options.table and table == {"size": 7}
+    seed(0)
+    assert round(random(), 3) == 0.844
+    assert joblib.Parallel(n_jobs=2)([joblib.delayed(abs)(-1)]) == [1]
+    (actornas.directory() / "net").write_bytes(pickle.dumps(Net()))
+    print("epoch 1 acc: 99", end="")
+    time.sleep(1)
+    return {"acc": choices["n"], "a": rng.random(), "b": numpy.random.rand(), "fork": str(hasattr(sys, "is_caller"))}
+
+objective({"kind": Net, "n": 0})
+trials = actornas.search(objective, {"kind": [Net], "n": [1, 2]}, objectives={"acc": "max"}, workers=2, quiet=True,
+                         settings={"evaluation": {"score": "best", "attempts": 1, "timeout": "30s"}})
+assert trials.best.choices["kind"] is trials[0]["kind"] is Net and (trials.files() / "net").exists()
+json.dump(trials, open("trials.json", "w"), default=str)
+"""
+
+CELL = """
+import actornas, threading
+held = %s
+def objective(choices, held=held):
+    return 6 / choices["n"]
+actornas.search(objective, {"n": [0, 1, 2]}, evaluations=3, workers=%d);
+"""
+
+
+class SlowFunctionTest(SearchCase):
+    def run_script(self, text):
+        Path("script.py").write_text(text)
+        ended = subprocess.run([sys.executable, "script.py"], capture_output=True, text=True, check=False)
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+        self.wait_until(lambda: not self.processes())
+        return ended.stderr
+
+    def assert_runs(self, line, forks):
+        Path("options.py").write_text("table = {}\nsize = 1\nclass Config:\n    size = 1\n")
+        said = self.run_script(SCRIPT % line)
+        first, second = json.loads(Path("trials.json").read_text())
+        self.assertEqual("runs in forks" in said, forks, said)
+        self.assertEqual(({first["acc"], second["acc"]}, first["fork"]), ({1, 2}, str(forks)))
+        self.assertEqual(len({first["a"], second["a"], first["b"], second["b"]}), 4)
+
+    def test_a_script_without_a_main_guard_runs_in_fresh_processes(self):
+        self.assert_runs("", forks=False)
+
+    def test_a_function_that_a_fresh_process_cannot_load_runs_in_forks(self):
+        self.assert_runs("helper = functools.cache(helper)", forks=True)
+
+    def test_imports_do_not_count_for_the_timeout(self):
+        Path("heavy.py").write_text("import time\ntime.sleep(3)\ndef loss(choices): return 1\n")
+        said = self.run_script(
+            "import sys; sys.modules['cloudpickle'] = sys.modules['joblib'] = None\nimport actornas, heavy\n"
+            "actornas.search(heavy.loss, {'n': [1, 2]}, workers=2, settings={'evaluation.timeout': '2s'}).best"
+        )
+        self.assertNotIn("runs in forks", said)
+
+    def test_a_pattern_reads_what_a_function_prints_and_a_doubt_is_a_warning(self):
+        goal = {"top1": {"goal": "max", "pattern": r"\((\d+)\)"}}
+        with self.assertWarnsRegex(UserWarning, "pattern") as warned:
+            trials = actornas.search(lambda one: print(f"({one['n']}) (9)"), {"n": [1, 2]}, objectives=goal, quiet=True)
+        self.assertEqual((trials.best.numbers["top1"], warned.filename), (2, __file__))
+
+    def test_a_function_that_only_prints_works_with_several_workers(self):
+        with self.assertWarnsRegex(UserWarning, "read its output"):
+            trials = actornas.search(lambda one: print(json.dumps(one)), {"loss": [1, 2]}, workers=2, quiet=True)
+        self.assertEqual(trials.best.numbers, {"loss": 1})
+
+    def test_a_confirmed_winner_has_a_standard_error(self):
+        budget = {"evaluations": 12, "confirmations": 6, "patience": 20}
+        trials = actornas.search(lambda one: one["n"] + time.time() % 1, {"n": range(99)}, quiet=True, **budget)
+        self.assertTrue(0 < trials.best.standard_error < 1)
+
+    def test_an_invalid_combination_runs_once_and_a_continued_search_says_so(self):
+        calls = []
+
+        def objective(choices):
+            calls.append(choices)
+            if len(calls) == 13:
+                time.sleep(1)
+                raise KeyboardInterrupt
+            return math.inf if len(calls) < 13 else 1
+
+        with contextlib.suppress(KeyboardInterrupt):
+            actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
+        with self.assertWarnsRegex(UserWarning, "12 old trials"):
+            actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
+        self.assertEqual(len(calls), 15)
+
+    def test_a_cell_shows_the_traceback_once_and_a_bar_with_the_best(self):
+        ways = [("None", 1), ("None", 2), ("threading.Lock()", 2)]
+        notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(CELL % way) for way in ways])
+        nbclient.execute(notebook, timeout=120)
+        for cell in notebook.cells:
+            shown = "".join(one.get("text") or one["data"]["text/plain"] for one in cell.outputs)
+            self.assertEqual(shown.count('return 6 / choices["n"]'), 1, shown)
+            self.assertIn("#] evaluations so far: 3 of 3, best loss: 3", shown)
+            self.assertEqual("runs in forks" in shown, "Lock" in cell.source, shown)
