@@ -109,7 +109,7 @@ class SlowFunctionTest(SearchCase):
             if len(calls) == 13:
                 time.sleep(1)
                 raise KeyboardInterrupt
-            return math.inf if len(calls) < 13 else 1
+            return math.inf if len(calls) < 12 else 1
 
         with contextlib.suppress(KeyboardInterrupt):
             actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
