@@ -40,8 +40,7 @@ public final class KeptFiles {
   private final boolean hasFront;
   private final Ranking ranking;
   private final Map<Long, Integer> trialsOfStep = new HashMap<>();
-  private final Map<Architecture, Long> firstSteps = new HashMap<>();
-  private final Set<Architecture> repeated = new HashSet<>();
+  private final Set<Architecture> confirmed = new HashSet<>();
 
   /** The folders that have not been cleared. */
   private final Map<Architecture, List<Place>> full = new HashMap<>();
@@ -65,8 +64,8 @@ public final class KeptFiles {
   public void add(List<Trial> trials) {
     for (Trial trial : trials) {
       var unused = ranking.add(trial);
-      if (firstSteps.computeIfAbsent(trial.architecture(), first -> trial.step()) != trial.step()) {
-        repeated.add(trial.architecture());
+      if (trial.confirms()) {
+        confirmed.add(trial.architecture());
       }
       Place place = new Place(trial.step(), trialsOfStep.merge(trial.step(), 1, Integer::sum) - 1);
       full.computeIfAbsent(trial.architecture(), first -> new ArrayList<>()).add(place);
@@ -81,10 +80,8 @@ public final class KeptFiles {
    */
   public void deleteOthers(boolean isOver) {
     Set<Architecture> others = new HashSet<>(full.keySet());
-    // The mean of an architecture that later steps repeat can still rise or fall.
-    if (!isOver) {
-      others.removeAll(repeated);
-    }
+    // Further confirmations, also in an extended search, can make any of these the winner.
+    others.removeAll(confirmed);
     ranking.best(count).forEach(entry -> others.remove(entry.architecture()));
     if (hasFront) {
       ranking.front().forEach(entry -> others.remove(entry.architecture()));

@@ -94,16 +94,15 @@ class KeptFilesTest {
   }
 
   @Test
-  void an_architecture_that_falls_behind_and_wins_with_a_later_repeat_has_its_files()
-      throws IOException {
-    KeptFiles kept =
-        keeping(
-            1, trial("0", 0, 5, 0), trial("1", 1, 4, 0), trial("2", 0, 1, 0), trial("3", 1, 4, 0));
+  void a_rival_that_wins_only_in_an_extended_search_has_its_files() throws IOException {
+    KeptFiles kept = keeping(1, trial("0", 0, 5, 0), trial("1", 1, 4, 0));
     kept.deleteOthers(false);
-    kept.add(List.of(trial("4", 0, 20, 0)));
+    kept.add(List.of(trial("2", 0, 5, 0).asConfirmation(), trial("3", 1, 4, 0).asConfirmation()));
+    kept.deleteOthers(true);
+    kept.add(List.of(trial("4", 0, 0, 0).asConfirmation()));
     kept.deleteOthers(true);
 
-    assertThat(withModel()).containsExactly("0", "2", "4");
+    assertThat(withModel()).containsExactly("0", "2", "3", "4");
   }
 
   @Test
