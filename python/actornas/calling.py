@@ -61,6 +61,7 @@ class Calls:
         is_invalid = isinstance(first, float) and not math.isfinite(first)
         if self._has_patterns:
             _tell("release", out, err)
+            result = given if Current.holds else result  # the reports must follow the released lines
         elif sys.stdout is out and not is_invalid and (not given or self._needed - given.keys()):
             _tell("release", out, err)
             self.notes.add_warning(

@@ -16,7 +16,7 @@ from typing import NoReturn, TextIO
 
 from .calling import Calls
 from .inherited import reseed
-from .module_state import ModuleState
+from .module_state import LateImports, ModuleState
 from .pickling import HAS_CLOUDPICKLE, Pickler
 from .trial import mark, text_stream
 
@@ -60,7 +60,7 @@ class FreshProcesses:
             err.write(mark("load"))
         return subprocess.Popen(
             [sys.executable, *["-O"] * sys.flags.optimize, "-c", _START, path, str(self._folder)],
-            env=variables,
+            env={"PYTHONHASHSEED": "0", **variables},  # all workers must order a set of texts alike
             stdin=subprocess.DEVNULL,
             stdout=out,
             stderr=err,
@@ -97,6 +97,7 @@ def _load(folder: Path) -> Calls:
     for name in imports & state.variables.keys():
         importlib.import_module(name)
     state.apply()
+    sys.meta_path.insert(0, LateImports(state, lambda error: _record_obstacle(folder, error)))
 
     def missing(name: str) -> NoReturn:
         error = AttributeError(f"module '__main__' has no attribute {name!r}")

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import enum
 import importlib
 import inspect
+import io
 import os
 import pickle
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
+from importlib.machinery import ModuleSpec, SourceFileLoader
 from pathlib import Path
 from types import ModuleType
 from typing import BinaryIO
@@ -44,8 +47,11 @@ class ModuleState:
         self.places: dict[int, str] = {}
         self._pickled: dict[int, tuple[str, bytes | None]] = {}
         self._restored: dict[int, object] = {}
+        self._versions = {str(one.__file__): _version(str(one.__file__)) for one in modules.values()}
         for name in (one for one in modules if one not in self._importing):
             for owner, key, value in _variables(modules[name]):
+                if isinstance(value, io.IOBase) and _is_rewritten(value):
+                    raise pickle.PicklingError(f"another import of {name} could empty its file {key}")
                 self.variables.setdefault(name, []).append((owner, key, id(value)))
                 if id(value) not in self._pickled:
                     self._pickled[id(value)] = type(value).__name__, dumps(value)
@@ -57,6 +63,9 @@ class ModuleState:
 
     def unpickler(self, file: BinaryIO) -> pickle.Unpickler:
         """Returns a reader for a pickle that refers to the places."""
+        for path, version in self._versions.items():
+            if _version(path) != version:
+                raise pickle.UnpicklingError(f"{path} has changed during the search")
         sys.modules.update(dict.fromkeys(self._importing))  # type: ignore[arg-type]  # None blocks an import
         state = self
 
@@ -87,12 +96,51 @@ class ModuleState:
             sklearn.set_config(**self._sklearn)
 
 
+class LateImports:
+    """An import hook that applies the state to modules that a trial imports."""
+
+    def __init__(self, state: ModuleState, on_error: Callable[[Exception], None]) -> None:
+        self._state = state
+        self._on_error = on_error
+        self._is_importing = False
+
+    def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
+        if self._is_importing or name not in self._state.variables:
+            return None
+        spec = next(filter(None, (one.find_spec(name, path, target) for one in sys.meta_path if one is not self)), None)
+        hook = self
+
+        class Loader(SourceFileLoader):
+            def exec_module(self, module: ModuleType) -> None:
+                hook._is_importing = True  # the state must wait until the outermost import is complete
+                try:
+                    super().exec_module(module)
+                    hook._state.apply()
+                except Exception as error:
+                    hook._on_error(error)
+                    raise
+                finally:
+                    hook._is_importing = False
+
+        if spec and isinstance(spec.loader, SourceFileLoader):
+            spec.loader = Loader(name, spec.loader.path)
+        return spec
+
+
+def _version(path: str) -> float | None:
+    return os.path.getmtime(path) if os.path.exists(path) else None
+
+
+def _is_rewritten(file: io.IOBase) -> bool:
+    return "w" in str(getattr(file, "mode", "")) and os.path.isfile(str(getattr(file, "name", "")))
+
+
 def _variables(module: ModuleType) -> Iterator[tuple[str, str, object]]:
     for key, value in vars(module).copy().items():
         if key.startswith("__") or inspect.ismodule(value):
             continue
         yield "", key, value
-        if type(value) is type and value.__module__ == module.__name__:
+        if issubclass(type(value), type) and not issubclass(value, enum.Enum) and value.__module__ == module.__name__:
             for name, member in vars(value).copy().items():
-                if not name.startswith("__") and not hasattr(type(member), "__get__"):
+                if not name.startswith(("__", "_abc_")) and not hasattr(type(member), "__get__"):
                     yield key, name, member

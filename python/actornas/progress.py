@@ -23,6 +23,7 @@ class Progress:
         self._position = 0
         self._steps: set[int] = set()
         self._rewards: dict[str, list[float]] = {}
+        self._confirmed: dict[str, list[float]] = {}
         self._name, self._sign = "reward", 1
         self._display = None
         ipython = sys.modules.get("IPython")
@@ -38,7 +39,7 @@ class Progress:
         before = self._position
         with contextlib.suppress(OSError), self._history.open("rb") as file:
             if self._history.stat().st_size < before:  # a resume has dropped the results after the checkpoint
-                self._position, self._steps, self._rewards = 0, set(), {}
+                self._position, self._steps, self._rewards, self._confirmed = 0, set(), {}, {}
             file.seek(self._position)
             while (line := file.readline()).endswith(b"\n"):
                 self._position += len(line)
@@ -60,7 +61,10 @@ class Progress:
         name = goals[0]["name"] if goals else "loss"
         if goals or numbers.get(name) == -trial["reward"]:
             self._name, self._sign = name, 1 if goals and goals[0].get("goal") == "max" else -1
-        self._rewards.setdefault(str(trial["choices"]), []).append(trial["reward"])
+        rewards = self._confirmed if trial.get("confirms") else self._rewards
+        rewards.setdefault(str(trial["choices"]), []).append(trial["reward"])
+        if trial.get("confirms"):  # earlier results no longer count
+            self._rewards = dict(self._confirmed)
 
     def line(self) -> str:
         count, total = len(self._steps), self._keys.get("budget.evaluations")

@@ -77,6 +77,28 @@ class SlowFunctionTest(SearchCase):
     def test_a_function_that_a_fresh_process_cannot_load_runs_in_forks(self):
         self.assert_runs("helper = functools.cache(helper)", forks=True)
 
+    def test_modules_that_a_trial_imports_have_the_caller_s_values(self):
+        Path("late.py").write_text("import abc\nsize = 1\nclass Base(abc.ABC):\n    size = 1\n")
+        Path("lib.py").write_text("def loss(one):\n    import late\n    return late.size + late.Base.size\n")
+        said = self.run_script(
+            "import actornas, late, lib\nlate.size = late.Base.size = 7\n"
+            "assert actornas.search(lib.loss, {'n': [1, 2]}, workers=2).best.numbers == {'loss': 14}"
+        )
+        self.assertNotIn("runs in forks", said)
+
+    def test_a_file_that_a_module_has_opened_is_not_emptied(self):
+        Path("lib.py").write_text("log = open('log.txt', 'w', buffering=1)\ndef loss(one): return 1\n")
+        self.run_script("import actornas, lib\nprint(7, file=lib.log)\nactornas.search(lib.loss, {'n': [1]}, workers=2)")
+        self.assertEqual(Path("log.txt").read_text(), "7\n")
+
+    def test_a_reported_number_beats_a_printed_one_beside_a_pattern(self):
+        def objective(choices):
+            print('size 5\n{"loss": 99}')
+            actornas.report(loss=choices["n"])
+
+        limit = {"size": {"max": 9, "pattern": r"size (\d+)"}}
+        self.assertEqual(actornas.search(objective, {"n": [1]}, constraints=limit, quiet=True).best.numbers["loss"], 1)
+
     def test_imports_do_not_count_for_the_timeout(self):
         Path("heavy.py").write_text("import time\ntime.sleep(3)\ndef loss(choices): return 1\n")
         said = self.run_script(

@@ -27,7 +27,10 @@ import org.slf4j.event.KeyValuePair;
  */
 final class JsonLines extends EncoderBase<ILoggingEvent> {
   /** Keys that no event may use for its own values. */
-  static final Set<String> RESERVED = LogEvent.COMMON_KEYS;
+  static final Set<String> RESERVED =
+      Set.of(
+          "time", "level", "event", "message", "node", "role", "run", "actor", "thread", "logger",
+          "error");
 
   /** The logging context key under which Akka stores the actor path. */
   private static final String AKKA_SOURCE = "akkaSource";
