@@ -14,6 +14,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.results.EpochStatistics;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
@@ -83,14 +84,7 @@ public record Note(String kind, String text) {
         .best()
         .flatMap(best -> incomplete(best, record.shown().main()))
         .ifPresent(text -> notes.add(bad(text)));
-    if (record.best().filter(Trial::confirms).isPresent()) {
-      mean(record).ifPresent(text -> notes.add(new Note("info", text)));
-    } else if (record.state() == RunState.FINISHED
-        && record.problem().schedule().budget().confirmations() > 0) {
-      notes.add(
-          bad(
-              "The best result is not confirmed, so it may owe something to luck. Resume the search with a larger budget."));
-    }
+    record.ranking().best().ifPresent(best -> notes.addAll(aboutConfirmations(record, best)));
     if (record.state() == RunState.FINISHED && record.isExhausted()) {
       notes.add(new Note("info", EXHAUSTED));
     }
@@ -159,6 +153,32 @@ public record Note(String kind, String text) {
     return notes;
   }
 
+  private static List<Note> aboutConfirmations(RunSnapshot record, Ranking.Entry best) {
+    Budget budget = record.problem().schedule().budget();
+    if (!best.trial().confirms()) {
+      return record.state() == RunState.FINISHED && budget.confirmations() > 0
+          ? List.of(
+              bad(
+                  "The best result is not confirmed. It may owe something to luck, and evaluation.keep-files may have deleted its files. Resume the search with a larger budget."))
+          : List.of();
+    }
+    List<Note> notes = new ArrayList<>();
+    mean(record).ifPresent(text -> notes.add(new Note("info", text)));
+    if (best.counted() > 2 && record.ranking().standardError(best) == 0) {
+      notes.add(
+          bad(
+              "All confirmations gave the same number, so they say nothing about luck. Let the program draw a new seed in each trial."));
+    }
+    if (!budget.meetsTarget(best.report(), record.objectives())
+        && record.history().stream()
+            .anyMatch(one -> budget.meetsTarget(one.result(), record.objectives()))) {
+      notes.add(
+          bad(
+              "A single trial has reached budget.target, but the confirmed mean misses it. Resume the search to go on."));
+    }
+    return notes;
+  }
+
   /** Says how many results the best value rests on; empty if it is that of an ordinary trial. */
   static Optional<String> mean(RunSnapshot record) {
     return record
@@ -171,7 +191,9 @@ public record Note(String kind, String text) {
                     .formatted(
                         record.shown().main().name(),
                         best.counted(),
-                        best.trial().confirms() ? "fresh confirmations" : "evaluations",
+                        best.trial().confirms()
+                            ? "fresh confirmations, which outrank single trials"
+                            : "evaluations",
                         NumberText.fourDigits(record.ranking().standardError(best))));
   }
 

@@ -76,7 +76,9 @@ public record Summary(
               .sorted()
               .toArray();
       return new Samples(
-          all.stream().mapToInt(Ranking.Entry::evaluations).sum(),
+          planned == 0 && result.ranksAllTrials()
+              ? result.history().size()
+              : all.stream().mapToInt(Ranking.Entry::evaluations).sum(),
           planned,
           all.size(),
           (int) all.stream().filter(entry -> !objectives.succeeded(entry.trial())).count(),

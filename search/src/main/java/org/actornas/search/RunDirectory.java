@@ -287,6 +287,13 @@ public record RunDirectory(String id, Path path) {
         return;
       }
       Budget.Part part = reached.get();
+      if ((part == Budget.Part.TARGET || part == Budget.Part.PATIENCE)
+          && schedule.budget().confirmations() > 0
+          && best.filter(Trial::confirms).isEmpty()
+          && BudgetUse.trialsIn(run.history(), config.evaluation().repeats())
+              < schedule.mostTrials()) {
+        return;
+      }
       throw new SearchFailedException(
           Reason.COMPLETE,
           part == Budget.Part.TIME && !run.ranksAllTrials()

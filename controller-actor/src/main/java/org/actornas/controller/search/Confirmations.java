@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
@@ -19,6 +20,7 @@ import org.actornas.protocol.work.Course;
  */
 public final class Confirmations {
   private static final int MOST_RIVALS = 5;
+  private static final double SECONDS_BETWEEN_TRIALS = 0.1;
 
   private final int wanted;
   private final Objectives objectives;
@@ -30,7 +32,7 @@ public final class Confirmations {
   /** The best architectures after the last ordinary trial. */
   private List<Architecture> rivals = List.of();
 
-  private double allSeconds;
+  private int workers = 1;
   private final Map<Architecture, Double> seconds = new HashMap<>();
 
   public Confirmations(int wanted, Objectives objectives) {
@@ -46,17 +48,27 @@ public final class Confirmations {
     var unused = ranking.add(trial);
     if (trial.confirms()) {
       done.put(trial.step(), trial.architecture());
+      // if all rivals turn out to break a constraint, the next best takes over
+      rivals = Stream.concat(rivals.stream(), best(1).stream()).distinct().toList();
       return;
     }
     done.clear();
-    rivals =
-        ranking.best(Math.min(MOST_RIVALS, Math.max(1, wanted / 4))).stream()
-            .filter(entry -> objectives.accepts(entry.report()))
-            .map(Ranking.Entry::architecture)
-            .toList();
-    double took = trial.result().timing().map(Course::seconds).orElse(1.0);
-    allSeconds += took;
-    seconds.merge(trial.architecture(), took, Double::sum);
+    rivals = best(Math.min(MOST_RIVALS, Math.max(1, wanted / 4)));
+    seconds.merge(
+        trial.architecture(),
+        trial.result().timing().map(Course::seconds).orElse(1.0),
+        Double::sum);
+  }
+
+  private List<Architecture> best(int most) {
+    return ranking.best(most).stream()
+        .filter(entry -> objectives.accepts(entry.report()))
+        .map(Ranking.Entry::architecture)
+        .toList();
+  }
+
+  void shareAmong(int workers) {
+    this.workers = Math.max(this.workers, workers);
   }
 
   /** Whether a further trial of an architecture is a confirmation. */
@@ -87,9 +99,12 @@ public final class Confirmations {
 
   /** Confirmations get the time that they will probably need, but at most half of it. */
   private boolean isLate(Spending spending) {
-    double needed =
-        wanted * rivals.stream().mapToDouble(one -> seconds.getOrDefault(one, 0.0)).max().orElse(0);
-    return spending.shareOfTime() >= Math.max(0.5, allSeconds / (allSeconds + needed));
+    double slowest =
+        rivals.stream().mapToDouble(one -> seconds.getOrDefault(one, 0.0)).max().orElse(0);
+    // the running trials end first, and each of the three rounds waits for the one before
+    double waves = 1 + Math.ceil(wanted / 2.0 / workers) + 2 * Math.ceil(wanted / 4.0 / workers);
+    return spending.shareOfTime(0) >= 0.5
+        && spending.shareOfTime(waves * (slowest + SECONDS_BETWEEN_TRIALS)) >= 1;
   }
 
   /** An extension that is too small for more ordinary trials goes to the leader. */

@@ -53,6 +53,7 @@ public final class ControllerCore<W> {
   private Effort effort;
   private boolean isPaused;
   private boolean isBudgetLogged;
+  private boolean areConfirmationsLogged;
   private Stage stage = Stage.SEARCHING;
   private long now;
 
@@ -307,6 +308,10 @@ public final class ControllerCore<W> {
       case STEP -> {
         reviewBudget(); // it may have been reached while the strategy was busy
         if (state.admits(asked)) {
+          if (asked.confirmed().isPresent() && !areConfirmationsLogged) {
+            areConfirmationsLogged = true;
+            log.confirmationsStarted(budget.confirmations());
+          }
           happened(
               new SearchEvent.StepSampled(
                   policyVersion,

@@ -107,6 +107,10 @@ public final class SearchLog {
     log(LogEvent.BUDGET_REACHED, part.label(), budget.text(part), running);
   }
 
+  void confirmationsStarted(int trials) {
+    log(LogEvent.CONFIRMATIONS_STARTED, trials);
+  }
+
   void spaceExhausted(SearchState state) {
     log(LogEvent.SPACE_EXHAUSTED, state.coverage().size(), state.epoch());
   }

@@ -357,6 +357,7 @@ public final class SearchState {
    */
   Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
     pace.review(spent, workers);
+    confirmations.shareAmong(workers);
     spending.review(spent.time(), best.get(), objectives);
     if (settings.usesSharedWeights()) {
       endStepsIfDone();

@@ -42,13 +42,13 @@ final class Spending {
 
   /** The number of trials that may start even after the target or the patience is reached. */
   long unspent() {
-    return shareOfTime() >= 1 ? 0 : settings.mostTrials() - started;
+    return shareOfTime(0) >= 1 ? 0 : settings.mostTrials() - started;
   }
 
-  /** The used share of the budget of time; 0 if there is none. */
-  double shareOfTime() {
+  /** The share of the budget of time that is used after some more seconds; 0 if there is none. */
+  double shareOfTime(double seconds) {
     return settings.budget().has(Budget.Part.TIME)
-        ? (double) time.toMillis() / settings.budget().time().toMillis()
+        ? (time.toMillis() + 1000 * seconds) / settings.budget().time().toMillis()
         : 0;
   }
 

@@ -12,6 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Budget;
 import org.junit.jupiter.api.Test;
@@ -70,7 +73,7 @@ class ConfirmationsTest {
   void confirmations_fit_into_a_budget_of_time() {
     search.pace = Duration.ofSeconds(1).toNanos();
     search.budget = budget(0, 12, 0, 4);
-    assertThat(kinds(search.play())).isEqualTo("........cccc");
+    assertThat(kinds(search.play())).isEqualTo(".......cccc");
   }
 
   @Test
@@ -102,5 +105,22 @@ class ConfirmationsTest {
     assertThat(patient.play().play().history).hasSize(9);
     patient.budget = budget(0, 0, 5, 2);
     assertThat(kinds(patient.play().play())).isEqualTo(".".repeat(11) + "cc");
+  }
+
+  @Test
+  void the_next_best_takes_over_from_a_leader_that_breaks_a_constraint() {
+    Objective size = new Objective("size", Objective.Goal.MIN, -1);
+    Confirmations confirmations =
+        new Confirmations(
+            4,
+            new Objectives(
+                Objective.REWARD,
+                Objectives.Span.SEARCH,
+                List.of(),
+                List.of(new Constraint("size", 0, 5))));
+    confirmations.add(Trial.of(0, Architecture.of(0), size.report(5, 9)));
+    confirmations.add(Trial.of(1, Architecture.of(1), size.report(1, 8)));
+    confirmations.add(Trial.of(2, Architecture.of(0), size.report(6, 9)).asConfirmation());
+    assertThat(confirmations.next(List.of())).contains(Architecture.of(1));
   }
 }

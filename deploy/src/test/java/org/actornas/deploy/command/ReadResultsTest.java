@@ -64,6 +64,18 @@ class ReadResultsTest {
   }
 
   @Test
+  void a_search_that_has_lost_patience_can_be_confirmed_and_doubts_equal_repeats()
+      throws IOException {
+    assertThat(run("echo 7 weights; echo '#1 error 0.5'", "--patience=2").out())
+        .contains("3 trials");
+    String run = folder.resolve("r").toString();
+
+    assertThat(SmallSearch.plain("resume", run, "--set=budget.confirmations=4", "--json").out())
+        .contains("\"evaluations\":7", "\"standard_error\":0.0", "gave the same number");
+    assertThat(SmallSearch.plain("resume", run).err()).contains("budget.patience = 2");
+  }
+
+  @Test
   void a_search_with_only_invalid_trials_ends_although_nothing_limits_them() throws IOException {
     Ended ended = run("echo error=inf", "--target=0");
 

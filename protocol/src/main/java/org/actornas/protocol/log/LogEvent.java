@@ -47,8 +47,12 @@ public enum LogEvent implements Labelled {
   BUDGET_REACHED(
       Level.INFO,
       List.of("budget", "limit", "running"),
-      "The search has reached the `limit` of its `budget`, which is `evaluations`, `time` or"
-          + " `target`. It ends when the `running` trials have finished."),
+      "The search has reached the `limit` of its `budget`, which is `evaluations`, `time`,"
+          + " `target` or `patience`. It ends when the `running` trials and any confirmations have finished."),
+  CONFIRMATIONS_STARTED(
+      Level.INFO,
+      List.of("trials"),
+      "The last `trials` of the search repeat its best architectures. The best value may get worse."),
   SPACE_WIDENED(
       Level.INFO,
       List.of("results"),
@@ -611,11 +615,9 @@ public enum LogEvent implements Labelled {
   private static final Map<String, LogEvent> BY_LABEL =
       Arrays.stream(values()).collect(toUnmodifiableMap(LogEvent::label, event -> event));
 
-  /** The keys that a line of the log may have besides those of its event. */
-  public static final Set<String> COMMON_KEYS =
-      Set.of(
-          "time", "level", "event", "message", "node", "role", "run", "actor", "thread", "logger",
-          "error");
+  /** The keys that the line of each event has. */
+  private static final Set<String> COMMON_KEYS =
+      Set.of("time", "level", "event", "run", "node", "role", "thread", "logger");
 
   private final Level level;
 

@@ -72,7 +72,7 @@ public record Budget(
         : Optional.empty();
   }
 
-  private boolean meetsTarget(Report report, Objectives objectives) {
+  public boolean meetsTarget(Report report, Objectives objectives) {
     if (target.isEmpty() || !objectives.accepts(report)) {
       return false;
     }

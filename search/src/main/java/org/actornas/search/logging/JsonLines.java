@@ -94,10 +94,15 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
     List<KeyValuePair> pairs = event.getKeyValuePairs();
     if (pairs != null) {
       for (KeyValuePair pair : pairs) {
-        if (written.add(pair.key)) {
+        // an objective may be named error
+        String key =
+            RESERVED.contains(pair.key) && pair.value instanceof Double
+                ? "objective_" + pair.key
+                : pair.key;
+        if (written.add(key)) {
           boolean isJson = pair.value instanceof Number || pair.value instanceof Boolean;
           line.writeObjectField(
-              pair.key, isJson || pair.value == null ? pair.value : pair.value.toString());
+              key, isJson || pair.value == null ? pair.value : pair.value.toString());
         }
       }
     }
