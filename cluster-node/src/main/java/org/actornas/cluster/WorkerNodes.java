@@ -184,7 +184,9 @@ final class WorkerNodes {
             .map(Entry::name)
             .toList();
     if (!names.equals(announced.put(search.session(), names))) {
-      search.controller().tell(new ControllerProtocol.ExpectNodes(names));
+      search
+          .controller()
+          .tell(new ControllerProtocol.ExpectNodes(names, devices(search.session()).size()));
     }
   }
 

@@ -108,7 +108,8 @@ public final class ExampleNode {
             0,
             1,
             false,
-            Optional.of(new Limit(Limit.Cause.COMPUTING, 0.9)));
+            Optional.of(new Limit(Limit.Cause.COMPUTING, 0.9)),
+            4);
     return new SearchStatus(
         name, SearchStage.FINISHED, 0, 1, "", Optional.of(status), 60, 600, "", false);
   }

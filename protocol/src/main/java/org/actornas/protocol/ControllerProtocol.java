@@ -85,8 +85,12 @@ public sealed interface ControllerProtocol extends WireMessage {
   /** A user continues a paused search. Not answered. */
   record ContinueSearch() implements ControllerProtocol {}
 
-  /** The host names the nodes that work on the search, or prepare for it. Not answered. */
-  record ExpectNodes(List<String> nodes) implements ControllerProtocol {}
+  /**
+   * The host names the nodes that work on the search, or prepare for it. Not answered.
+   *
+   * @param workers the number of their workers
+   */
+  record ExpectNodes(List<String> nodes, int workers) implements ControllerProtocol {}
 
   /**
    * Answer to {@link GetStatus}.
@@ -101,6 +105,8 @@ public sealed interface ControllerProtocol extends WireMessage {
    *     time counts from the controller's start. The value is NaN if no controller is running
    * @param checkpointFails whether the last attempt to save a checkpoint failed
    * @param limit what limits the speed; empty until the present workers have finished a task
+   * @param usefulWorkers the most workers that would make the search end sooner now, however many
+   *     it has; 0 if it is paused or over, or if no controller is running
    */
   record Status(
       Standing standing,
@@ -109,7 +115,8 @@ public sealed interface ControllerProtocol extends WireMessage {
       double failureSeconds,
       double checkpointSeconds,
       boolean checkpointFails,
-      Optional<Limit> limit)
+      Optional<Limit> limit,
+      int usefulWorkers)
       implements WireMessage {
     public Status {
       workers = List.copyOf(workers);
@@ -130,7 +137,8 @@ public sealed interface ControllerProtocol extends WireMessage {
           failureSeconds,
           checkpointSeconds,
           checkpointFails,
-          Optional.empty());
+          Optional.empty(),
+          0);
     }
   }
 }

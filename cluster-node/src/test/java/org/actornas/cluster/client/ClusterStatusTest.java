@@ -66,7 +66,8 @@ class ClusterStatusTest {
             70,
             12,
             true,
-            Optional.of(new Limit(Limit.Cause.POLICY, 0.25)));
+            Optional.of(new Limit(Limit.Cause.POLICY, 0.25)),
+            4);
     NodeStatus node =
         new NodeStatus(
             "w",

@@ -459,7 +459,8 @@ public final class ControllerCore<W> {
         trouble.isPresent() ? 0 : desk.sinceLastFailure(now).toSeconds(),
         checkpoints.age(now).toSeconds(),
         trouble.isPresent(),
-        teamwork.limit());
+        teamwork.limit(),
+        stage == Stage.SEARCHING && !isPaused ? teamwork.usefulWorkers() : 0);
   }
 
   /** The status with the time until now, which a long trial would otherwise leave outdated. */

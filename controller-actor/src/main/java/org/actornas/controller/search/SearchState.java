@@ -376,6 +376,13 @@ public final class SearchState {
     return spending.reached();
   }
 
+  /** The trials that are running or that the budget still allows, up to a limit. */
+  int trialsLeft(int most) {
+    long ofEpochs = settings.mostTrials() - (epoch - 1) * settings.trialsPerEpoch();
+    long allowed = runningTrials() + (isClosed() ? 0L : spending.allowed(most));
+    return (int) Math.min(most, Math.min(ofEpochs, allowed));
+  }
+
   int runningTrials() {
     return running().size() / coverage.repeats();
   }

@@ -17,6 +17,9 @@ import org.actornas.runs.plan.SearchSettings;
  * are nanoseconds from a monotonic clock.
  */
 final class Teamwork {
+  /** The most workers that a search asks for. */
+  private static final int MOST_USEFUL = 1024;
+
   private final Team team;
   private final SearchSettings settings;
   private final SearchState state;
@@ -158,6 +161,16 @@ final class Teamwork {
                 ? (long) stepsPerUpdate() + settings.asynchrony().maxLag()
                 : busy;
     return atATime < workers ? Limit.Cause.FEW_TASKS : Limit.Cause.SLOWEST_WORKER;
+  }
+
+  /** The most workers that would make the search end sooner now. */
+  int usefulWorkers() {
+    if (state.epochsDone() >= state.epoch()) {
+      return Math.max(1, state.openTasks().size());
+    }
+    return settings.usesSharedWeights()
+        ? (settings.shared().minibatches() - 1) / settings.shared().minibatchesPerLease() + 1
+        : Math.max(1, state.trialsLeft(MOST_USEFUL));
   }
 
   Optional<Limit> limit() {

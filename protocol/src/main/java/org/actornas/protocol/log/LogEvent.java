@@ -264,6 +264,11 @@ public enum LogEvent implements Labelled {
       "The controller revoked a lease, because the worker did not renew it in time, failed,"
           + " left, or asked for other work. The task will be leased again, ahead of any new"
           + " tasks."),
+  LEASE_OVERTAKEN(
+      Level.INFO,
+      List.of("task", "attempt", "worker"),
+      "The worker is slow or silent, and others wait for its task. An idle worker gets the task"
+          + " too, and the first result counts."),
   RESULT_REFUSED(
       Level.INFO,
       List.of("task", "attempt", "worker", "reason"),
@@ -551,6 +556,10 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("name"),
       "A user has drained the node. It finishes its leases and leaves the cluster."),
+  NODE_IDLE(
+      Level.INFO,
+      List.of("name", "seconds"),
+      "The node has had no task for `cluster.leave-when-idle`, and leaves the cluster."),
   NODE_REJOINS(
       Level.WARN,
       List.of("name", "reason"),

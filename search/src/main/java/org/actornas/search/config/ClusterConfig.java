@@ -1,6 +1,7 @@
 package org.actornas.search.config;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.actornas.protocol.log.Labelled;
 
@@ -11,6 +12,7 @@ public record ClusterConfig(
     Address address,
     Joining joining,
     int searchesAtOnce,
+    Duration leaveWhenIdle,
     Storage storage,
     Access access) {
 

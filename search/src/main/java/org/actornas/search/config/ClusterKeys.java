@@ -10,6 +10,7 @@ import static org.actornas.search.config.Key.whole;
 import static org.actornas.search.config.Setting.record;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -46,6 +47,7 @@ final class ClusterKeys {
                   "a list of host:port, such as [\"10.0.0.1:25520\"]",
                   ClusterKeys::seed)),
           whole("cluster.searches-at-once", 1, 100),
+          Key.duration("cluster.leave-when-idle", Duration.ZERO),
           record(
               ClusterConfig.Storage.class,
               folder("cluster.directory", "a folder"),

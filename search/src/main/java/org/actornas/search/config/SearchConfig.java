@@ -244,6 +244,7 @@ public record SearchConfig(
    *
    * @param givenCount empty until the number is chosen for a machine
    * @param trainAtOnce how many workers may train at the same time; 0 for any number
+   * @param perModel how many workers may train one model of the finals; empty for the usual limit
    * @param maxLeaseGrowth the factor by which leases may grow on a cluster
    * @param comeAndGo whether the search runs on a cluster, whose workers are not known in advance
    */
@@ -251,6 +252,7 @@ public record SearchConfig(
       OptionalInt givenCount,
       List<Device> devices,
       int trainAtOnce,
+      OptionalInt perModel,
       int maxLeaseGrowth,
       Duration leaseTimeout,
       Recovery recovery,
@@ -293,7 +295,7 @@ public record SearchConfig(
   }
 
   /** How the store merges the workers' changes to the shared weights. */
-  public record Weights(Momentum momentum, float stalenessExponent) {}
+  public record Weights(Momentum momentum, float stalenessExponent, boolean compression) {}
 
   /** When the store uses its outer optimizer. */
   public enum Momentum {
@@ -378,6 +380,7 @@ public record SearchConfig(
             node.workers().givenCount(),
             node.workers().devices(),
             workers.trainAtOnce(),
+            workers.perModel(),
             workers.maxLeaseGrowth(),
             workers.leaseTimeout(),
             workers.recovery(),

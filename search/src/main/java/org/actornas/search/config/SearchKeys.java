@@ -200,6 +200,7 @@ final class SearchKeys {
           Key.wholeOrAuto("workers.count", 1, 1024),
           Key.devices("workers.devices"),
           whole("workers.train-at-once", 0),
+          Key.wholeOrAuto("finals.workers-per-model", 1, 64),
           whole("workers.max-lease-growth", 1, 1000),
           duration("workers.lease-timeout", Duration.ofSeconds(1)),
           record(
@@ -293,7 +294,8 @@ final class SearchKeys {
           record(
               SearchConfig.Weights.class,
               choice("weights.momentum", SearchConfig.Momentum.class),
-              real("weights.staleness-exponent", Range.NOT_NEGATIVE)),
+              real("weights.staleness-exponent", Range.NOT_NEGATIVE),
+              flag("weights.compression")),
           record(
               SearchConfig.Threads.class,
               whole("tensorflow.intra-op-threads", 0, 1024),
