@@ -20,6 +20,7 @@ enum Part {
   CHECKPOINT,
   IDLE,
   WORKERS,
+  JOINT,
   SCALING,
   NODES,
   SNAPSHOT,
@@ -59,6 +60,10 @@ enum Part {
       case WORKERS ->
           Stream.of(1, 2, 3)
               .flatMap(seed -> Stream.of("1;4500;", "4;1250;", "16;560;").map(team -> team + seed))
+              .toList();
+      case JOINT ->
+          Stream.of("cell;2", "lstm;3")
+              .flatMap(model -> Stream.of("1;" + model, "4;" + model))
               .toList();
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH -> List.of("2", "3", "4"); // the defaults are tuned on seed 1
@@ -122,6 +127,7 @@ enum Part {
         yield IdleProcess.measure(IdleLoad.valueOf(words[1]), Integer.parseInt(words[0]));
       }
       case WORKERS -> WorkersProcess.measure(variant);
+      case JOINT -> JointProcess.measure(variant);
       case SCALING -> ScalingProcess.measure();
       case NODES -> NodesProcess.measure();
       case SNAPSHOT -> SnapshotCost.measure(4);

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.actornas.controller.search.ControllerAction;
 import org.actornas.controller.search.ControllerCore;
 import org.actornas.controller.search.SearchLog;
@@ -21,30 +20,23 @@ import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.protocol.weights.QuarterFloats;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.search.SearchParts;
 import org.actornas.weights.block.SharedWeights;
-import org.actornas.weights.block.StalenessScaling;
-import org.actornas.worker.engine.Engine;
-import org.actornas.worker.lease.WorkerAction;
 import org.slf4j.helpers.NOPLogger;
 
 /**
- * The core node of a simulated search with the paper's sizes. The controller and the store are
- * real. The store has one value in each block, but the time that it takes follows from the real
- * sizes. The policy samples at random.
+ * The core node of a simulated search. The controller and the store are real. The store has one
+ * value in each block, but the time that it takes follows from the real sizes. The policy samples
+ * at random.
  */
 final class SimulatedLeader {
   static final long MILLISECOND = 1_000_000;
-
-  /** 10 Gbit/s in each direction. */
-  private static final double BYTES_PER_NANO = 1.25;
 
   // the times of the real policy network on one core
   private static final long SAMPLING = 3 * MILLISECOND;
@@ -54,7 +46,8 @@ final class SimulatedLeader {
 
   private final VirtualTime time;
   private final SearchStrategy strategy;
-  private final MergeCost cost;
+  private final SimulatedHardware hardware;
+  private final EqualBlocks tiny;
   private final Map<BlockName, BlockSize> sizes;
   private final ControllerCore<Consumer<WorkerProtocol>> controller;
   private final SharedWeights weights;
@@ -68,28 +61,24 @@ final class SimulatedLeader {
   private boolean isPrepared;
   private int bufferSize;
   private int longestLease;
+  private int pushes;
+  private final Set<Consumer<WorkerProtocol>> used = new HashSet<>();
 
-  /** A finished epoch, and what limited the search at its end. */
-  record Epoch(Duration took, int longestLease, Optional<Limit> limit) {}
+  /** A finished epoch, with the number of workers that got a task. */
+  record Epoch(Duration took, int longestLease, int pushes, int workers) {}
 
-  SimulatedLeader(VirtualTime time, SearchParts parts, SearchStrategy strategy, MergeCost cost) {
+  SimulatedLeader(
+      VirtualTime time, SearchParts parts, SearchStrategy strategy, SimulatedHardware hardware) {
     this.time = time;
     this.strategy = strategy;
-    this.cost = cost;
+    this.hardware = hardware;
     this.sizes = parts.supernet().orElseThrow().blocks();
     this.policy = time.new Lane();
     this.store = time.new Lane();
-    this.outgoing = time.new Link(BYTES_PER_NANO);
-    this.incoming = time.new Link(BYTES_PER_NANO);
-    this.weights =
-        SharedWeights.of(
-            sizes.keySet().stream()
-                .collect(Collectors.toMap(name -> name, name -> new BlockSize(1, 1))),
-            WeightsSnapshot.untrained(
-                sizes.keySet().stream()
-                    .map(name -> new BlockValue(name, 0, new float[1]))
-                    .toList()),
-            new StalenessScaling(0));
+    this.outgoing = time.new Link(hardware.bytesPerNano());
+    this.incoming = time.new Link(hardware.bytesPerNano());
+    this.tiny = new EqualBlocks(sizes.keySet(), new BlockSize(1, 1));
+    this.weights = tiny.store();
     this.controller =
         new ControllerCore<>(
             parts.controllerSettings(),
@@ -99,6 +88,11 @@ final class SimulatedLeader {
             new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()),
             time.now());
     tell(core -> {});
+  }
+
+  /** The blocks of the store. */
+  EqualBlocks tiny() {
+    return tiny;
   }
 
   List<Epoch> epochs() {
@@ -112,7 +106,7 @@ final class SimulatedLeader {
   }
 
   private void afterPolicy(long nanos, Consumer<ControllerCore<Consumer<WorkerProtocol>>> answer) {
-    policy.work(nanos, () -> tell(answer));
+    policy.work(hardware.hasPolicy() ? nanos : 0, () -> tell(answer));
   }
 
   private void atOnce(Consumer<ControllerCore<Consumer<WorkerProtocol>>> answer) {
@@ -121,6 +115,7 @@ final class SimulatedLeader {
 
   private void act(ControllerAction<Consumer<WorkerProtocol>> action) {
     if (action instanceof ControllerAction.Tell<Consumer<WorkerProtocol>> tell) {
+      used.add(tell.worker());
       tell.worker().accept(tell.message());
     } else if (action instanceof ControllerAction.Draw<Consumer<WorkerProtocol>> draw) {
       afterPolicy(
@@ -145,8 +140,10 @@ final class SimulatedLeader {
     } else if (action instanceof ControllerAction.Save<Consumer<WorkerProtocol>>) {
       atOnce(core -> core.onSaved(time.now()));
     } else if (action instanceof ControllerAction.RecordEpoch<Consumer<WorkerProtocol>> record) {
-      epochs.add(new Epoch(record.took(), longestLease, controller.status().limit()));
+      epochs.add(new Epoch(record.took(), longestLease, pushes, used.size()));
       longestLease = 0;
+      pushes = 0;
+      used.clear();
     } else if (action instanceof ControllerAction.End<Consumer<WorkerProtocol>> end) {
       throw new IllegalStateException("The search has ended: " + end.how());
     }
@@ -163,51 +160,56 @@ final class SimulatedLeader {
         core -> core.onLearned(new Learned(update, 1), time.now()));
   }
 
-  private long count(Collection<BlockName> blocks) {
+  /** The number of weights that these blocks really have. */
+  long count(Collection<BlockName> blocks) {
     return blocks.stream().mapToLong(name -> Objects.requireNonNull(sizes.get(name)).size()).sum();
   }
 
   private void merge() {
     var unused = weights.mergeRound();
-    store.work((long) (cost.merging() * (double) count(inRound)), () -> {});
+    store.work((long) (hardware.cost().merging() * (double) count(inRound)), () -> {});
     inRound.clear();
   }
 
-  void pull(WorkerAction.Pull pull, Consumer<WeightsProtocol.Answer> answer) {
+  /** The real size of some deltas. */
+  private long bytes(List<BlockDelta> deltas, int perUncompressed) {
+    return deltas.stream()
+        .mapToLong(
+            delta -> {
+              BlockSize size = Objects.requireNonNull(sizes.get(delta.name()));
+              return delta.compressed()
+                  ? Float.BYTES * new QuarterFloats(size.rowLength()).packedLength(size.size())
+                  : (long) perUncompressed * size.size();
+            })
+        .sum();
+  }
+
+  void pull(WeightsProtocol.Pull pull, Consumer<WeightsProtocol.Pulled> answer) {
     store.work(
         0,
         () -> {
-          List<BlockValue> changed = weights.changedSince(pull.known());
-          WeightsProtocol.Pulled pulled =
-              new WeightsProtocol.Pulled(pull.request(), changed, weights.version());
-          long bytes = Float.BYTES * count(changed.stream().map(BlockValue::name).toList());
+          WeightsProtocol.Pulled pulled = weights.pull(pull);
+          long bytes =
+              Float.BYTES * count(pulled.changed().stream().map(BlockValue::name).toList())
+                  + bytes(pulled.changes(), 0);
           // a merge may have begun in the meantime, and the answer waits for it
           store.work(0, () -> outgoing.send(bytes, () -> answer.accept(pulled)));
         });
   }
 
-  void push(WorkerAction.Push push, Consumer<WeightsProtocol.Answer> answer) {
-    Engine.Training training = push.training();
-    List<BlockName> blocks = training.deltas().stream().map(BlockDelta::name).toList();
-    long values = count(blocks);
-    longestLease = Math.max(longestLease, training.outcome().minibatches());
+  void push(WeightsProtocol.Push push, Consumer<WeightsProtocol.Pushed> answer) {
+    List<BlockName> blocks = push.deltas().stream().map(BlockDelta::name).toList();
+    boolean isOfRound = push.source().inRound();
+    longestLease = Math.max(longestLease, push.outcome().minibatches());
+    pushes++;
+    double cost = isOfRound ? hardware.cost().summing() : hardware.cost().adding();
     Runnable applied =
         () -> {
-          WeightsProtocol.Pushed pushed = weights.push(UnansweredPush.of(push.taskId(), training));
-          inRound.addAll(training.inRound() ? blocks : List.of());
-          answer.accept(
-              new WeightsProtocol.Pushed(
-                  push.request(),
-                  false,
-                  pushed.versions(),
-                  pushed.outcome(),
-                  pushed.storeVersion()));
+          inRound.addAll(isOfRound ? blocks : List.of());
+          answer.accept(weights.push(push));
         };
     incoming.send(
-        values * (training.inRound() ? Short.BYTES : Float.BYTES),
-        () ->
-            store.work(
-                (long) ((double) values * (training.inRound() ? cost.summing() : cost.adding())),
-                applied));
+        bytes(push.deltas(), isOfRound ? Short.BYTES : Float.BYTES),
+        () -> store.work((long) (cost * (double) count(blocks)), applied));
   }
 }

@@ -9,7 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.transfer.Compression;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.work.StreamCursor;
@@ -28,7 +30,7 @@ import org.actornas.worker.engine.Replica;
  * minibatches.
  *
  * <p>One engine computes the leases of a round in turn, and the real store merges them. The result
- * is the same as if the workers trained at the same time.
+ * is the same as if the workers trained at the same time, on a cluster.
  */
 final class WorkersProcess {
   private static final int CELLS = 15;
@@ -37,6 +39,8 @@ final class WorkersProcess {
   private final SearchSettings settings;
   private final Supernet supernet;
   private final SharedWeights weights;
+  private final Compression compression;
+  private final boolean compresses;
   private final SearchStrategy strategy;
   private final Engine engine;
   private final Deque<StreamCursor> cursors = new ArrayDeque<>();
@@ -46,6 +50,8 @@ final class WorkersProcess {
     this.settings = parts.config().search();
     this.supernet = parts.supernet().orElseThrow();
     this.weights = parts.weights(Optional.empty());
+    this.compression = new Compression(supernet);
+    this.compresses = parts.config().weights().compression();
     this.strategy = strategy;
     this.engine = engine;
   }
@@ -99,7 +105,12 @@ final class WorkersProcess {
       for (int worker = 0; worker < workers; worker++, step += length) {
         lease(
             new Work.TrainShared(
-                sample(step, length), cursors.removeFirst(), rate, step, inRounds));
+                sample(step, length),
+                cursors.removeFirst(),
+                rate,
+                step,
+                inRounds,
+                compresses && workers > 1));
       }
       var unused = weights.mergeRound();
     }
@@ -113,11 +124,14 @@ final class WorkersProcess {
     List<BlockValue> base = pull(work.architectures());
     Engine.Training training = engine.train(work, base, () -> {});
     cursors.addLast(training.outcome().next());
-    var unused = weights.push(UnansweredPush.of(tasks++, training));
+    var unused =
+        weights.push(compression.sent(Unanswered.push(tasks++, training, work.compressed())));
   }
 
   private List<BlockValue> pull(List<Architecture> cells) {
-    List<BlockValue> blocks = weights.changedSince(new Replica().known(supernet.touchedBy(cells)));
+    WeightsProtocol.Pull pull = Unanswered.pull(new Replica().known(supernet.touchedBy(cells)));
+    List<BlockValue> blocks =
+        compression.received(pull, weights.pull(compression.sent(pull))).changed();
     engine.install(blocks);
     return blocks;
   }

@@ -412,7 +412,7 @@ final class SubmittedRuns {
                 new WorkerCrew.Partners(
                     name,
                     search.controller(),
-                    WorkerCrew.StoreAccess.remote(search.weights(), transfer),
+                    WorkerCrew.StoreAccess.remote(search.weights(), transfer, parts),
                     natives,
                     rejections)),
         parts::tokens,
@@ -437,11 +437,10 @@ final class SubmittedRuns {
   TransferSettings transfer(SearchParts parts) {
 
     long memory = Math.max(LEAST_TRANSFER_MEMORY, 2 * (parts.weightsBytes() + parts.cursorBytes()));
-    // a message of unknown size must fit beside the blocks that it replaces
+    // A message of unknown size, such as a finalist's, must fit beside the blocks that it replaces.
+    long half = Runtime.getRuntime().maxMemory() / 2;
     return transfer(
-        parts.config(),
-        memory,
-        parts.hasOpenSupernet() ? Runtime.getRuntime().maxMemory() / 2 : memory);
+        parts.config(), memory, parts.hasOpenSupernet() ? half : Math.max(memory, half));
   }
 
   private TransferSettings transfer(SearchConfig search, long memory, long largest) {

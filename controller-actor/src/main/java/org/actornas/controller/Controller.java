@@ -246,7 +246,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (message instanceof ContinueSearch) {
       core.onContinue(now());
     } else if (message instanceof ControllerProtocol.ExpectNodes expected) {
-      core.onExpected(expected.nodes(), now());
+      core.onExpected(expected.nodes(), expected.workers(), now());
     }
   }
 

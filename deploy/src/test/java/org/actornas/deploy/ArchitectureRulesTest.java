@@ -284,6 +284,7 @@ class ArchitectureRulesTest {
           "Work",
           "CellRow",
           "ClusterStatus",
+          "ControllerProtocol",
           "CorpusFacts",
           "HistoryFile",
           "HostProtocol",

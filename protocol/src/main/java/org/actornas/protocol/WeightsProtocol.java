@@ -12,6 +12,7 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 
@@ -27,12 +28,23 @@ public sealed interface WeightsProtocol {
    *     the worker does not have the block. With {@link OpenSupernet#EVERY_BLOCK}, the worker also
    *     lacks and needs all blocks that are not named
    * @param cursor the id of the cursor whose carry the worker needs; empty unless it trains
+   * @param takesChanges whether the answer may have {@linkplain Pulled#changes changes}
    */
   record Pull(
-      long request, Map<BlockName, Long> known, OptionalInt cursor, ActorRef<Answer> replyTo)
+      long request,
+      Map<BlockName, Long> known,
+      OptionalInt cursor,
+      boolean takesChanges,
+      ActorRef<Answer> replyTo)
       implements WeightsProtocol {
     public Pull {
       known = Map.copyOf(known);
+    }
+
+    /** A request for whole blocks. */
+    public Pull(
+        long request, Map<BlockName, Long> known, OptionalInt cursor, ActorRef<Answer> replyTo) {
+      this(request, known, cursor, false, replyTo);
     }
 
     /** A request for blocks only. */
@@ -103,8 +115,36 @@ public sealed interface WeightsProtocol {
    *
    * @param taskId the task that made the deltas. A second push of a task changes nothing
    * @param inRound whether the deltas wait for {@link MergeRound}. If not, they are added at once
+   * @param compressed whether the deltas and the change of their round travel in 4 bits
    */
-  record Source(long taskId, String workerId, boolean inRound) {}
+  record Source(long taskId, String workerId, boolean inRound, boolean compressed) {
+    public Source(long taskId, String workerId, boolean inRound) {
+      this(taskId, workerId, inRound, false);
+    }
+  }
+
+  /**
+   * A worker that trains a model of the finals with others sends its changes since they last met.
+   * Answered by {@link Averaged} when all have sent theirs, or by {@link Rejected} if the others
+   * have gone on. The request may be repeated.
+   *
+   * @param deltas in 16 bits, each with its columns; empty if the training has diverged
+   */
+  record Average(long request, Meeting meeting, List<BlockDelta> deltas, ActorRef<Answer> replyTo)
+      implements WeightsProtocol {
+    public Average {
+      deltas = List.copyOf(deltas);
+    }
+  }
+
+  /**
+   * A moment at which the workers of one lease average their changes.
+   *
+   * @param training the name of the training
+   * @param step the minibatches of the training that are done
+   * @param part the number of the worker, from 0
+   */
+  record Meeting(String training, LeaseId lease, long step, int part, int parts) {}
 
   /**
    * The controller ends a round, and the store applies the pushes that wait. Not answered. The
@@ -131,12 +171,24 @@ public sealed interface WeightsProtocol {
    * @param changed the blocks whose version differs from the worker's
    * @param storeVersion the number of pushes that the store has applied
    * @param cursor the requested cursor after its latest push; empty if it has had none
+   * @param changes the compressed changes that bring further blocks up to date, the oldest first
    */
   record Pulled(
-      long request, List<BlockValue> changed, long storeVersion, Optional<StreamCursor> cursor)
+      long request,
+      List<BlockValue> changed,
+      long storeVersion,
+      Optional<StreamCursor> cursor,
+      List<BlockDelta> changes)
       implements Answer {
     public Pulled {
       changed = List.copyOf(changed);
+      changes = List.copyOf(changes);
+    }
+
+    /** An answer with whole blocks. */
+    public Pulled(
+        long request, List<BlockValue> changed, long storeVersion, Optional<StreamCursor> cursor) {
+      this(request, changed, storeVersion, cursor, List.of());
     }
 
     /** An answer with blocks only. */
@@ -164,6 +216,13 @@ public sealed interface WeightsProtocol {
       versions = Map.copyOf(versions);
     }
   }
+
+  /**
+   * Answer to {@link Average}.
+   *
+   * @param mean the change that all workers apply, in 16 bits; empty if one of them has diverged
+   */
+  record Averaged(long request, List<BlockDelta> mean) implements Answer {}
 
   /** Answer to {@link Pull}: the store has no blocks until a worker sends a {@link Seed}. */
   record Unseeded(long request) implements Answer {}

@@ -75,6 +75,11 @@ public record RecurrentProblem(
   }
 
   @Override
+  public boolean trainsJointly() {
+    return true;
+  }
+
+  @Override
   public CorpusWorkload load() throws SearchFailedException {
     Corpus text = corpus.load();
     requireFit(text);

@@ -42,6 +42,9 @@ import org.actornas.worker.lease.WorkerSettings;
 
 /** Creates the parts of a search from its configuration and its {@link Workload}. */
 public final class SearchParts {
+  /** Further workers would save a model of the finals hardly any steps. */
+  private static final int MOST_PER_MODEL = 8;
+
   private final SearchConfig config;
   private final Problem problem;
   private final Path folder;
@@ -238,7 +241,10 @@ public final class SearchParts {
         (int)
             Math.min(
                 (long) workers.maxLeaseGrowth() * problem.schedule().shared().minibatchesPerLease(),
-                Lease.MAX_BYTES / architectureBytes));
+                Lease.MAX_BYTES / architectureBytes),
+        config.weights().compression(),
+        weightsBytes(),
+        problem.trainsJointly() ? workers.perModel().orElse(MOST_PER_MODEL) : 1);
   }
 
   /**

@@ -62,6 +62,11 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
   }
 
   @Override
+  public boolean trainsJointly() {
+    return true;
+  }
+
+  @Override
   public Workload load() {
     return this;
   }
@@ -79,6 +84,7 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
             objectives(),
             this::json,
             config.study().retrainMinibatches(),
+            config.weights().compression(),
             seat.shelf(),
             seat.progress()::incrementAndGet));
   }

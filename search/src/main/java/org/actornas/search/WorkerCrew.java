@@ -19,6 +19,8 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.RemoteStore;
 import org.actornas.protocol.transfer.TransferSettings;
+import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.search.config.SearchConfig;
@@ -64,9 +66,16 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     }
 
     /** Uses a store on another node. Each worker has its own connection. */
-    static StoreAccess remote(WeightsAddress store, TransferSettings settings) {
+    static StoreAccess remote(WeightsAddress store, TransferSettings settings, SearchParts parts) {
+      // An earlier release may have drawn other initial values.
+      Supernet known =
+          parts
+              .supernet()
+              .filter(any -> parts.config().weights().compression())
+              .orElseGet(OpenSupernet::new);
       return (crew, worker) ->
-          crew.spawn(RemoteStore.create(store, settings, System::nanoTime), "store-" + worker);
+          crew.spawn(
+              RemoteStore.create(store, settings, known, System::nanoTime), "store-" + worker);
     }
   }
 

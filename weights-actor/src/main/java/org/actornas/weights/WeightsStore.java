@@ -18,16 +18,20 @@ import org.actornas.protocol.WeightsProtocol.Seeded;
 import org.actornas.protocol.WeightsProtocol.TakeSnapshot;
 import org.actornas.protocol.WeightsProtocol.Unseeded;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.weights.block.Meetings;
 import org.actornas.weights.block.MergedRound;
 import org.actornas.weights.block.SharedWeights;
 import org.slf4j.Logger;
 
 /**
  * The store of the shared weights. It handles all messages in the order of their arrival, so a pull
- * reflects all rounds that have ended. {@link SharedWeights} does the work.
+ * reflects all rounds that have ended. {@link SharedWeights} does the work, and {@link Meetings}
+ * that of the finals.
  */
 public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
   private final SharedWeights weights;
+  private final Meetings meetings =
+      new Meetings((request, answer) -> request.replyTo().tell(answer));
 
   private WeightsStore(ActorContext<WeightsProtocol> context, SharedWeights weights) {
     super(context);
@@ -49,6 +53,7 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
         .onMessage(Pull.class, this::onPull)
         .onMessage(Push.class, this::onPush)
         .onMessage(Seed.class, this::onSeed)
+        .onMessage(WeightsProtocol.Average.class, this::onAverage)
         .onMessage(WeightsProtocol.MergeRound.class, merge -> onMergeRound())
         .onMessage(TakeSnapshot.class, this::onTakeSnapshot)
         .build();
@@ -97,6 +102,11 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
       logDropped(push, pushed);
     }
     push.replyTo().tell(pushed);
+    return this;
+  }
+
+  private Behavior<WeightsProtocol> onAverage(WeightsProtocol.Average request) {
+    meetings.take(request);
     return this;
   }
 

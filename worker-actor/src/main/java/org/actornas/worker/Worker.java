@@ -11,6 +11,9 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -18,6 +21,7 @@ import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
@@ -83,6 +87,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private record Reached(LeasedTask task, int rung, Report report) implements Command {}
 
+  private record Meets(
+      LeasedTask task, long step, List<BlockDelta> deltas, CompletableFuture<List<BlockDelta>> mean)
+      implements Command {}
+
   private record Initialized(LeasedTask task, List<BlockValue> blocks) implements Command {}
 
   private record Trained(LeasedTask task, Engine.Training training, Effort effort)
@@ -107,6 +115,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final ActorRef<WeightsProtocol.Answer> storeReplies;
   private final WorkerCore core;
   private final TransferTime transfer = new TransferTime();
+
+  /** The mean that the engine has waited for last. */
+  private CompletableFuture<List<BlockDelta>> mean = new CompletableFuture<>();
 
   /** When the engine finished its last task; initially, when the worker started. */
   private long idleSince;
@@ -183,6 +194,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
             reached -> handle(() -> core.onRung(reached.task(), reached.rung(), reached.report())))
         .onMessage(
             Initialized.class, done -> handle(() -> core.onInitialized(done.task(), done.blocks())))
+        .onMessage(Meets.class, meets -> handle(() -> onMeets(meets)))
         .onMessage(Trained.class, done -> handle(() -> onTrained(done)))
         .onMessage(Evaluated.class, done -> handle(() -> onEvaluated(done)))
         .onMessage(EngineFailed.class, failed -> handle(() -> onEngineFailed(failed)))
@@ -198,6 +210,11 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private void onAnswer(WeightsProtocol.Answer answer) {
     transfer.answered(answer.request(), partners.nanoTime().getAsLong());
     core.onAnswer(answer);
+  }
+
+  private void onMeets(Meets meets) {
+    mean = meets.mean();
+    core.onMeeting(meets.task(), meets.step(), meets.deltas());
   }
 
   private void onTrained(Trained done) {
@@ -259,22 +276,22 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       } else if (action instanceof WorkerAction.Compute compute) {
         compute(compute);
       } else if (action instanceof WorkerAction.Pull pull) {
-        transfer.asked(pull.request(), partners.nanoTime().getAsLong());
-        partners
-            .store()
-            .tell(
-                new WeightsProtocol.Pull(
-                    pull.request(), pull.known(), pull.cursor(), storeReplies));
+        ask(
+            pull.request(),
+            new WeightsProtocol.Pull(pull.request(), pull.known(), pull.cursor(), storeReplies));
+      } else if (action instanceof WorkerAction.Average own) {
+        ask(
+            own.request(),
+            new WeightsProtocol.Average(own.request(), own.meeting(), own.deltas(), storeReplies));
+      } else if (action instanceof WorkerAction.Resume resume) {
+        mean.complete(resume.mean());
       } else if (action instanceof WorkerAction.Push push) {
         push(push);
       } else if (action instanceof WorkerAction.Initialize initialize) {
         LeasedTask task = initialize.task();
         onEngine(task, engine -> new Initialized(task, engine.initialValues()));
       } else if (action instanceof WorkerAction.Seed seed) {
-        transfer.asked(seed.request(), partners.nanoTime().getAsLong());
-        partners
-            .store()
-            .tell(new WeightsProtocol.Seed(seed.request(), seed.blocks(), storeReplies));
+        ask(seed.request(), new WeightsProtocol.Seed(seed.request(), seed.blocks(), storeReplies));
       } else {
         partners.controller().tell(toController(action));
       }
@@ -304,18 +321,21 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void push(WorkerAction.Push push) {
-    transfer.asked(push.request(), partners.nanoTime().getAsLong());
-    partners
-        .store()
-        .tell(
-            new WeightsProtocol.Push(
-                push.request(),
-                new WeightsProtocol.Source(
-                    push.taskId(), description.id(), push.training().inRound()),
-                push.training().deltas(),
-                push.training().advanced(),
-                push.training().outcome(),
-                storeReplies));
+    Engine.Training training = push.training();
+    ask(
+        push.request(),
+        new WeightsProtocol.Push(
+            push.request(),
+            push.source(),
+            training.deltas(),
+            training.advanced(),
+            training.outcome(),
+            storeReplies));
+  }
+
+  private void ask(long request, WeightsProtocol message) {
+    transfer.asked(request, partners.nanoTime().getAsLong());
+    partners.store().tell(message);
   }
 
   private void compute(WorkerAction.Compute compute) {
@@ -331,6 +351,17 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
           @Override
           public void reached(int rung, Report report) {
             worker.tell(new Reached(compute.task(), rung, report));
+          }
+
+          @Override
+          public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
+            CompletableFuture<List<BlockDelta>> awaited = new CompletableFuture<>();
+            worker.tell(new Meets(compute.task(), step, deltas, awaited));
+            try {
+              return awaited.get();
+            } catch (InterruptedException | ExecutionException e) {
+              throw new CancellationException("the training was interrupted");
+            }
           }
         };
     onEngine(compute.task(), engine -> call(engine, work, compute, listener));
@@ -377,9 +408,13 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     if (work instanceof Work.Evaluate evaluate) {
       return engine.evaluate(evaluate, weightsVersion, listener);
     }
-    return work instanceof Work.Score score
-        ? engine.score(score, weightsVersion, listener)
-        : engine.trainFromScratch((Work.TrainFromScratch) work, listener);
+    if (work instanceof Work.Score score) {
+      return engine.score(score, weightsVersion, listener);
+    }
+    Work.TrainFromScratch scratch = (Work.TrainFromScratch) work;
+    Outcome.Evaluated done = engine.trainFromScratch(scratch, listener);
+    // without a report, an assistant's result can never count as that of its task
+    return scratch.assists() ? new Outcome.Evaluated(List.of(), done.tokens(), 0) : done;
   }
 
   private Effort effort(long began, long tokens) {

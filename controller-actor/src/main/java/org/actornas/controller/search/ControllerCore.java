@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.Learned;
 import org.actornas.protocol.ControllerProtocol.Status;
@@ -56,6 +58,9 @@ public final class ControllerCore<W> {
   private boolean areConfirmationsLogged;
   private Stage stage = Stage.SEARCHING;
   private long now;
+
+  /** The time of the tick that was last asked for, until the next one arrives. */
+  private OptionalLong alarm = OptionalLong.empty();
 
   /** Whether the search has ended, and whether its final state is saved. */
   private enum Stage {
@@ -110,19 +115,49 @@ public final class ControllerCore<W> {
     }
 
     @Override
-    public double pace(String worker) {
-      return teamwork.pace(worker);
+    public boolean holdsBack(String worker, int waiting) {
+      return teamwork.holdsBack(worker, waiting);
     }
 
     @Override
-    public Work lease(Task task, String worker) {
-      teamwork.count(desk.workerCount());
-      return teamwork.lease(task, worker, now);
+    public double rank(String worker, boolean forTraining) {
+      return teamwork.rank(worker, forTraining);
+    }
+
+    @Override
+    public boolean isSlow(String worker) {
+      return teamwork.isSlow(worker);
+    }
+
+    @Override
+    public int parts(Task task) {
+      return teamwork.parts(task);
+    }
+
+    @Override
+    public OptionalLong due(Task task) {
+      return teamwork.due(task);
+    }
+
+    @Override
+    public List<Work> lease(Task task, List<String> workers) {
+      teamwork.count(desk.present());
+      return teamwork.lease(task, workers, now);
     }
 
     @Override
     public void lost(Task task) {
-      teamwork.round().lost(task);
+      teamwork.lost(task);
+    }
+
+    @Override
+    public void overtaken(Task task) {
+      teamwork.overtaken(task, now);
+    }
+
+    @Override
+    public void left(String worker) {
+      teamwork.left(worker);
     }
 
     @Override
@@ -232,8 +267,7 @@ public final class ControllerCore<W> {
   }
 
   private void endRoundIfOver() {
-    List<TaskResult> results =
-        stage == Stage.SEARCHING ? teamwork.round().endIfOver(now) : List.of();
+    List<TaskResult> results = stage == Stage.SEARCHING ? teamwork.endRoundIfOver(now) : List.of();
     if (!results.isEmpty()) {
       actions.add(new ControllerAction.MergeRound<>());
       results.forEach(this::count);
@@ -270,9 +304,10 @@ public final class ControllerCore<W> {
     proceed();
   }
 
-  /** Handles the names of the nodes that work on the search, or prepare for it. */
-  public void onExpected(List<String> nodes, long now) {
+  /** Handles the nodes that work on the search or prepare for it, and their number of workers. */
+  public void onExpected(List<String> nodes, int workers, long now) {
     this.now = now;
+    teamwork.expect(workers);
     desk.expect(nodes);
     proceed();
   }
@@ -287,6 +322,7 @@ public final class ControllerCore<W> {
   /** Checks whether leases have expired, and whether a checkpoint or the end of a round is due. */
   public void onTick(long now) {
     this.now = now;
+    alarm = OptionalLong.empty();
     desk.checkDeadlines(now);
     if (budget.has(Budget.Part.TIME) && stage == Stage.SEARCHING && desk.busyCount() > 0) {
       checkpoints.changed(); // the time of a long trial must survive a crash
@@ -520,7 +556,7 @@ public final class ControllerCore<W> {
    * asked for more architectures.
    */
   private void proceed() {
-    teamwork.count(desk.workerCount());
+    teamwork.count(desk.present());
     endRoundIfOver();
     askPolicy();
     desk.grant(now);
@@ -534,13 +570,16 @@ public final class ControllerCore<W> {
       teamwork.observe(desk.busyCount(), requests.isOpen(), now);
     }
     if (stage == Stage.SEARCHING) {
-      teamwork
-          .round()
-          .deadline()
-          .ifPresent(
-              at ->
-                  actions.add(
-                      new ControllerAction.Wake<>(Duration.ofNanos(Math.max(1, at - now)))));
+      LongStream.concat(teamwork.round().deadline().stream(), desk.nextChance(now).stream())
+          .min()
+          .ifPresent(this::wakeAt);
+    }
+  }
+
+  private void wakeAt(long time) {
+    if (alarm.isEmpty() || time - alarm.getAsLong() < 0) {
+      alarm = OptionalLong.of(time);
+      actions.add(new ControllerAction.Wake<>(Duration.ofNanos(Math.max(1, time - now))));
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -16,11 +17,12 @@ import java.util.stream.Stream;
  */
 final class ElasticRound implements Round {
   /** The round gives up on a lease that takes this many times as long as the round should. */
-  private static final double PATIENCE = 1.5;
+  static final double PATIENCE = 1.5;
 
   private final Team team;
   private final Paces paces;
   private final LongSupplier openTasks;
+  private final IntSupplier paying;
 
   /** The unfinished leases of this round, by task. */
   private final Map<Long, Member> running = new HashMap<>();
@@ -44,8 +46,10 @@ final class ElasticRound implements Round {
 
   /**
    * @param openTasks returns the number of training tasks that are not merged yet
+   * @param paying returns the most leases that pay in a round
    */
-  ElasticRound(Team team, Paces paces, LongSupplier openTasks) {
+  ElasticRound(Team team, Paces paces, LongSupplier openTasks, IntSupplier paying) {
+    this.paying = paying;
     this.team = team;
     this.paces = paces;
     this.openTasks = openTasks;
@@ -54,6 +58,7 @@ final class ElasticRound implements Round {
   @Override
   public boolean admits(String worker, Task task, long now) {
     if (team.isFullWith(running.size() + finished.size() + late.size())
+        || running.size() + finished.size() >= paying.getAsInt()
         || has(running, worker)
         || has(late, worker)) {
       return false;

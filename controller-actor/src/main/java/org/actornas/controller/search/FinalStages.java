@@ -88,6 +88,11 @@ final class FinalStages {
     return finals.map(Finals::position);
   }
 
+  /** The number of models that train in this round of the finals; 0 outside them. */
+  int models() {
+    return finals.map(Finals::models).orElse(0);
+  }
+
   Optional<Finals.Result> result() {
     return finals.flatMap(Finals::result);
   }

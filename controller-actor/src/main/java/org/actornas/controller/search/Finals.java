@@ -190,6 +190,11 @@ public final class Finals {
         .toList();
   }
 
+  /** The number of models in this round, whether or not they have reached its goal. */
+  int models() {
+    return plan.field(round) + plan.yardsticksIn(round);
+  }
+
   boolean isOpen(long taskId) {
     return open.containsKey(taskId);
   }

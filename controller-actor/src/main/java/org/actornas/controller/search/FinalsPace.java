@@ -1,7 +1,9 @@
 package org.actornas.controller.search;
 
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.work.Share;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
@@ -24,6 +26,7 @@ final class FinalsPace {
   private final Variants variants;
   private Effort effort = Effort.NONE;
   private int workers = 1;
+  private IntUnaryOperator workersPerModel = models -> 1;
 
   FinalsPace(SearchSettings settings, FinalsPlan.Limits limits, Variants variants) {
     this.variants = variants;
@@ -33,6 +36,10 @@ final class FinalsPace {
 
   Variants variants() {
     return variants;
+  }
+
+  void divideBy(IntUnaryOperator workersPerModel) {
+    this.workersPerModel = workersPerModel;
   }
 
   void review(Effort spent, int present) {
@@ -102,12 +109,14 @@ final class FinalsPace {
   private double turns(FinalsPlan plan, int round, long from, long goal) {
     boolean catchesUp = plan.yardsticks() == 1 && round >= plan.halvings();
     int models = plan.field(round) + (catchesUp ? 0 : plan.yardsticksIn(round));
-    double own = Math.ceil((double) models / workers) * (goal - from);
+    double cost =
+        Share.cost(workersPerModel.applyAsInt(plan.field(round) + plan.yardsticksIn(round)));
+    double own = cost * Math.ceil((double) models / workers) * (goal - from);
     if (!catchesUp) {
       return own;
     }
     double ofYardstick = (double) goal - (round == plan.halvings() ? 0 : from);
-    return workers == 1 ? own + ofYardstick : ofYardstick;
+    return workers == 1 ? own + ofYardstick : cost * ofYardstick;
   }
 
   /** The time for training. Afterwards the winner passes over the validation and the test data. */

@@ -2,10 +2,16 @@ package org.actornas.controller.search;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.work.Lease;
@@ -46,11 +52,37 @@ public final class LeaseDesk<W> {
     /** Whether a worker may begin a training task now. */
     boolean mayTrain(String worker, Task task);
 
-    /** The time that a worker needs to train on a minibatch; 0 if it is not known. */
-    double pace(String worker);
+    /** Whether a worker should leave this many waiting tasks to the workers that are busy. */
+    default boolean holdsBack(String worker, int waiting) {
+      return false;
+    }
 
-    /** Returns the work for a task that is leased now. */
-    Work lease(Task task, String worker);
+    /** The order in which waiting workers get tasks, the lowest first. */
+    double rank(String worker, boolean forTraining);
+
+    /** Whether a worker would delay the others if they shared a lease. */
+    default boolean isSlow(String worker) {
+      return false;
+    }
+
+    /** The number of workers that should share the lease of a task. */
+    default int parts(Task task) {
+      return 1;
+    }
+
+    /** When a leased task goes to an idle worker too; empty for never. */
+    default OptionalLong due(Task task) {
+      return OptionalLong.empty();
+    }
+
+    /** Returns the work of each of the workers that get a task now. */
+    List<Work> lease(Task task, List<String> workers);
+
+    /** Handles a task that was overdue, and is about to be leased again. */
+    default void overtaken(Task task) {}
+
+    /** Handles a worker that has left. */
+    default void left(String worker) {}
 
     /** Handles a task whose lease has ended without a result. */
     void lost(Task task);
@@ -71,12 +103,22 @@ public final class LeaseDesk<W> {
     void exhausted(Leases.Lost lost, String reason);
   }
 
+  /** After this many attempts, one worker does a task, because a broken one spoils them all. */
+  private static final int JOINT_ATTEMPTS = 2;
+
+  /** How long an elastic team waits for enough idle workers to share a lease. */
+  private static final Duration GATHERING = Duration.ofSeconds(2);
+
   private final Rules rules;
   private final Search<W> search;
   private final SearchLog log;
   private final Leases leases;
   private final Workers<W> workers = new Workers<>();
   private final SecondOpinions opinions;
+  private final Assistants assistants;
+
+  /** Since when a task has waited for enough idle workers. */
+  private OptionalLong gatheringSince = OptionalLong.empty();
 
   /** The time of the latest {@link #grant}. */
   private long granting;
@@ -98,6 +140,7 @@ public final class LeaseDesk<W> {
     this.leases =
         new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), this::mayTake);
     this.opinions = new SecondOpinions(workers::ids, log);
+    this.assistants = new Assistants(rules.leaseTimeout().toNanos());
     this.lastProgress = now;
   }
 
@@ -143,6 +186,10 @@ public final class LeaseDesk<W> {
     }
     // Revoke the worker's other leases, because it never received them or has abandoned them.
     lost(leases.workerLost(id, currentLease), "its worker asked for work again", now);
+    assistants
+        .of(id)
+        .filter(seat -> !currentLease.equals(Optional.of(seat.lease())))
+        .ifPresent(seat -> breakUp(seat, true, "its worker asked for work again", now));
     workers.waits(id);
     grant(now);
     return isNew;
@@ -156,7 +203,8 @@ public final class LeaseDesk<W> {
   public void withdraw(String workerId, Optional<LeaseId> currentLease, W ref) {
     if (!workers.isThere(workerId, ref)) {
       search.tell(ref, new WorkerProtocol.Dismissed());
-    } else if (!leases.holdsOther(workerId, currentLease)) {
+    } else if (!leases.holdsOther(workerId, currentLease)
+        && (currentLease.isPresent() || assistants.of(workerId).isEmpty())) {
       workers.waitsNoMore(workerId);
       search.tell(ref, new WorkerProtocol.Dismissed());
     }
@@ -164,6 +212,9 @@ public final class LeaseDesk<W> {
 
   /** Extends a lease at the worker's request. */
   public void renew(LeaseId lease, String workerId, W ref, long now) {
+    if (assistants.renew(lease, workerId, now)) {
+      return;
+    }
     if (!leases.renew(lease, workerId, now)) {
       search.tell(ref, new WorkerProtocol.LeaseRevoked(lease));
     } else if (leases.isUnderWay(lease)) {
@@ -213,13 +264,20 @@ public final class LeaseDesk<W> {
     if (closed) {
       return Optional.empty();
     }
+    if (outcome instanceof Outcome.Evaluated result && result.size() == 0) { // an assistant's
+      assistants.of(workerId, lease).ifPresent(seat -> assistants.finished(workerId));
+      workers.taskDone(workerId);
+      return Optional.empty();
+    }
     Leases.Completion completion = leases.complete(lease, outcome);
     if (completion instanceof Leases.Completion.Rejected rejected) {
       log.resultRejected(lease, workerId, rejected.reason());
       return Optional.empty();
     }
     workers.taskDone(workerId);
-    return Optional.of(((Leases.Completion.Accepted) completion).task());
+    Task task = ((Leases.Completion.Accepted) completion).task();
+    var unused = assistants.release(task);
+    return Optional.of(task);
   }
 
   /**
@@ -230,6 +288,17 @@ public final class LeaseDesk<W> {
    */
   public void fail(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
     if (!closed) {
+      assistants
+          .of(workerId, lease)
+          .ifPresent(
+              seat -> {
+                workers.waitsNoMore(workerId);
+                breakUp(
+                    seat,
+                    isLost || opinions.excuses(lease.taskId(), workerId, reason, now),
+                    reason,
+                    now);
+              });
       boolean isExcused =
           isLost
               || (isHeld(lease, workerId)
@@ -254,6 +323,11 @@ public final class LeaseDesk<W> {
 
   private void dismiss(String workerId, long now) {
     workers.leave(workerId);
+    search.left(workerId);
+    assistants
+        .of(workerId)
+        .filter(any -> !closed)
+        .ifPresent(seat -> breakUp(seat, true, "the worker is gone", now));
     List<Leases.Lost> lost = closed ? List.of() : leases.workerLost(workerId, Optional.empty());
     log.workerLeft(workerId, lost.size());
     lost(lost, "the worker is gone", now);
@@ -264,11 +338,11 @@ public final class LeaseDesk<W> {
     if (closed) {
       return;
     }
-    lost(
-        leases.expire(now),
+    String expiry =
         "not renewed within nas.workers.lease-timeout = %s s"
-            .formatted(seconds(rules.leaseTimeout())),
-        now);
+            .formatted(seconds(rules.leaseTimeout()));
+    lost(leases.expire(now), expiry, now);
+    assistants.expired(now).forEach(seat -> breakUp(seat, true, expiry, now));
     grant(now);
     // A search without workers does not time out, because workers may still join.
     if (leases.openCount() == 0
@@ -296,6 +370,25 @@ public final class LeaseDesk<W> {
     return rules.leaseTimeout().multipliedBy(rules.stallTimeouts());
   }
 
+  /** Ends a shared lease, because one of its assistants is lost. */
+  private void breakUp(Assistants.Seat seat, boolean isExcused, String reason, long now) {
+    Optional<Leases.Lost> taken =
+        isExcused
+            ? leases.giveBack(seat.lease(), seat.holder())
+            : leases.fail(seat.lease(), seat.holder());
+    if (taken.isPresent()) {
+      revoke(seat.holder(), seat.lease());
+      Leases.Lost lost = taken.get();
+      lost(new Leases.Lost(lost.id(), seat.worker(), lost.task(), lost.exhausted()), reason, now);
+    }
+  }
+
+  private void revoke(String worker, LeaseId lease) {
+    workers
+        .find(worker)
+        .ifPresent(known -> search.tell(known.ref, new WorkerProtocol.LeaseRevoked(lease)));
+  }
+
   private void lost(List<Leases.Lost> lost, String reason, long now) {
     lost.forEach(lease -> lost(lease, reason, now));
   }
@@ -304,6 +397,7 @@ public final class LeaseDesk<W> {
     log.leaseLost(lost, reason);
     workers.taskLost(lost.worker(), lost.id().taskId());
     search.lost(lost.task());
+    assistants.release(lost.task()).forEach(seat -> revoke(seat.worker(), seat.lease()));
     failed(
         "worker %s lost task %d (%s): %s"
             .formatted(lost.worker(), lost.id().taskId(), lost.task().kind(), reason),
@@ -341,32 +435,102 @@ public final class LeaseDesk<W> {
             id -> opinions.allowsNewTask(id, granting) && !leases.hasTaskFor(id));
   }
 
-  /** Leases waiting tasks to waiting workers, idle workers first. Training goes to the fastest. */
+  /** Leases waiting tasks to waiting workers, idle workers first, and then overdue ones. */
   public void grant(long now) {
     granting = now;
     while (!closed && !paused && leases.waitingCount() > 0) {
+      Set<String> busy = busy();
       Optional<Workers.Entry<W>> worker =
-          workers.firstWaiting(leases.holders(), leases::hasTaskFor, this::rank);
+          workers.firstWaiting(
+              busy,
+              id -> busy.isEmpty() || !search.holdsBack(id, leases.waitingCount()),
+              leases::hasTaskFor,
+              this::rank);
       if (worker.isEmpty()) {
-        return;
+        break;
       }
-      String id = worker.get().description.id();
-      workers.waitsNoMore(id);
-      leases.grant(id, now).ifPresent(leased -> give(worker.get(), leased));
+      give(worker.get());
+    }
+    if (!closed && !paused) {
+      leases.granted().stream()
+          .filter(held -> search.due(held.task()).stream().anyMatch(due -> now - due >= 0))
+          .forEach(this::overtake);
     }
   }
 
-  /** A worker that has lost a task may be broken, however fast it was. */
+  /** Leases a task again if an idle worker can do it. The first result counts, as always. */
+  private void overtake(Leases.Held held) {
+    idle()
+        .filter(worker -> !search.holdsBack(worker.description.id(), 1))
+        .filter(worker -> !leases.hasTaskFor(worker.description.id()))
+        .filter(worker -> mayTake(worker.description.id(), held.task()))
+        .findFirst()
+        .ifPresent(
+            worker -> {
+              log.leaseOvertaken(leases.giveBack(held.id(), held.worker()).orElseThrow());
+              workers.taskLost(held.worker(), held.task().id());
+              search.overtaken(held.task());
+              give(worker);
+            });
+  }
+
+  /** The next time at which {@link #grant} may lease a task although nothing has happened. */
+  OptionalLong nextChance(long now) {
+    LongStream gathered = gatheringSince.stream().map(since -> since + gatheringNanos());
+    return LongStream.concat(
+            leases.granted().stream().flatMapToLong(held -> search.due(held.task()).stream()),
+            gathered)
+        .filter(time -> time - now > 0)
+        .min();
+  }
+
+  private Stream<Workers.Entry<W>> idle() {
+    return workers.idle(busy(), this::rank).stream();
+  }
+
+  /** A worker that has lost a task may be broken or silent, however fast it was. */
   private double rank(String worker) {
-    if (!leases.hasWaitingTraining()) {
-      return 0;
-    }
-    return workers.lostTask(worker).isPresent() ? Double.POSITIVE_INFINITY : search.pace(worker);
+    boolean forTraining = leases.hasWaitingTraining();
+    return workers.lostTask(worker).isPresent()
+        ? Double.POSITIVE_INFINITY
+        : search.rank(worker, forTraining);
   }
 
   private boolean mayTake(String worker, Task task) {
     return opinions.allows(worker, task.id(), granting)
-        && (!(task instanceof Task.Training) || mayTrain(worker, task));
+        && (!(task instanceof Task.Training) || mayTrain(worker, task))
+        && (parts(task, leases.attempts(task) + 1) == 1 || hasGathered(worker, task));
+  }
+
+  private int parts(Task task, int attempt) {
+    return attempt > JOINT_ATTEMPTS ? 1 : search.parts(task);
+  }
+
+  /** The workers that could share the lease of a task now. */
+  private List<Workers.Entry<W>> freeFor(Task task) {
+    return idle()
+        .filter(worker -> !search.isSlow(worker.description.id()))
+        .filter(worker -> opinions.allows(worker.description.id(), task.id(), granting))
+        .toList();
+  }
+
+  /**
+   * Whether a task need not wait for further workers. On one machine their number decides the
+   * result, so the task waits for all that are not stuck.
+   */
+  private boolean hasGathered(String worker, Task task) {
+    List<Workers.Entry<W>> free = freeFor(task);
+    if (gatheringSince.isEmpty() || (!rules.team().isElastic() && busyCount() > 0)) {
+      gatheringSince = OptionalLong.of(granting);
+    }
+    boolean isLate = granting - gatheringSince.getAsLong() >= gatheringNanos();
+    return free.stream().anyMatch(one -> one.description.id().equals(worker))
+        ? isLate || free.size() >= search.parts(task)
+        : isLate && busyCount() == 0;
+  }
+
+  private long gatheringNanos() {
+    return (rules.team().isElastic() ? GATHERING : rules.leaseTimeout()).toNanos();
   }
 
   /** A lost task waits for the busy workers, so that a broken one cannot use up its attempts. */
@@ -375,16 +539,34 @@ public final class LeaseDesk<W> {
     return !(hasLostIt && busyCount() > 0) && search.mayTrain(worker, task);
   }
 
-  private void give(Workers.Entry<W> worker, Leases.NewLease leased) {
-    Lease lease =
-        new Lease(
-            leased.id(),
-            rules.leaseTimeout(),
-            search.lease(leased.task(), worker.description.id()),
-            leased.task().policyVersion(),
-            search.weightsVersion());
-    search.tell(worker.ref, new WorkerProtocol.LeaseGranted(lease));
-    log.leaseGranted(leased, worker.description.id());
+  private void give(Workers.Entry<W> holder) {
+    String id = holder.description.id();
+    Leases.NewLease leased = leases.grant(id, granting).orElseThrow();
+    workers.waitsNoMore(id);
+    int parts = parts(leased.task(), leased.id().attempt());
+    List<Workers.Entry<W>> all = new ArrayList<>(List.of(holder));
+    if (parts > 1) {
+      freeFor(leased.task()).stream().limit(parts - 1L).forEach(all::add);
+    }
+    gatheringSince = OptionalLong.empty();
+    List<String> ids = all.stream().map(worker -> worker.description.id()).toList();
+    List<Work> works = search.lease(leased.task(), ids);
+    for (int part = 0; part < all.size(); part++) {
+      if (part > 0) {
+        workers.waitsNoMore(ids.get(part));
+        assistants.add(
+            new Assistants.Seat(ids.get(part), leased.id(), id, leased.task()), granting);
+      }
+      Lease lease =
+          new Lease(
+              leased.id(),
+              rules.leaseTimeout(),
+              works.get(part),
+              leased.task().policyVersion(),
+              search.weightsVersion());
+      search.tell(all.get(part).ref, new WorkerProtocol.LeaseGranted(lease));
+      log.leaseGranted(leased, ids.get(part));
+    }
   }
 
   /** Ends all leases and tells all workers that the search has ended. */
@@ -400,7 +582,18 @@ public final class LeaseDesk<W> {
 
   /** The number of workers that have a lease. */
   int busyCount() {
-    return leases.holders().size();
+    return busy().size();
+  }
+
+  private Set<String> busy() {
+    Set<String> busy = new HashSet<>(leases.holders());
+    busy.addAll(assistants.held().keySet());
+    return busy;
+  }
+
+  /** The workers, without those that are set aside. */
+  List<String> present() {
+    return opinions.trustedWorkers();
   }
 
   boolean isPaused() {
@@ -409,8 +602,9 @@ public final class LeaseDesk<W> {
 
   /** The status of each worker. */
   public List<WorkerStatus> statuses() {
-    return workers.statuses(
-        leases.held(), id -> opinions.hindrance(id).orElseGet(() -> idleReason(id)));
+    Map<String, WorkerStatus.HeldLease> held = assistants.held();
+    held.putAll(leases.held());
+    return workers.statuses(held, id -> opinions.hindrance(id).orElseGet(() -> idleReason(id)));
   }
 
   /** A user-facing explanation of why a worker has no lease. */
@@ -420,6 +614,9 @@ public final class LeaseDesk<W> {
     }
     if (!workers.isWaiting(worker)) {
       return "it has not asked for work";
+    }
+    if (search.holdsBack(worker, Math.max(1, leases.waitingCount()))) {
+      return "the other workers finish sooner without it";
     }
     if (!leases.hasWaitingTraining()) {
       return "no task is due";

@@ -163,6 +163,21 @@ public final class Leases {
     return nextFor(worker).isPresent();
   }
 
+  /** How often an open task has been leased. */
+  int attempts(Task task) {
+    return entry(task.id()).attempt;
+  }
+
+  /** A lease that a worker has. */
+  record Held(LeaseId id, String worker, Task task) {}
+
+  List<Held> granted() {
+    return open.values().stream()
+        .filter(entry -> entry.worker.isPresent())
+        .map(entry -> new Held(id(entry), entry.worker.orElseThrow(), entry.task))
+        .toList();
+  }
+
   /** Training tasks are leased in their order. */
   private Optional<Long> nextFor(String worker) {
     return Stream.of(

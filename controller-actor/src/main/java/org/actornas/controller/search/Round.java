@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -15,10 +16,12 @@ sealed interface Round permits FixedRound, ElasticRound {
    * Returns the first round of a team.
    *
    * @param open returns the training tasks that are not merged yet, in the order of planning
+   * @param paying returns the most leases that pay in an elastic round
    */
-  static Round of(Team team, Paces paces, Supplier<Stream<Task.Training>> open) {
+  static Round of(
+      Team team, Paces paces, Supplier<Stream<Task.Training>> open, IntSupplier paying) {
     return team.isElastic()
-        ? new ElasticRound(team, paces, () -> open.get().count())
+        ? new ElasticRound(team, paces, () -> open.get().count(), paying)
         : new FixedRound(team.size(), open);
   }
 

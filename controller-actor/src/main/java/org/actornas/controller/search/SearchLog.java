@@ -134,6 +134,10 @@ public final class SearchLog {
     log(LogEvent.LEASE_LOST, lost.id().taskId(), lost.id().attempt(), lost.worker(), reason);
   }
 
+  void leaseOvertaken(Leases.Lost lost) {
+    log(LogEvent.LEASE_OVERTAKEN, lost.id().taskId(), lost.id().attempt(), lost.worker());
+  }
+
   void evaluationCompared(long task, String worker, int rung, double reward, boolean goesOn) {
     log(
         goesOn ? LogEvent.EVALUATION_PROMOTED : LogEvent.EVALUATION_STOPPED,

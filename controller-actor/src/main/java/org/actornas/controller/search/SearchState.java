@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
@@ -453,15 +454,17 @@ public final class SearchState {
    * a training task assigns a free cursor to the task.
    *
    * @param inRound whether the store merges the result of training with the others of a round
+   * @param compressed whether that round spares the network
    */
-  public Work workFor(Task task, boolean inRound) {
+  public Work workFor(Task task, boolean inRound, boolean compressed) {
     if (task instanceof Task.Training train) {
       return new Work.TrainShared(
           train.architectures(),
           training.cursorOf(train),
           train.learningRate(),
           train.firstStep(),
-          inRound);
+          inRound,
+          compressed);
     } else if (task instanceof Task.Evaluation evaluation) {
       return new Work.Evaluate(evaluation.architectures(), evaluation.step());
     } else if (task instanceof Task.ScratchTraining leg) {
@@ -608,6 +611,16 @@ public final class SearchState {
 
   Optional<Finals.Position> finalsPosition() {
     return finals.position();
+  }
+
+  /** The number of models that train in this round of the finals. */
+  int modelsInFinals() {
+    return finals.models();
+  }
+
+  /** Tells the plan of the finals how many workers each model gets, by the number of models. */
+  void divideFinals(IntUnaryOperator workersPerModel) {
+    pace.divideBy(workersPerModel);
   }
 
   Optional<Finals.Result> finalsResult() {

@@ -169,7 +169,11 @@ final class SecondOpinions {
 
   /** The number of present workers that are neither set aside nor on probation. */
   int trusted() {
-    return (int) present.get().stream().filter(worker -> conduct(worker).isTrusted()).count();
+    return trustedWorkers().size();
+  }
+
+  List<String> trustedWorkers() {
+    return present.get().stream().filter(worker -> conduct(worker).isTrusted()).toList();
   }
 
   /** Whether a task waits for a worker that can judge it. */

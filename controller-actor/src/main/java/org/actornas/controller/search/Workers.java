@@ -84,15 +84,29 @@ final class Workers<W> {
    * first, and then those with a low rank.
    *
    * @param busy the workers that have a lease
+   * @param isWanted whether a worker should get any task
    * @param hasTask whether there is a task for a worker
    */
   Optional<Entry<W>> firstWaiting(
-      Set<String> busy, Predicate<String> hasTask, ToDoubleFunction<String> rank) {
+      Set<String> busy,
+      Predicate<String> isWanted,
+      Predicate<String> hasTask,
+      ToDoubleFunction<String> rank) {
     return waiting.stream()
+        .filter(isWanted)
         .sorted(Comparator.<String, Boolean>comparing(busy::contains).thenComparingDouble(rank))
         .filter(hasTask)
         .findFirst()
         .flatMap(this::find);
+  }
+
+  /** The workers that wait for work and have no lease, those with a low rank first. */
+  List<Entry<W>> idle(Set<String> busy, ToDoubleFunction<String> rank) {
+    return waiting.stream()
+        .filter(id -> !busy.contains(id))
+        .sorted(Comparator.comparingDouble(rank))
+        .flatMap(id -> find(id).stream())
+        .toList();
   }
 
   void taskDone(String id) {

@@ -135,7 +135,7 @@ final class DriftingSearch implements AutoCloseable {
         task,
         "w",
         task instanceof Task.Training
-            ? SmallSchedule.outcome(state.workFor(task, false))
+            ? SmallSchedule.outcome(state.workFor(task, false, false))
             : Outcome.Evaluated.of(
                 List.of(formula.apply(task.architectures().get(0), state.epoch()))));
   }

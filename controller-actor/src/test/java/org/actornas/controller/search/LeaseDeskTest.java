@@ -218,7 +218,7 @@ class LeaseDeskTest {
     }
 
     @Override
-    public double pace(String worker) {
+    public double rank(String worker, boolean forTraining) {
       return 0;
     }
 
@@ -226,8 +226,8 @@ class LeaseDeskTest {
     public void lost(Task task) {}
 
     @Override
-    public Work lease(Task task, String worker) {
-      return new Work.Evaluate(task.architectures(), 0);
+    public List<Work> lease(Task task, List<String> workers) {
+      return List.of(new Work.Evaluate(task.architectures(), 0));
     }
 
     @Override

@@ -239,7 +239,7 @@ class ProgramSearchTest {
   void invalid_combinations_go_to_no_second_node_and_use_the_whole_budget() {
     isCluster = true;
     core = create(5);
-    core.onExpected(List.of("n0", "n1"), now);
+    core.onExpected(List.of("n0", "n1"), 2, now);
     act();
     reportUntil(5 * EPOCHS, Report.failed("inf").asInvalid());
 
@@ -460,7 +460,7 @@ class ProgramSearchTest {
   @Test
   void failures_wait_for_a_node_that_is_still_preparing() {
     join(1);
-    core.onExpected(List.of("n0", "n1"), now);
+    core.onExpected(List.of("n0", "n1"), 2, now);
     playNodes((worker, task) -> worker == 0, 40);
     assertThat(history).isEmpty();
     assertThat(attempts).hasSize(2);

@@ -219,7 +219,7 @@ public final class ScriptedSearch {
   }
 
   Work workFor(Task task) {
-    return state.workFor(task, false);
+    return state.workFor(task, false, false);
   }
 
   /** Leases a task and returns its result. */
@@ -284,7 +284,7 @@ public final class ScriptedSearch {
 
   /** Returns the event for the result of a leased task. */
   SearchEvent resultOf(Task task) {
-    Work work = state.workFor(task, false);
+    Work work = state.workFor(task, false, false);
     Outcome outcome;
     if (work instanceof Work.TrainShared train) {
       int minibatches = train.architectures().size();

@@ -240,22 +240,22 @@ class SearchStateTest {
     ScriptedSearch search = ScriptedSearch.of(0, false, 1);
     search.step();
     Task first = search.state.openTasks().get(0);
-    assertThat(search.state.workFor(first, false))
+    assertThat(search.state.workFor(first, false, false))
         .isEqualTo(
             new Work.TrainShared(
                 first.architectures(), new StreamCursor(0, 0, new float[0]), 20f, 0))
-        .isEqualTo(search.state.workFor(first, false));
+        .isEqualTo(search.state.workFor(first, false, false));
 
     search.playTo(Phase.CONTROLLER);
     search.step();
     Task step = search.state.openTasks().get(0);
-    assertThat(search.state.workFor(step, false))
+    assertThat(search.state.workFor(step, false, false))
         .isEqualTo(new Work.Evaluate(step.architectures(), 0));
 
     search.playTo(Phase.DERIVATION);
     search.step();
     Task candidate = search.state.openTasks().get(0);
-    assertThat(search.state.workFor(candidate, false))
+    assertThat(search.state.workFor(candidate, false, false))
         .isEqualTo(new Work.Score(candidate.architectures()));
   }
 
@@ -267,7 +267,7 @@ class SearchStateTest {
 
     List<Task> open = search.state.openTasks();
     search.workFor(open.get(0));
-    Work next = search.state.workFor(open.get(1), false);
+    Work next = search.state.workFor(open.get(1), false, false);
 
     assertThat(((Work.TrainShared) next).cursor())
         .isEqualTo(((SearchEvent.TrainingDone) done).outcome().next().withoutCarry());

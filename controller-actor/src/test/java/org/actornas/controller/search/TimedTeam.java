@@ -22,6 +22,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
+import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
@@ -58,7 +59,17 @@ final class TimedTeam {
   /** The workers that fail at once at each training task. */
   final Set<String> broken = new HashSet<>();
 
+  /** The workers that got a task in each epoch. */
+  final Map<Integer, Set<String>> used = new HashMap<>();
+
+  /** The leases that each worker has lost. */
+  final Map<String, Set<LeaseId>> revoked = new HashMap<>();
+
   Duration transfer = Duration.ZERO;
+
+  /** The time for which each push of a round occupies the core node. */
+  Duration perPush = Duration.ZERO;
+
   long policyNanos;
 
   /** The cost of a finalist's minibatch, in minibatches of shared training. */
@@ -69,6 +80,7 @@ final class TimedTeam {
   private final Map<String, Double> slowness = new HashMap<>();
   private final TreeMap<Long, Deque<Runnable>> agenda = new TreeMap<>();
   private int pushes;
+  private long coreFreeAt;
   private long policyVersion;
 
   /** A minibatch and an evaluation take a second, times the slowness of the worker. */
@@ -143,6 +155,11 @@ final class TimedTeam {
     core.onWorkerGone(id, id, now);
   }
 
+  /** Lets a worker stop answering, although it stays in the cluster. */
+  void silence(String id) {
+    slowness.put(id, Double.NaN);
+  }
+
   void after(long delay, Runnable action) {
     agenda.computeIfAbsent(now + delay, time -> new ArrayDeque<>()).add(action);
   }
@@ -169,7 +186,12 @@ final class TimedTeam {
   private void act(ControllerAction<String> action) {
     if (action instanceof ControllerAction.Tell<String> tell
         && tell.message() instanceof WorkerProtocol.LeaseGranted granted) {
+      used.computeIfAbsent(epochs.size() + 1, epoch -> new HashSet<>()).add(tell.worker());
       work(tell.worker(), granted.lease());
+    } else if (action instanceof ControllerAction.Tell<String> tell
+        && tell.message() instanceof WorkerProtocol.LeaseRevoked lost) {
+      revoked.computeIfAbsent(tell.worker(), id -> new HashSet<>()).add(lost.lease());
+      after(0, () -> ask(tell.worker(), Optional.empty()));
     } else if (action instanceof ControllerAction.Draw<String> draw) {
       after(0, () -> core.onDrawn(drawn(draw), policyVersion, now));
     } else if (action instanceof ControllerAction.Learn<String> learn) {
@@ -208,21 +230,43 @@ final class TimedTeam {
     double size = work.architectures().size();
     if (work instanceof Work.TrainFromScratch leg && !leg.isRetraining()) {
       legs.add(leg);
-      size = finalsCost * (leg.until() - leg.from());
+      long alone = leg.until() - leg.from();
+      size = finalsCost * leg.share().map(share -> share.steps(alone)).orElse(alone);
     } else if (work instanceof Work.TrainShared train) {
       training.add(train);
     } else if (trainedAt.size() == epochs.size()) {
       trainedAt.add(now);
     }
     after(
-        (long) (slowness.getOrDefault(id, 0.0) * SECOND * size) + moving.toNanos(),
+        (long) (slowness.getOrDefault(id, 0.0) * SECOND * size),
         () -> {
-          if (!slowness.getOrDefault(id, 0.0).isNaN()) {
-            pushes += work instanceof Work.TrainShared ? 1 : 0;
-            // a real worker asks for its next lease shortly before it reports
-            ask(id, Optional.of(lease.id()));
-            core.onDone(lease.id(), id, SmallSchedule.outcome(work), moving, now);
+          long queued = 0;
+          if (work instanceof Work.TrainShared) {
+            coreFreeAt = Math.max(coreFreeAt, now) + perPush.toNanos();
+            queued = coreFreeAt - now;
+          }
+          Duration waited = moving.plusNanos(queued);
+          if (waited.isZero()) {
+            report(id, lease, waited);
+          } else {
+            after(waited.toNanos(), () -> report(id, lease, waited));
           }
         });
+  }
+
+  private void report(String id, Lease lease, Duration waited) {
+    if (slowness.getOrDefault(id, 0.0).isNaN()
+        || revoked.getOrDefault(id, Set.of()).contains(lease.id())) {
+      return;
+    }
+    Work work = lease.work();
+    pushes += work instanceof Work.TrainShared ? 1 : 0;
+    // a real worker asks for its next lease shortly before it reports
+    ask(id, Optional.of(lease.id()));
+    Outcome outcome =
+        work instanceof Work.TrainFromScratch leg && leg.assists()
+            ? Outcome.Evaluated.of(List.of())
+            : SmallSchedule.outcome(work);
+    core.onDone(lease.id(), id, outcome, waited, now);
   }
 }

@@ -20,7 +20,6 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -37,6 +36,7 @@ public final class SupernetEngine implements Engine {
    *
    * @param json writes the choices that the program gets
    * @param retrainingSteps the minibatches of a candidate that is trained outside the finals
+   * @param ownOptimizers whether each lease of a round has an {@link OwnOptimizer}
    * @param shelf keeps the states of finalists
    * @param progress shows the worker that the lease advances
    */
@@ -45,6 +45,7 @@ public final class SupernetEngine implements Engine {
       Objectives objectives,
       Function<Architecture, String> json,
       long retrainingSteps,
+      boolean ownOptimizers,
       FolderShelf shelf,
       Runnable progress) {
 
@@ -65,6 +66,7 @@ public final class SupernetEngine implements Engine {
   private final SupernetChannel program;
   private final ProgramModel model;
   private final Settings settings;
+  private final OwnOptimizer optimizer;
 
   /** The shared weights. The arrays are those of the worker's replica, so they cost no memory. */
   private final Map<BlockName, float[]> shared = new TreeMap<>();
@@ -73,6 +75,7 @@ public final class SupernetEngine implements Engine {
     this.program = program;
     this.model = new ProgramModel(program, settings.seed());
     this.settings = settings;
+    this.optimizer = new OwnOptimizer(settings.ownOptimizers());
   }
 
   @Override
@@ -102,7 +105,8 @@ public final class SupernetEngine implements Engine {
     program.sendOutput();
     shared.clear(); // it may have new state blocks of a push that never arrived
     install(base);
-    model.hold(shared);
+    optimizer.begin(work, shared);
+    model.hold(optimizer.among(shared));
     Map<BlockName, BlockValue> before =
         base.stream().collect(Collectors.toMap(BlockValue::name, block -> block));
     List<BlockDelta> deltas = new ArrayList<>();
@@ -112,15 +116,16 @@ public final class SupernetEngine implements Engine {
             steps(work),
             (name, trained) -> {
               BlockValue old = before.get(name);
-              boolean isWeights = !model.description().isState(name);
-              if (old != null && isWeights && Arrays.equals(old.values(), trained)) {
+              if (model.description().isState(name)) {
+                optimizer
+                    .changed(work, name, trained)
+                    .ifPresent(stored -> values.add(replacement(stored, before, trained)));
+              } else if (old != null && Arrays.equals(old.values(), trained)) {
                 return;
-              }
-              if (old != null && isWeights && work.inRound()) {
-                deltas.add(delta(old, trained));
+              } else if (old != null && work.inRound()) {
+                deltas.add(BlockDelta.between(old, trained, model.description().columnsOf(name)));
               } else {
-                values.add(
-                    new BlockValue(name, old == null ? BlockValue.ABSENT : old.version(), trained));
+                values.add(replacement(name, before, trained));
               }
             });
     deltas.forEach(delta -> shared.remove(delta.name()));
@@ -129,6 +134,12 @@ public final class SupernetEngine implements Engine {
         new Outcome.Trained(
             losses.mean(), work.architectures().size(), losses.dropped(), work.cursor());
     return new Training(outcome, deltas, values, work.inRound());
+  }
+
+  private static BlockValue replacement(
+      BlockName name, Map<BlockName, BlockValue> before, float[] values) {
+    BlockValue old = before.get(name);
+    return new BlockValue(name, old == null ? BlockValue.ABSENT : old.version(), values);
   }
 
   private List<ProgramModel.Step> steps(Work.TrainShared work) {
@@ -143,17 +154,6 @@ public final class SupernetEngine implements Engine {
     return steps;
   }
 
-  private BlockDelta delta(BlockValue old, float[] trained) {
-    for (int i = 0; i < trained.length; i++) {
-      trained[i] -= old.values()[i];
-    }
-    return new BlockDelta(
-        old.name(),
-        old.version(),
-        HalfFloats.pack(trained),
-        model.description().columnsOf(old.name()));
-  }
-
   @Override
   public Outcome.Evaluated evaluate(Work.Evaluate work, long weightsVersion, Listener listener) {
     return measure(work, Optional.of(work.minibatch()), weightsVersion);
@@ -165,7 +165,7 @@ public final class SupernetEngine implements Engine {
   }
 
   private Outcome.Evaluated measure(Work work, Optional<Long> batch, long weightsVersion) {
-    model.hold(shared);
+    model.hold(optimizer.among(shared));
     Map<Architecture, Report> known = new HashMap<>();
     List<Report> reports = new ArrayList<>();
     for (Architecture architecture : work.architectures()) {
@@ -181,7 +181,8 @@ public final class SupernetEngine implements Engine {
   public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
     program.sendOutput();
     SupernetTrainee trainee =
-        new SupernetTrainee(model, settings, work.withRetrainingLength(settings.retrainingSteps()));
+        new SupernetTrainee(
+            model, settings, work.withRetrainingLength(settings.retrainingSteps()), listener);
     ResumableTraining training =
         new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
     return Outcome.Evaluated.of(List.of(program.signed(training.run(work, trainee))));

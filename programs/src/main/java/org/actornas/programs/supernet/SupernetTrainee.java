@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,10 @@ import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.JointWeights;
 import org.actornas.worker.engine.Trainee;
 
 /** Trains one architecture from scratch, at a rate that falls linearly to 0. */
@@ -23,6 +27,7 @@ final class SupernetTrainee implements Trainee {
 
   private final ProgramModel model;
   private final SupernetEngine.Settings settings;
+  private final Engine.Listener worker;
   private final String choices;
   private final Work.TrainFromScratch work;
 
@@ -33,7 +38,11 @@ final class SupernetTrainee implements Trainee {
   private long from;
 
   SupernetTrainee(
-      ProgramModel model, SupernetEngine.Settings settings, Work.TrainFromScratch work) {
+      ProgramModel model,
+      SupernetEngine.Settings settings,
+      Work.TrainFromScratch work,
+      Engine.Listener worker) {
+    this.worker = worker;
     this.model = model;
     this.settings = settings;
     this.choices = settings.json().apply(work.architectures().get(0));
@@ -49,25 +58,51 @@ final class SupernetTrainee implements Trainee {
   @Override
   public Report train() {
     model.hold(blocks);
-    long until = work.until();
+    Optional<Share> share = work.share();
+    long steps = share.map(own -> own.steps(work.until() - from)).orElse(work.until() - from);
+    long period = share.map(Share::period).orElse(STEPS_PER_REQUEST);
+    Optional<JointWeights> joint = share.map(any -> join());
     long dropped = 0;
-    try {
-      for (long first = from; first < until; first += STEPS_PER_REQUEST) {
-        List<ProgramModel.Step> steps =
-            LongStream.range(first, Math.min(until, first + STEPS_PER_REQUEST))
-                .mapToObj(
-                    step ->
-                        new ProgramModel.Step(
-                            step, work.rateFactor() * work.cooling(step), choices))
-                .toList();
-        dropped += model.train(steps, blocks::put).dropped();
+    for (long first = 0; first < steps; first += period) {
+      long end = Math.min(steps, first + period);
+      List<ProgramModel.Step> list =
+          LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
+      try {
+        dropped += model.train(list, blocks::put).dropped();
+      } catch (ProgramModel.DivergedException e) {
+        joint.ifPresent(weights -> weights.meet(from + end, Map.of()));
+        return Report.failed(String.valueOf(e.getMessage()));
       }
-    } catch (ProgramModel.DivergedException e) {
-      return Report.failed(String.valueOf(e.getMessage()));
+      if (joint.isPresent()) {
+        Map<BlockName, float[]> mean = joint.get().meet(from + end, blocks);
+        if (mean.isEmpty()) {
+          return Report.failed("The training has diverged on another worker");
+        }
+        blocks.putAll(mean);
+        model.hold(blocks);
+      }
     }
-    return 10 * dropped > until - from
-        ? Report.failed("The program skipped %d of %d steps".formatted(dropped, until - from))
+    if (10 * dropped > steps) {
+      return Report.failed("The program skipped %d of %d steps".formatted(dropped, steps));
+    }
+    return work.assists()
+        ? Report.of(0, List.of())
         : settings.report(model.evaluate(choices, Optional.empty()));
+  }
+
+  private JointWeights join() {
+    blocks.putAll(model.dump());
+    Map<BlockName, float[]> weights = new HashMap<>(blocks);
+    weights.keySet().removeIf(model.description()::isState);
+    return new JointWeights(worker, weights, model.description()::columnsOf);
+  }
+
+  /** Returns one of this worker's steps. Workers that share a work take minibatches in turns. */
+  private ProgramModel.Step step(long index, long steps) {
+    long number =
+        work.share().map(own -> (from + index) * own.parts() + own.part()).orElse(from + index);
+    long done = from + index * (work.until() - from) / steps;
+    return new ProgramModel.Step(number, work.rateFactor() * work.cooling(done), choices);
   }
 
   @Override

@@ -107,6 +107,10 @@ final class CountingProgram {
       say("{'type':'progress'}");
     }
     send("state");
+    if (has("adam")) {
+      blocks.put("optimizer:a", new byte[block("optimizer:a").limit() + 1]);
+      send("optimizer:a");
+    }
     switch (Files.readString(Path.of("fault"))) {
       case "killed" -> Runtime.getRuntime().halt(137);
       case "silent" -> in.readAllBytes();
@@ -120,7 +124,11 @@ final class CountingProgram {
     send(name);
     say(
         "{'type':'done','loss':%s,'dropped':%d}"
-            .formatted(steps.at("/0/step"), has("skips") ? 1 : 0));
+            .formatted(
+                has("adam")
+                    ? String.valueOf(block("optimizer:a").limit())
+                    : steps.at("/0/step").toString(),
+                has("skips") ? 1 : 0));
   }
 
   private ByteBuffer block(String name) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -24,6 +25,7 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
@@ -75,6 +77,72 @@ class SupernetEngineTest {
               new BlockDelta(
                   new BlockName("a"), 0, HalfFloats.pack(new float[] {1.5f, 0, 0, 0, 0, 0}), 3));
       assertThat(train(engine, base, true)).isEqualTo(lost);
+    }
+  }
+
+  @Test
+  void in_a_round_each_cursor_has_its_own_optimizer() throws IOException {
+    try (Engine engine = engine("adam")) {
+      List<BlockValue> base = new ArrayList<>(engine.initialValues());
+      Engine.Training first = engine.train(inRound(0, false), base, () -> {});
+      base.addAll(first.advanced());
+
+      assertThat(first.advanced()).hasToString("[state@-1, nas:cursor-0:optimizer:a@-1]");
+      // the loss counts the leases that the optimizer has seen
+      assertThat(engine.train(inRound(1, false), base, () -> {}).outcome().loss()).isEqualTo(1);
+      assertThat(engine.train(inRound(0, false), base, () -> {}).outcome().loss()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void in_a_compressed_round_the_optimizer_stays_with_the_worker() throws IOException {
+    try (Engine engine = engine("adam")) {
+      List<BlockValue> base = new ArrayList<>(engine.initialValues());
+      Engine.Training first = engine.train(inRound(0, true), base, () -> {});
+      base.addAll(first.advanced());
+      engine.install(base);
+      evaluate(engine);
+
+      assertThat(first.advanced()).hasToString("[state@-1]");
+      assertThat(engine.train(inRound(1, true), base, () -> {}).outcome().loss()).isEqualTo(2);
+    }
+    assertThat(folder.resolve("program-1/stdout.txt")).content().doesNotContain("optimizer");
+  }
+
+  private static Work.TrainShared inRound(int cursor, boolean compressed) {
+    return new Work.TrainShared(
+        List.of(A), new OpenSupernet().start(cursor), 1, 0, true, compressed);
+  }
+
+  @Test
+  void a_finalist_of_several_workers_goes_on_from_their_mean() throws IOException {
+    List<Long> meetings = new ArrayList<>();
+    Engine.Listener other =
+        new Engine.Listener() {
+          @Override
+          public void nearlyDone() {}
+
+          @Override
+          public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
+            meetings.add(step);
+            float[] mean = HalfFloats.pack(new float[] {2, 0, 0, 0, 0, 0});
+            return deltas.isEmpty()
+                ? deltas
+                : List.of(new BlockDelta(new BlockName("a"), 0, mean, 3));
+          }
+        };
+    Share share = new Share(0, 2, 10);
+    Work.TrainFromScratch work =
+        new Work.TrainFromScratch(List.of(A), "finals-0", false, 0, 0, 40, 80).sharedAs(share);
+    try (Engine engine = engine("")) {
+      Report report = engine.trainFromScratch(work, other).reports().get(0);
+      set("nan");
+      Report diverged = engine.trainFromScratch(work, other).reports().get(0);
+
+      assertThat(report.numbersByName())
+          .isEqualTo(Map.of("accuracy", 6.0, "steps", (double) share.steps(40)));
+      assertThat(diverged.failure()).contains("NaN in block a");
+      assertThat(meetings).containsExactly(10L, 20L, share.steps(40), 10L);
     }
   }
 
@@ -260,6 +328,7 @@ class SupernetEngineTest {
                 new Objective("accuracy", Objective.Goal.MAX, -1), Objectives.Span.STAGE),
             SPACE::json,
             4,
+            true,
             FolderShelf.in(folder),
             () -> {}));
   }

@@ -18,6 +18,9 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
+import org.actornas.protocol.WeightsProtocol.Average;
+import org.actornas.protocol.WeightsProtocol.Averaged;
+import org.actornas.protocol.WeightsProtocol.Meeting;
 import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
@@ -29,6 +32,7 @@ import org.actornas.protocol.WeightsProtocol.Unseeded;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 
@@ -38,23 +42,25 @@ import org.actornas.protocol.work.StreamCursor;
  *
  * <pre>
  * kind        fields
- * 1 Pull      hasCursor:bool [id:int32] blocks
- * 2 Push      taskId:int64 workerId:UTF inRound:bool outcome deltas blocks
- * 3 Pulled    storeVersion:int64 hasCursor:bool [cursor] blocks
+ * 1 Pull      hasCursor:bool [id:int32] takesChanges:bool blocks
+ * 2 Push      taskId:int64 workerId:UTF inRound:bool compressed:bool outcome deltas blocks
+ * 3 Pulled    storeVersion:int64 hasCursor:bool [cursor] blocks deltas
  * 4 Pushed    storeVersion:int64 duplicate:bool outcome blocks
  * 5 Rejected  reason:UTF
  * 9 Seed      blocks
  * 10 Seeded
  * 11 Unseeded
+ * 14 Average  training:UTF task:int64 attempt:int32 term:int64 step:int64 part:int32 parts:int32 deltas
+ * 15 Averaged deltas
  *
  * blocks  := count:int32 { name:UTF version:int64 }*
- * deltas  := count:int32 { name:UTF version:int64 columns:int32 }*
+ * deltas  := count:int32 { name:UTF version:int64 columns:int32 compressed:bool }*
  * outcome := loss:float64 minibatches:int32 dropped:int32 cursor
  * cursor  := id:int32 position:int32
  * </pre>
  *
  * Float arrays follow the fields. If the message has a cursor, the first array is its {@code
- * carry}. Push, Pulled and Seed messages also contain one array per delta and block.
+ * carry}. All but Pull and Pushed also contain one array per delta and block.
  */
 final class MessageFormat {
   private static final byte PULL = 1;
@@ -65,6 +71,8 @@ final class MessageFormat {
   private static final byte SEED = 9; // 6 to 8, 12 and 13 are for files
   private static final byte SEEDED = 10;
   private static final byte UNSEEDED = 11;
+  private static final byte AVERAGE = 14;
+  private static final byte AVERAGED = 15;
 
   private MessageFormat() {}
 
@@ -74,6 +82,7 @@ final class MessageFormat {
     if (pull.cursor().isPresent()) {
       out.writeInt(pull.cursor().getAsInt());
     }
+    out.writeBoolean(pull.takesChanges());
     out.writeVersions(pull.known());
     return out.frame(PULL, pull.request());
   }
@@ -83,13 +92,9 @@ final class MessageFormat {
     out.writeLong(push.taskId());
     out.writeUTF(push.workerId());
     out.writeBoolean(push.source().inRound());
+    out.writeBoolean(push.source().compressed());
     out.writeOutcome(push.outcome());
-    out.writeInt(push.deltas().size());
-    for (BlockDelta delta : push.deltas()) {
-      out.writeVersion(delta.name(), delta.baseVersion());
-      out.writeInt(delta.columns());
-      out.arrays.add(delta.values());
-    }
+    out.writeDeltas(push.deltas());
     out.writeBlocks(push.replacements());
     return out.frame(PUSH, push.request());
   }
@@ -100,8 +105,31 @@ final class MessageFormat {
     return out.frame(SEED, seed.request());
   }
 
+  static Frame write(Average average) throws IOException {
+    Output out = new Output();
+    Meeting meeting = average.meeting();
+    out.writeUTF(meeting.training());
+    out.writeLong(meeting.lease().taskId());
+    out.writeInt(meeting.lease().attempt());
+    out.writeLong(meeting.lease().term());
+    out.writeLong(meeting.step());
+    out.writeInt(meeting.part());
+    out.writeInt(meeting.parts());
+    out.writeDeltas(average.deltas());
+    return out.frame(AVERAGE, average.request());
+  }
+
+  /** Whether the answer to a request waits for the requests of other workers. */
+  static boolean waitsForOthers(Frame.Head head) {
+    return head.kind() == AVERAGE;
+  }
+
   static Frame write(Answer answer) throws IOException {
     Output out = new Output();
+    if (answer instanceof Averaged averaged) {
+      out.writeDeltas(averaged.mean());
+      return out.frame(AVERAGED, averaged.request());
+    }
     if (answer instanceof Pulled pulled) {
       out.writeLong(pulled.storeVersion());
       out.writeBoolean(pulled.cursor().isPresent());
@@ -109,6 +137,7 @@ final class MessageFormat {
         out.writeCursor(pulled.cursor().get());
       }
       out.writeBlocks(pulled.changed());
+      out.writeDeltas(pulled.changes());
       return out.frame(PULLED, pulled.request());
     }
     if (answer instanceof Pushed pushed) {
@@ -141,22 +170,31 @@ final class MessageFormat {
           if (frame.head().kind() == PULL) {
             OptionalInt cursor =
                 in.readBoolean() ? OptionalInt.of(in.readInt()) : OptionalInt.empty();
+            boolean takesChanges = in.readBoolean();
             Map<BlockName, Long> known = in.readVersions();
-            return replyTo -> new Pull(request, known, cursor, replyTo);
+            return replyTo -> new Pull(request, known, cursor, takesChanges, replyTo);
           }
           if (frame.head().kind() == SEED) {
             List<BlockValue> blocks = in.readBlocks();
             return replyTo -> new Seed(request, blocks, replyTo);
           }
+          if (frame.head().kind() == AVERAGE) {
+            Meeting meeting =
+                new Meeting(
+                    in.readUTF(),
+                    new LeaseId(in.readLong(), in.readInt(), in.readLong()),
+                    in.readLong(),
+                    in.readInt(),
+                    in.readInt());
+            List<BlockDelta> deltas = in.readDeltas();
+            return replyTo -> new Average(request, meeting, deltas, replyTo);
+          }
           requireKind(frame, PUSH);
           WeightsProtocol.Source source =
-              new WeightsProtocol.Source(in.readLong(), in.readUTF(), in.readBoolean());
+              new WeightsProtocol.Source(
+                  in.readLong(), in.readUTF(), in.readBoolean(), in.readBoolean());
           Outcome.Trained outcome = in.readOutcome();
-          List<BlockDelta> deltas = new ArrayList<>();
-          for (int left = in.readInt(); left > 0; left--) {
-            deltas.add(
-                new BlockDelta(in.readName(), in.readLong(), in.arrays.next(), in.readInt()));
-          }
+          List<BlockDelta> deltas = in.readDeltas();
           List<BlockValue> replacements = in.readBlocks();
           return replyTo -> new Push(request, source, deltas, replacements, outcome, replyTo);
         });
@@ -181,11 +219,14 @@ final class MessageFormat {
           if (frame.head().kind() == UNSEEDED) {
             return new Unseeded(request);
           }
+          if (frame.head().kind() == AVERAGED) {
+            return new Averaged(request, in.readDeltas());
+          }
           long storeVersion = in.readLong();
           if (frame.head().kind() == PULLED) {
             Optional<StreamCursor> cursor =
                 in.readBoolean() ? Optional.of(in.readCursor()) : Optional.empty();
-            return new Pulled(request, in.readBlocks(), storeVersion, cursor);
+            return new Pulled(request, in.readBlocks(), storeVersion, cursor, in.readDeltas());
           }
           requireKind(frame, PUSHED);
           boolean duplicate = in.readBoolean();
@@ -256,6 +297,16 @@ final class MessageFormat {
       }
     }
 
+    void writeDeltas(List<BlockDelta> deltas) throws IOException {
+      writeInt(deltas.size());
+      for (BlockDelta delta : deltas) {
+        writeVersion(delta.name(), delta.baseVersion());
+        writeInt(delta.columns());
+        writeBoolean(delta.compressed());
+        arrays.add(delta.values());
+      }
+    }
+
     void writeOutcome(Outcome.Trained outcome) throws IOException {
       writeDouble(outcome.loss());
       writeInt(outcome.minibatches());
@@ -301,6 +352,14 @@ final class MessageFormat {
         blocks.add(new BlockValue(readName(), readLong(), arrays.next()));
       }
       return blocks;
+    }
+
+    List<BlockDelta> readDeltas() throws IOException {
+      List<BlockDelta> deltas = new ArrayList<>();
+      for (int left = readInt(); left > 0; left--) {
+        deltas.add(new BlockDelta(readName(), readLong(), arrays.next(), readInt(), readBoolean()));
+      }
+      return deltas;
     }
 
     Outcome.Trained readOutcome() throws IOException {

@@ -11,16 +11,22 @@ import akka.actor.typed.javadsl.Receive;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
+import org.actornas.protocol.WeightsProtocol.Average;
 import org.actornas.protocol.WeightsProtocol.Pull;
+import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
+import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Seed;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,18 +51,26 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
   private final LongSupplier nanoTime;
   private final ExecutorService thread;
 
+  /** Used only by the I/O thread. */
+  private final Compression compression;
+
   /**
    * The connection to the store, if it is open. The proxy's I/O thread opens it. Either that thread
    * or the actor may close it.
    */
   private volatile @Nullable FrameChannel open;
 
+  /** The last request, if it waits for other workers. */
+  private @Nullable Future<?> meeting;
+
   private RemoteStore(
       ActorContext<WeightsProtocol> context,
       WeightsAddress address,
       TransferSettings settings,
+      Supernet supernet,
       LongSupplier nanoTime) {
     super(context);
+    this.compression = new Compression(supernet);
     this.nanoTime = nanoTime;
     this.system = context.getSystem();
     this.address = address;
@@ -68,32 +82,70 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
    * Creates the proxy for one worker. It connects when it receives the first request.
    *
    * @param address the address of the store's {@link WeightsServer}
+   * @param supernet lets the proxy compute untrained blocks; see {@link Compression}
    * @param nanoTime a monotonic clock
    */
   public static Behavior<WeightsProtocol> create(
+      WeightsAddress address, TransferSettings settings, Supernet supernet, LongSupplier nanoTime) {
+    return Behaviors.setup(
+        context -> new RemoteStore(context, address, settings, supernet, nanoTime));
+  }
+
+  /** Creates a proxy that gets untrained blocks from the store too. */
+  public static Behavior<WeightsProtocol> create(
       WeightsAddress address, TransferSettings settings, LongSupplier nanoTime) {
-    return Behaviors.setup(context -> new RemoteStore(context, address, settings, nanoTime));
+    return create(address, settings, new OpenSupernet(), nanoTime);
   }
 
   @Override
   public Receive<WeightsProtocol> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Pull.class, pull -> send("pull", MessageFormat.write(pull), pull.replyTo()))
-        .onMessage(Push.class, push -> send("push", MessageFormat.write(push), push.replyTo()))
-        .onMessage(Seed.class, seed -> send("push", MessageFormat.write(seed), seed.replyTo()))
+        .onMessage(Pull.class, pull -> send(() -> pull(pull), pull.replyTo()))
+        .onMessage(Push.class, push -> send(() -> push(push), push.replyTo()))
+        .onMessage(
+            Seed.class,
+            seed -> send(() -> exchange("push", MessageFormat.write(seed)), seed.replyTo()))
+        .onMessage(Average.class, this::onAverage)
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
   }
 
-  private Behavior<WeightsProtocol> send(String kind, Frame request, ActorRef<Answer> replyTo) {
+  private Answer pull(Pull pull) throws IOException, InterruptedException {
+    Answer answer = exchange("pull", MessageFormat.write(compression.sent(pull)));
+    return answer instanceof Pulled pulled ? compression.received(pull, pulled) : answer;
+  }
+
+  private Answer push(Push push) throws IOException, InterruptedException {
+    Answer answer = exchange("push", MessageFormat.write(compression.sent(push)));
+    if (answer instanceof Pushed pushed) {
+      compression.received(push, pushed);
+    }
+    return answer;
+  }
+
+  private Behavior<WeightsProtocol> onAverage(Average own) {
+    meeting = submit(() -> exchange("push", MessageFormat.write(own)), own.replyTo());
+    return this;
+  }
+
+  private Behavior<WeightsProtocol> send(Callable<Answer> request, ActorRef<Answer> replyTo) {
+    var unused = submit(request, replyTo);
+    return this;
+  }
+
+  private Future<?> submit(Callable<Answer> request, ActorRef<Answer> replyTo) {
+    if (meeting != null) { // the worker has given it up, and the others may never come
+      meeting.cancel(true);
+      meeting = null;
+    }
     Future<?> exchange =
         thread.submit(
             () -> {
-              replyTo.tell(exchange(kind, request));
+              replyTo.tell(request.call());
               return null;
             });
     giveUpAfter(PARTS, exchange);
-    return this;
+    return exchange;
   }
 
   /**

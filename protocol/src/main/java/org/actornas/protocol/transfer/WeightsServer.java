@@ -230,7 +230,11 @@ public final class WeightsServer implements AutoCloseable {
       frames.skipArrays(head);
       return MessageFormat.tooLarge(head, settings.largestBytes());
     }
-    int needed = kibibytes(Math.min(head.arrayBytes(), settings.memoryBytes()));
+    // a request that waits for others must not hold the memory that they need
+    int needed =
+        MessageFormat.waitsForOthers(head)
+            ? 0
+            : kibibytes(Math.min(head.arrayBytes(), settings.memoryBytes()));
     if (needed > 0) { // pulls skip the semaphore, so that they do not queue behind pushes
       memory.acquire(needed);
     }

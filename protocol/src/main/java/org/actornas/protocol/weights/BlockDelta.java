@@ -9,9 +9,14 @@ import java.util.Arrays;
  * @param values the trained values minus the base values, row-major. In a round, they are
  *     {@linkplain HalfFloats packed}
  * @param columns the length of a row; 0 if the store knows the sizes of its blocks
+ * @param compressed whether the values have {@linkplain QuarterFloats 4 bits} instead
  */
 @SuppressWarnings("ArrayRecordComponent") // the array never changes once it is in a delta
-public record BlockDelta(BlockName name, long baseVersion, float[] values, int columns) {
+public record BlockDelta(
+    BlockName name, long baseVersion, float[] values, int columns, boolean compressed) {
+  public BlockDelta(BlockName name, long baseVersion, float[] values, int columns) {
+    this(name, baseVersion, values, columns, false);
+  }
 
   public BlockDelta(BlockName name, long baseVersion, float[] values) {
     this(name, baseVersion, values, 0);
@@ -33,6 +38,14 @@ public record BlockDelta(BlockName name, long baseVersion, float[] values, int c
     return sum;
   }
 
+  /** Returns the change of a block, packed into 16 bits. Overwrites {@code trained}. */
+  public static BlockDelta between(BlockValue base, float[] trained, int columns) {
+    for (int i = 0; i < trained.length; i++) {
+      trained[i] -= base.values()[i];
+    }
+    return new BlockDelta(base.name(), base.version(), HalfFloats.pack(trained), columns);
+  }
+
   /** Compares the values bit for bit. */
   @Override
   public boolean equals(Object other) {
@@ -40,6 +53,7 @@ public record BlockDelta(BlockName name, long baseVersion, float[] values, int c
         && name.equals(that.name)
         && baseVersion == that.baseVersion
         && columns == that.columns
+        && compressed == that.compressed
         && Arrays.equals(values, that.values);
   }
 

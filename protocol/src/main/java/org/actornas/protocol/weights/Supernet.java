@@ -16,6 +16,14 @@ public interface Supernet {
   /** The untrained values of every block, at version 0. */
   List<BlockValue> initialValues();
 
+  /** The untrained values of one block. Override this if computing all blocks takes long. */
+  default BlockValue initialValue(BlockName name) {
+    return initialValues().stream()
+        .filter(block -> block.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** The blocks that these architectures read, each once. */
   List<BlockName> touchedBy(List<Architecture> architectures);
 

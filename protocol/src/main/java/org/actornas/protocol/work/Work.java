@@ -1,6 +1,7 @@
 package org.actornas.protocol.work;
 
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 
 /** The work of one lease. */
@@ -22,18 +23,31 @@ public sealed interface Work {
    *     the dropout masks
    * @param inRound whether the store merges the deltas with the others of a round. If not, it adds
    *     them at once
+   * @param compressed whether the round spares the network: deltas travel in 4 bits, and the state
+   *     of an optimizer stays with the worker
    */
   record TrainShared(
       List<Architecture> architectures,
       StreamCursor cursor,
       float learningRate,
       long firstStep,
-      boolean inRound)
+      boolean inRound,
+      boolean compressed)
       implements Work {
     public static final String KIND = "train-shared";
 
     public TrainShared {
       architectures = List.copyOf(architectures);
+    }
+
+    /** A work without compression. */
+    public TrainShared(
+        List<Architecture> architectures,
+        StreamCursor cursor,
+        float learningRate,
+        long firstStep,
+        boolean inRound) {
+      this(architectures, cursor, learningRate, firstStep, inRound, false);
     }
 
     /** The work of a worker that trains alone. */
@@ -45,7 +59,7 @@ public sealed interface Work {
     /** Returns this work with the carry that the store has for its cursor. */
     public TrainShared withCarry(float[] carry) {
       StreamCursor whole = new StreamCursor(cursor.id(), cursor.position(), carry);
-      return new TrainShared(architectures, whole, learningRate, firstStep, inRound);
+      return new TrainShared(architectures, whole, learningRate, firstStep, inRound, compressed);
     }
 
     @Override
@@ -108,6 +122,7 @@ public sealed interface Work {
    * @param total the number of minibatches of a whole training. The work that reaches it also tests
    *     and exports the model
    * @param settings the values that replace those of the configuration, by the problem's names
+   * @param share this worker's part, if several train the model together
    */
   record TrainFromScratch(
       List<Architecture> architectures,
@@ -117,7 +132,8 @@ public sealed interface Work {
       long from,
       long until,
       long total,
-      List<Report.NamedNumber> settings)
+      List<Report.NamedNumber> settings,
+      Optional<Share> share)
       implements Work {
     /** A training that diverges more often gives up. */
     public static final int MAX_RESTARTS = 3;
@@ -128,6 +144,39 @@ public sealed interface Work {
     public TrainFromScratch {
       architectures = List.copyOf(architectures);
       settings = List.copyOf(settings);
+    }
+
+    /** The work of one worker. */
+    public TrainFromScratch(
+        List<Architecture> architectures,
+        String name,
+        boolean yardstick,
+        int restarts,
+        long from,
+        long until,
+        long total,
+        List<Report.NamedNumber> settings) {
+      this(
+          architectures, name, yardstick, restarts, from, until, total, settings, Optional.empty());
+    }
+
+    /** Returns the work of one of several workers. */
+    public TrainFromScratch sharedAs(Share part) {
+      return new TrainFromScratch(
+          architectures,
+          name,
+          yardstick,
+          restarts,
+          from,
+          until,
+          total,
+          settings,
+          Optional.of(part));
+    }
+
+    /** Whether this worker only trains, and another one measures and saves the model. */
+    public boolean assists() {
+      return share.filter(own -> own.part() > 0).isPresent();
     }
 
     /** A training with the settings of the configuration. */

@@ -160,7 +160,8 @@ class MessageFormatTest {
   void a_malformed_name_of_a_block_is_rejected() throws IOException {
     Frame pulled = MessageFormat.write(SampleWeights.pulled(5, 20));
     byte[] fields = pulled.head().fields().clone();
-    fields[fields.length - Long.BYTES - 1] = '\n'; // the name's last character, before the version
+    // the name's last character, before the version and the number of changes
+    fields[fields.length - Long.BYTES - Integer.BYTES - 1] = '\n';
     Frame changed = Frame.of(pulled.head().kind(), 5, fields, pulled.arrays());
 
     assertThatThrownBy(() -> MessageFormat.readAnswer(changed))

@@ -102,7 +102,8 @@ class WeightsServerTest {
 
     remote.tell(SampleWeights.pull(1, worker.ref()));
     Pull pull = store.expectMessageClass(Pull.class);
-    assertThat(pull).isEqualTo(SampleWeights.pull(1, pull.replyTo()));
+    Pull sent = SampleWeights.pull(1, pull.replyTo());
+    assertThat(pull).isEqualTo(new Pull(1, sent.known(), sent.cursor(), true, sent.replyTo()));
     pull.replyTo().tell(SampleWeights.pulled(1, 3 * MEBIBYTE));
     worker.expectMessage(PATIENCE, SampleWeights.pulled(1, 3 * MEBIBYTE));
 

@@ -2,6 +2,7 @@ package org.actornas.recurrent.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
@@ -26,6 +27,11 @@ public record RecurrentSupernet(ModelSettings model, InitialWeights initial, int
   @Override
   public List<BlockValue> initialValues() {
     return initial.of(model.shape());
+  }
+
+  @Override
+  public BlockValue initialValue(BlockName name) {
+    return new BlockValue(name, 0, initial.of(name, Objects.requireNonNull(blocks().get(name))));
   }
 
   @Override

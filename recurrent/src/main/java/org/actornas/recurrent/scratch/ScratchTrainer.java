@@ -14,6 +14,7 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
@@ -26,6 +27,7 @@ import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.worker.engine.Engine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,7 @@ public final class ScratchTrainer implements AutoCloseable {
   private TrainingProgress progress;
   private float[] carry;
   private long previewed; // the steps in the average for a preview
+  private @Nullable JointSteps joint;
   private @Nullable WeightSet best;
   private SplitScore bestScore = new SplitScore(Double.POSITIVE_INFINITY, 1, 0);
 
@@ -158,6 +161,14 @@ public final class ScratchTrainer implements AutoCloseable {
     bestScore = checkpoint.bestScore();
   }
 
+  /** Lets all further steps be this worker's part in a work that several share. */
+  public void join(Work.TrainFromScratch work, Engine.Listener worker) {
+    joint = new JointSteps(work, model, progress.steps().taken(), worker);
+    if (work.assists()) { // the saved state belongs to another place in the text
+      carry = new float[carry.length];
+    }
+  }
+
   public Checkpoint checkpoint() {
     return new Checkpoint(
         progress,
@@ -231,13 +242,19 @@ public final class ScratchTrainer implements AutoCloseable {
 
   /** Trains on one minibatch and returns the number of its tokens. */
   private int trainStep(TrainingListener listener) {
-    Minibatch minibatch = training.at(progress.pass().position(), settings.sizes().steps());
+    int position = progress.pass().position();
+    int steps = settings.sizes().steps();
+    Minibatch minibatch =
+        joint == null ? training.at(position, steps) : joint.minibatch(training, position, steps);
     long taken = progress.steps().taken();
     double warming = settings.descent().adamW().map(adam -> adam.warming(taken)).orElse(1.0);
     float rate = progress.learningRate() * (float) (warming * cooling.applyAsDouble(taken));
     TrainingStep step = model.train(minibatch, carry, rate, taken);
-    progress =
-        progress.step(minibatch.steps(), minibatch.targets().length, step.loss(), step.applied());
+    int positions = joint == null ? minibatch.steps() : joint.positions(steps);
+    progress = progress.step(positions, minibatch.targets().length, step.loss(), step.applied());
+    if (joint != null) {
+      progress = progress.countedAs(joint.stepped(), step.applied());
+    }
     carry = step.carry();
     if (!step.applied()) {
       listener.dropped(
@@ -286,6 +303,9 @@ public final class ScratchTrainer implements AutoCloseable {
   }
 
   private void endEpoch(TrainingListener listener, double tokensPerSecond, DoubleSupplier spent) {
+    if (joint != null) { // all must validate the same weights, which decide the learning rate
+      joint.meet();
+    }
     SplitScore score = validate(listener);
     TrainingProgress before = progress;
     progress = before.endEpoch(score.perplexity(), settings.descent());

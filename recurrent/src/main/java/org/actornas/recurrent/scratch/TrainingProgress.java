@@ -96,6 +96,13 @@ public record TrainingProgress(
     return new TrainingProgress(epoch, nextPass, nextSteps, learningRate, best, secondsSpent);
   }
 
+  /** Lets the last step stand for all minibatches up to a number. */
+  TrainingProgress countedAs(long taken, boolean applied) {
+    long dropped = steps.dropped() + (applied ? 0 : taken - steps.taken());
+    return new TrainingProgress(
+        epoch, pass, new Steps(taken, dropped, steps.averaged()), learningRate, best, secondsSpent);
+  }
+
   /** Whether a validation perplexity is the lowest so far. */
   boolean improves(double perplexity) {
     return perplexity < best.perplexity();

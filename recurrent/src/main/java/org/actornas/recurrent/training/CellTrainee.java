@@ -110,8 +110,9 @@ public final class CellTrainee implements Trainee {
         Report report =
             new ResumableTraining(seat.shelf(), workspace, model.progress::validating)
                 .run(work, model);
-        return new Outcome.Evaluated(
-            List.of(report), (work.until() - work.from()) * sizes.tokens(), 0);
+        long alone = work.until() - work.from();
+        long steps = work.share().map(share -> share.parts() * share.steps(alone)).orElse(alone);
+        return new Outcome.Evaluated(List.of(report), steps * sizes.tokens(), 0);
       }
     }
   }
@@ -120,13 +121,15 @@ public final class CellTrainee implements Trainee {
   private final Work.TrainFromScratch work;
   private final ScratchSettings settings;
   private final Identity identity;
+  private final Engine.Listener worker;
   private final TrainingListener progress;
   private final ScratchTrainer trainer;
 
   private CellTrainee(Bench bench, Work.TrainFromScratch work, Engine.Listener listener) {
     this.bench = bench;
     this.work = work;
-    this.progress = new Meter(listener);
+    this.worker = listener;
+    this.progress = new Meter();
     this.settings =
         bench
             .recipe
@@ -169,7 +172,18 @@ public final class CellTrainee implements Trainee {
 
   @Override
   public Report train() {
-    if (!work.settings().isEmpty()) {
+    int bound = settings.sizes().parameters();
+    boolean isVariant = !work.settings().isEmpty();
+    if (isVariant && bound > 0 && trainer.shape().parameters() > bound && !work.yardstick()) {
+      return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
+    }
+    if (work.share().isPresent()) {
+      trainer.join(work, worker);
+    }
+    if (work.assists()) {
+      return Objective.PERPLEXITY.report(trainUntil(work.until()).trainPerplexity(), 0);
+    }
+    if (isVariant) {
       return competeAsVariant();
     }
     return Objective.PERPLEXITY.report(work.isRetraining() ? retrain() : compete(), 0);
@@ -214,10 +228,6 @@ public final class CellTrainee implements Trainee {
 
   /** Compares by a {@link Preview}, because the training loss depends on the settings. */
   private Report competeAsVariant() {
-    int bound = settings.sizes().parameters();
-    if (bound > 0 && trainer.shape().parameters() > bound && !work.yardstick()) {
-      return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
-    }
     trainUntil(Math.max(work.from(), work.until() - Math.min(PREVIEWED, work.until() / 4)));
     trainer.beginPreview();
     trainUntil(work.until());
@@ -324,12 +334,7 @@ public final class CellTrainee implements Trainee {
 
   /** Shows the worker that the lease advances. */
   private final class Meter implements TrainingListener {
-    private final Engine.Listener worker;
     private boolean isNearlyDone;
-
-    Meter(Engine.Listener worker) {
-      this.worker = worker;
-    }
 
     @Override
     public void step(int epoch, double share) {

@@ -22,7 +22,9 @@ final class OuterOptimizer {
   private final Map<BlockName, BlockValue> moments = new ConcurrentSkipListMap<>();
   private final Map<BlockName, RoundSum> sums = new ConcurrentHashMap<>();
   private final SortedMap<Long, Outcome.Trained> pushes = new TreeMap<>();
+  private final RoundChanges changes = new RoundChanges();
   private OptimizerState.Trend trend;
+  private boolean isCompressed;
 
   OuterOptimizer(OptimizerState saved) {
     saved.moments().forEach(moment -> moments.put(moment.name(), moment));
@@ -38,9 +40,16 @@ final class OuterOptimizer {
     // in parallel, because on one thread a gigabyte can take longer than a lease
     push.deltas().parallelStream()
         .forEach(
-            delta ->
-                sums.computeIfAbsent(delta.name(), name -> new RoundSum(size.apply(delta)))
-                    .add(push.taskId(), delta.values(), scale.apply(delta)));
+            delta -> {
+              RoundSum sum =
+                  sums.computeIfAbsent(delta.name(), name -> new RoundSum(size.apply(delta)));
+              if (delta.compressed()) {
+                sum.addCompressed(push.taskId(), delta.values(), scale.apply(delta));
+              } else {
+                sum.add(push.taskId(), delta.values(), scale.apply(delta));
+              }
+            });
+    isCompressed |= push.source().compressed();
     pushes.put(push.taskId(), push.outcome());
   }
 
@@ -48,6 +57,12 @@ final class OuterOptimizer {
   void forget(BlockName name) {
     moments.remove(name);
     sums.remove(name);
+    changes.forget(name);
+  }
+
+  /** Returns the compressed changes from a version to the block; empty if there are none. */
+  List<BlockDelta> changesSince(long version, BlockValue block) {
+    return changes.since(version, block);
   }
 
   /** The outcomes of the round's pushes, by task. */
@@ -80,14 +95,19 @@ final class OuterOptimizer {
         .forEach(block -> blocks.put(block.name(), block));
     MergedRound merged = new MergedRound(pushes.size(), rule, trend, hasBraked);
     pushes.clear();
+    isCompressed = false;
     return merged;
   }
 
   private BlockValue step(BlockValue block, OuterRule rule) {
-    float[] mean = Objects.requireNonNull(sums.remove(block.name())).mean();
+    RoundSum sum = Objects.requireNonNull(sums.remove(block.name()));
+    float[] mean = sum.mean();
     BlockValue before = moments.get(block.name());
     float[] values =
         rule.step(block.values(), before == null ? new float[mean.length] : before.values(), mean);
+    if (isCompressed) {
+      changes.round(block, values, sum.columns());
+    }
     moments.put(block.name(), new BlockValue(block.name(), block.version() + 1, mean));
     return new BlockValue(block.name(), block.version() + 1, values);
   }

@@ -4,10 +4,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.QuarterFloats;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Averages the deltas that the workers of a round have made to one block. The result does not
- * depend on the order in which the deltas arrive, because their sum is an integer.
+ * Averages the deltas that the workers of a round have made to one block. Without compression, the
+ * result does not depend on the order in which the deltas arrive, because their sum is an integer.
  *
  * <p>The mean of k deltas that point in different directions is shorter than each of them. So each
  * row of the mean is stretched to the root mean square length of the deltas' rows, by a factor of
@@ -18,15 +20,36 @@ final class RoundSum {
   /** The integer that stands for 1. Sums up to 8e6 fit into a long. */
   private static final float ONE = 0x1p40f;
 
+  private final int size;
   private final int columns;
-  private final long[] sum;
+  private long @Nullable [] sum;
+
+  /** The sum of the compressed deltas, whose order matters to its last bits. */
+  private float @Nullable [] coarse;
 
   /** The squared length of each row of each delta, by task. */
   private final SortedMap<Long, double[]> squares = new TreeMap<>();
 
   RoundSum(BlockSize size) {
-    this.columns = size.columns() == 1 ? Math.max(1, size.rows()) : size.columns();
-    this.sum = new long[size.size()];
+    this.size = size.size();
+    this.columns = size.rowLength();
+  }
+
+  int columns() {
+    return columns;
+  }
+
+  /** Adds a task's {@linkplain QuarterFloats compressed} delta, multiplied by a scale. */
+  void addCompressed(long task, float[] packed, float scale) {
+    if (coarse == null) {
+      coarse = new float[size];
+    }
+    QuarterFloats format = new QuarterFloats(columns);
+    double[] rows = new double[size / columns];
+    for (int row = 0; row < rows.length; row++) {
+      rows[row] = format.addRow(packed, row, scale, coarse);
+    }
+    squares.put(task, rows);
   }
 
   /**
@@ -35,7 +58,10 @@ final class RoundSum {
    * @param packed the values, {@linkplain HalfFloats packed}
    */
   void add(long task, float[] packed, float scale) {
-    double[] rows = new double[sum.length / columns];
+    if (sum == null) {
+      sum = new long[size];
+    }
+    double[] rows = new double[size / columns];
     for (int row = 0; row < rows.length; row++) {
       double square = 0;
       for (int i = row * columns; i < (row + 1) * columns; i++) {
@@ -48,14 +74,18 @@ final class RoundSum {
     squares.put(task, rows);
   }
 
-  /** Returns the stretched mean in a new array. */
+  /** Returns the stretched mean. Call this once, after the last delta. */
   float[] mean() {
     int count = squares.size();
-    float[] mean = new float[sum.length];
-    for (int from = 0; from < sum.length; from += columns) {
+    float[] mean = coarse == null ? new float[size] : coarse;
+    if (sum != null) {
+      for (int i = 0; i < size; i++) {
+        mean[i] += (float) sum[i] / ONE;
+      }
+    }
+    for (int from = 0; from < size; from += columns) {
       double ofSum = 0;
       for (int i = from; i < from + columns; i++) {
-        mean[i] = (float) sum[i] / ONE;
         ofSum += mean[i] * mean[i];
       }
       double ofDeltas = 0;

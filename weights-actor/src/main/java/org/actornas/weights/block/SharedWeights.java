@@ -1,5 +1,6 @@
 package org.actornas.weights.block;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.weights.QuarterFloats;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -144,11 +146,23 @@ public final class SharedWeights {
 
   /** Answers a pull that has passed {@linkplain #faultOf(Pull) validation}. */
   public Pulled pull(Pull pull) {
+    List<BlockValue> whole = new ArrayList<>();
+    List<BlockDelta> changes = new ArrayList<>();
+    for (BlockValue block : changedSince(pull.known())) {
+      long known = pull.known().getOrDefault(block.name(), BlockValue.ABSENT);
+      List<BlockDelta> since =
+          pull.takesChanges() ? optimizer.changesSince(known, block) : List.of();
+      if (since.isEmpty()) {
+        whole.add(block);
+      }
+      changes.addAll(since);
+    }
     return new Pulled(
         pull.request(),
-        changedSince(pull.known()),
+        whole,
         version(),
-        pull.cursor().isPresent() ? cursor(pull.cursor().getAsInt()) : Optional.empty());
+        pull.cursor().isPresent() ? cursor(pull.cursor().getAsInt()) : Optional.empty(),
+        changes);
   }
 
   /** Returns a cursor after its latest push, which may still wait for the end of its round. */
@@ -182,7 +196,14 @@ public final class SharedWeights {
     if (block == null) {
       return Optional.of("there is no block " + delta.name());
     }
-    int length = isPacked ? HalfFloats.packedLength(block.values().length) : block.values().length;
+    int count = block.values().length;
+    if (delta.compressed() && !(isPacked && delta.columns() == sizeOf(delta).rowLength())) {
+      return Optional.of("a compressed delta does not fit block " + delta.name());
+    }
+    long length =
+        delta.compressed()
+            ? new QuarterFloats(delta.columns()).packedLength(count)
+            : isPacked ? HalfFloats.packedLength(count) : count;
     if (delta.values().length != length) {
       return Optional.of(
           "%d values for block %s of %d".formatted(delta.values().length, delta.name(), length));
@@ -200,10 +221,9 @@ public final class SharedWeights {
   }
 
   private BlockSize sizeOf(BlockDelta delta) {
-    int columns = Math.max(1, delta.columns());
     return sizes.isPresent()
         ? Objects.requireNonNull(sizes.get().get(delta.name()))
-        : new BlockSize(block(delta.name()).values().length / columns, columns);
+        : BlockSize.of(block(delta.name()).values().length, delta.columns());
   }
 
   private Optional<Outcome.Trained> outcomeOf(long taskId) {

@@ -75,6 +75,16 @@ public interface Engine extends AutoCloseable {
      * Never called for a task with several architectures.
      */
     default void reached(int rung, Report report) {}
+
+    /**
+     * Waits for the other workers that train the same model from scratch, and returns the mean of
+     * their deltas; see {@link JointWeights}.
+     *
+     * @throws CancellationException if the thread was interrupted
+     */
+    default List<BlockDelta> average(long step, List<BlockDelta> deltas) {
+      throw new UnsupportedOperationException("this worker trains alone");
+    }
   }
 
   /** Returns the untrained blocks of an {@link OpenSupernet}, at version 0. */

@@ -14,6 +14,14 @@ public interface Problem extends ProblemDefinition {
   }
 
   /**
+   * Whether the problem's {@link Trainee} can train a model together with other workers; see {@link
+   * JointWeights}.
+   */
+  default boolean trainsJointly() {
+    return false;
+  }
+
+  /**
    * Loads the data and checks that it fits the settings.
    *
    * @throws SearchFailedException if no search can run; the message says why

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable progress) {
 
   /**
-   * Does the work. A model that has diverged is not saved.
+   * Does the work. A model that has diverged is not saved, and neither is that of an assistant.
    *
    * @throws CancellationException if the thread was interrupted
    */
@@ -47,7 +47,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
               folder.resolve("before"));
         }
         Report trained = model.train();
-        return model.hasDiverged(trained)
+        return work.assists() || model.hasDiverged(trained)
             ? trained
             : save(work, model, trained, folder.resolve("after"));
       } finally {

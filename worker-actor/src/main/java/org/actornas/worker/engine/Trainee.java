@@ -17,6 +17,8 @@ public interface Trainee {
 
   /**
    * Trains up to the last step of the work, and returns the numbers by which models are compared.
+   * Those of an {@linkplain org.actornas.protocol.work.Work.TrainFromScratch#assists assistant} are
+   * not used.
    */
   Report train();
 

@@ -16,6 +16,7 @@ import org.actornas.worker.engine.Engine;
  * <pre>
  *   WAITING ---> PULLING ---> COMPUTING ---> (done)
  *                                 \---> PUSHING ---> (done), for shared training
+ *                             COMPUTING <--> MEETING, if several workers train one model
  *                PULLING ---> SEEDING ---> PULLING, if the store is empty
  * </pre>
  */
@@ -26,6 +27,7 @@ public final class LeasedTask {
     PULLING,
     SEEDING,
     COMPUTING,
+    MEETING,
     PUSHING
   }
 
@@ -54,6 +56,12 @@ public final class LeasedTask {
   /** Whether the controller has stopped the program. */
   boolean isStopped;
 
+  /** Whether the controller has revoked the lease. */
+  boolean isRevoked;
+
+  /** Sends the request that waits for the other workers of the lease. */
+  Runnable meet = () -> {};
+
   LeasedTask(Lease lease, List<BlockName> blocks) {
     this.lease = lease;
     this.blocks = blocks;
@@ -70,6 +78,11 @@ public final class LeasedTask {
    */
   boolean letsNextPull() {
     return stage == Stage.COMPUTING && !(lease.work() instanceof Work.TrainShared);
+  }
+
+  /** Whether several workers do the work of a lease together. */
+  static boolean isJoint(Lease lease) {
+    return lease.work() instanceof Work.TrainFromScratch work && work.share().isPresent();
   }
 
   /** The id of the task's cursor; empty unless the task trains shared weights. */

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Pulled;
+import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease.LeaseId;
@@ -61,7 +63,19 @@ public sealed interface WorkerAction {
   record Seed(long request, List<BlockValue> blocks) implements WorkerAction {}
 
   /** Push the result of training to the store. {@link WorkerCore#onAnswer} receives the answer. */
-  record Push(long request, long taskId, Engine.Training training) implements WorkerAction {}
+  record Push(long request, WeightsProtocol.Source source, Engine.Training training)
+      implements WorkerAction {
+    public long taskId() {
+      return source.taskId();
+    }
+  }
+
+  /** Send deltas to a meeting in the store. {@link WorkerCore#onAnswer} receives the answer. */
+  record Average(long request, WeightsProtocol.Meeting meeting, List<BlockDelta> deltas)
+      implements WorkerAction {}
+
+  /** Let the engine go on with the mean of a meeting. */
+  record Resume(List<BlockDelta> mean) implements WorkerAction {}
 
   /**
    * Queue a task on the engine. {@link WorkerCore#onTrained}, {@link WorkerCore#onEvaluated} or

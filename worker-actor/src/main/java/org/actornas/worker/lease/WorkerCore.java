@@ -10,10 +10,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.actornas.protocol.WeightsProtocol.Answer;
+import org.actornas.protocol.WeightsProtocol.Averaged;
+import org.actornas.protocol.WeightsProtocol.Meeting;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
 import org.actornas.protocol.WeightsProtocol.Seeded;
+import org.actornas.protocol.WeightsProtocol.Source;
 import org.actornas.protocol.WeightsProtocol.Unseeded;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.WorkerProtocol.Dismissed;
@@ -22,6 +25,7 @@ import org.actornas.protocol.WorkerProtocol.LeaseRevoked;
 import org.actornas.protocol.WorkerProtocol.StopEvaluation;
 import org.actornas.protocol.WorkerProtocol.WorkerRejected;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
@@ -29,6 +33,7 @@ import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.DeviceMemoryException;
 import org.actornas.worker.engine.Engine;
@@ -137,6 +142,7 @@ public final class WorkerCore {
       if (currentLease().equals(Optional.of(revoked.lease()))) {
         // If the engine finishes the task anyway, the worker reports the result. The controller
         // accepts only the first result of each task.
+        tasks.get(0).isRevoked = true;
         actions.add(new WorkerAction.Interrupt());
       }
     } else if (message instanceof StopEvaluation stop) {
@@ -157,7 +163,11 @@ public final class WorkerCore {
   private void onGranted(Lease lease) {
     Optional<LeasedTask> same =
         tasks.stream().filter(task -> task.lease.taskId() == lease.taskId()).findFirst();
-    if (same.isPresent()) {
+    if (same.isPresent()
+        && !same.get().lease.equals(lease)
+        && (LeasedTask.isJoint(lease) || LeasedTask.isJoint(same.get().lease))) {
+      giveBack(lease, "its worker still has another part in an earlier attempt", true);
+    } else if (same.isPresent()) {
       same.get().lease = lease;
     } else if (isResting) {
       giveBack(lease, "its worker has failed and waits", true);
@@ -271,7 +281,8 @@ public final class WorkerCore {
       return;
     }
     long now = progress.getAsLong();
-    if (now != progressAtRenewal || tasks.get(0).stage == Stage.SEEDING) {
+    Stage stage = tasks.get(0).stage;
+    if (now != progressAtRenewal || stage == Stage.SEEDING || stage == Stage.MEETING) {
       progressAtRenewal = now;
       tasks.forEach(task -> actions.add(new WorkerAction.Renew(task.lease.id())));
     }
@@ -302,6 +313,9 @@ public final class WorkerCore {
     // Discard the replica, because a failure may leave the weights out of sync with the store.
     replica.forget();
     store.closeAll();
+    if (task.stage == Stage.MEETING) {
+      actions.add(new WorkerAction.Interrupt());
+    }
     giveBack(task.lease, reason, lost);
     tasks.remove(task);
     tasks.forEach(other -> giveBack(other.lease, "its worker has failed at another task", true));
@@ -325,6 +339,10 @@ public final class WorkerCore {
   }
 
   private void onNoAnswer(LeasedTask task) {
+    if (task.stage == Stage.MEETING) { // if a teammate is gone, the controller revokes the lease
+      task.meet.run();
+      return;
+    }
     String reason = "the store of weights does not answer within " + settings.answerTimeout();
     fail(task, reason, null, true);
   }
@@ -341,13 +359,18 @@ public final class WorkerCore {
       replica.advance(task.training.orElseThrow(), pushed.versions());
       task.training = Optional.empty(); // frees the deltas while the worker waits for a lease
       done(task, pushed.outcome().withoutCarry());
+    } else if (answer instanceof Averaged averaged) {
+      task.stage = Stage.COMPUTING;
+      task.meet = () -> {};
+      actions.add(new WorkerAction.Resume(averaged.mean()));
     } else if (answer instanceof Unseeded) {
       task.stage = Stage.SEEDING;
       actions.add(new WorkerAction.Initialize(task));
     } else if (answer instanceof Seeded) {
       pull(task);
     } else if (answer instanceof Rejected rejected) {
-      fail(task, "the store of weights rejects the request: " + rejected.reason(), null, false);
+      boolean isLost = task.stage == Stage.MEETING;
+      fail(task, "the store of weights rejects the request: " + rejected.reason(), null, isLost);
     }
   }
 
@@ -393,6 +416,20 @@ public final class WorkerCore {
         });
   }
 
+  /** Sends the deltas of an engine that waits for the other workers of its lease. */
+  public void onMeeting(LeasedTask task, long step, List<BlockDelta> deltas) {
+    if (!tasks.contains(task) || task.isRevoked) {
+      actions.add(new WorkerAction.Interrupt());
+      return;
+    }
+    Work.TrainFromScratch work = (Work.TrainFromScratch) task.lease.work();
+    Share share = work.share().orElseThrow();
+    Meeting meeting = new Meeting(work.name(), task.lease.id(), step, share.part(), share.parts());
+    task.stage = Stage.MEETING;
+    task.meet = () -> actions.add(new WorkerAction.Average(store.open(task), meeting, deltas));
+    task.meet.run();
+  }
+
   /** Offers the engine's initial values to the store. */
   public void onInitialized(LeasedTask task, List<BlockValue> blocks) {
     if (tasks.contains(task)) {
@@ -411,7 +448,12 @@ public final class WorkerCore {
     }
     task.stage = Stage.PUSHING;
     task.training = Optional.of(training);
-    actions.add(new WorkerAction.Push(store.open(task), task.lease.taskId(), training));
+    boolean isCompressed =
+        training.inRound()
+            && task.lease.work() instanceof Work.TrainShared work
+            && work.compressed();
+    Source source = new Source(task.lease.taskId(), workerId, training.inRound(), isCompressed);
+    actions.add(new WorkerAction.Push(store.open(task), source, training));
   }
 
   public void onEvaluated(LeasedTask task, Outcome.Evaluated outcome) {
@@ -426,6 +468,10 @@ public final class WorkerCore {
       return;
     }
     Throwable root = root(failure);
+    if (task.stage == Stage.MEETING) {
+      task.stage = Stage.COMPUTING;
+      store.closeAll();
+    }
     if (task.wasStoppedBy(failure)) {
       done(task, Outcome.Evaluated.of(List.of(task.atRung.orElseThrow().asLast())));
     } else if (root instanceof CancellationException) {

@@ -16,9 +16,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Rejected;
+import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.WorkerProtocol.Dismissed;
 import org.actornas.protocol.WorkerProtocol.LeaseGranted;
 import org.actornas.protocol.WorkerProtocol.LeaseRevoked;
@@ -33,6 +35,7 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.EdgeBlocks;
@@ -115,6 +118,64 @@ class WorkerCoreTest {
     // request
     assertThat(grant(again)).containsExactly(new Request(Optional.of(again.id())));
     assertThat(finish(computing, 6, 1f)).contains(new Report(again.id(), REPORTED));
+  }
+
+  // ---- a lease that several workers share
+
+  private static Lease joint(int attempt, int part) {
+    Work work =
+        new Work.TrainFromScratch(List.of(CHAIN), "finals-1", false, 0, 0, 100, 100)
+            .sharedAs(new Share(part, 2, 20));
+    return new Lease(new LeaseId(1, attempt, 1), TIMEOUT, work, 0, 0);
+  }
+
+  @Test
+  void a_worker_waits_for_its_teammates_as_long_as_it_has_the_lease() {
+    core.onMeeting(begin(joint(1, 1)).task(), 20, List.of());
+    WorkerAction.Average first = only(WorkerAction.Average.class);
+    for (int i = 0; i < 3; i++) {
+      assertThat(due("renewal")).containsExactly(new WorkerAction.Renew(joint(1, 1).id()));
+      assertThat(due("answer " + first.request())).isEmpty();
+    }
+    WorkerAction.Average again = (WorkerAction.Average) due("answer " + first.request()).get(0);
+
+    core.onAnswer(new WeightsProtocol.Averaged(again.request(), List.of()));
+
+    assertThat(again.meeting())
+        .isEqualTo(new WeightsProtocol.Meeting("finals-1", joint(1, 1).id(), 20, 1, 2));
+    assertThat(actions()).containsExactly(new WorkerAction.Resume(List.of()));
+  }
+
+  @Test
+  void a_worker_whose_lease_was_revoked_meets_nobody() {
+    Pull pull = (Pull) grant(joint(1, 1)).get(0);
+    core.onMessage(new WorkerProtocol.LeaseRevoked(joint(1, 1).id()));
+    actions();
+
+    core.onMeeting(answerPull(pull.request()).task(), 20, List.of());
+
+    assertThat(actions()).containsExactly(new WorkerAction.Interrupt());
+  }
+
+  @Test
+  void a_rejected_meeting_frees_the_engine_and_is_no_fault_of_the_task() {
+    core.onMeeting(begin(joint(1, 1)).task(), 20, List.of());
+
+    core.onAnswer(new WeightsProtocol.Rejected(only(WorkerAction.Average.class).request(), "gone"));
+
+    assertThat(actions())
+        .containsExactly(
+            new WorkerAction.Interrupt(),
+            new WorkerAction.GiveBack(
+                joint(1, 1).id(), "the store of weights rejects the request: gone", true));
+  }
+
+  @Test
+  void a_worker_does_not_pass_off_its_part_as_that_of_a_later_attempt() {
+    Compute computing = begin(joint(1, 1));
+
+    assertThat(grant(joint(2, 0))).singleElement().isInstanceOf(WorkerAction.GiveBack.class);
+    assertThat(computing.task().lease()).isEqualTo(joint(1, 1));
   }
 
   // ---- weights

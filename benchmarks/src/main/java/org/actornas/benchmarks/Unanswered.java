@@ -3,15 +3,19 @@ package org.actornas.benchmarks;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import java.util.List;
+import java.util.Map;
 import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.weights.BlockName;
 import org.actornas.worker.engine.Engine;
 
-/** Builds pushes for a store that is called directly, and so sends no answer. */
-final class UnansweredPush {
+/** Builds requests for a store that is called directly, and so sends no answer. */
+final class Unanswered {
   /** An address that is never used. Creating it needs an actor system, but using it does not. */
   private static final ActorRef<WeightsProtocol.Answer> NOBODY = nobody();
 
-  private UnansweredPush() {}
+  private Unanswered() {}
 
   private static ActorRef<WeightsProtocol.Answer> nobody() {
     ActorSystem<Object> system =
@@ -20,10 +24,18 @@ final class UnansweredPush {
     return system.ignoreRef();
   }
 
-  static WeightsProtocol.Push of(long task, Engine.Training training) {
+  static WeightsProtocol.Pull pull(Map<BlockName, Long> known) {
+    return new WeightsProtocol.Pull(0, known, NOBODY);
+  }
+
+  static WeightsProtocol.Average average(WeightsProtocol.Meeting meeting, List<BlockDelta> deltas) {
+    return new WeightsProtocol.Average(0, meeting, deltas, NOBODY);
+  }
+
+  static WeightsProtocol.Push push(long task, Engine.Training training, boolean compressed) {
     return new WeightsProtocol.Push(
         0,
-        new WeightsProtocol.Source(task, "worker", training.inRound()),
+        new WeightsProtocol.Source(task, "worker", training.inRound(), compressed),
         training.deltas(),
         training.advanced(),
         training.outcome(),

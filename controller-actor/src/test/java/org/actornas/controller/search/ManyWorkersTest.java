@@ -1,0 +1,108 @@
+package org.actornas.controller.search;
+
+import static org.actornas.controller.search.TimedTeam.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.actornas.protocol.work.Work;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An epoch has 240 s of training and 96 s of evaluations. */
+class ManyWorkersTest {
+  private static final Team LARGE = new Team(0, 0, false, 40, true, 1L << 30, 1);
+  private static final Team SMALL = new Team(0, 0, false, 2, true, 1000, 1);
+
+  private static TimedTeam team(Team rule, int workers) {
+    double[] speeds = new double[workers];
+    Arrays.fill(speeds, 1);
+    TimedTeam team = new TimedTeam(4, rule, OptionalInt.empty(), speeds);
+    team.core.onExpected(List.of(), workers, 0);
+    return team;
+  }
+
+  private static TimedTeam congested(int workers) {
+    TimedTeam team = team(LARGE, workers);
+    team.perPush = Duration.ofSeconds(2);
+    return team;
+  }
+
+  private static long thirdEpoch(TimedTeam team) {
+    long began = team.run(2).now;
+    return team.run(3).now - began;
+  }
+
+  @Test
+  void more_workers_than_pay_do_not_slow_a_search() {
+    long sixteen = thirdEpoch(congested(16));
+
+    assertThat(sixteen).isLessThan(thirdEpoch(congested(4)));
+    assertThat(thirdEpoch(congested(100))).isLessThanOrEqualTo(sixteen);
+  }
+
+  @Test
+  void the_same_workers_get_the_tasks_of_each_epoch_and_the_others_are_offered() {
+    TimedTeam team = congested(100);
+    List<String> idle = new ArrayList<>();
+    team.after(SECOND, () -> team.core.status().workers().forEach(each -> idle.add(each.idle())));
+
+    team.run(3);
+
+    assertThat(team.used.get(1)).hasSizeLessThanOrEqualTo(16);
+    assertThat(team.used.get(1)).containsAll(Objects.requireNonNull(team.used.get(3)));
+    assertThat(team.core.status().usefulWorkers()).isBetween(10, 20);
+    assertThat(idle).contains("the other workers finish sooner without it");
+  }
+
+  @Test
+  void the_search_goes_on_if_all_workers_that_had_the_weights_are_gone() {
+    TimedTeam team = congested(40).run(1);
+    List.copyOf(Objects.requireNonNull(team.used.get(1))).forEach(team::kill);
+
+    assertThat(team.run(9).epochs).hasSize(4);
+  }
+
+  @Test
+  void large_weights_have_long_leases_from_the_first_epoch_on() {
+    assertThat(congested(8).run(1).rounds).containsExactly(8);
+  }
+
+  @Test
+  void a_search_without_workers_says_how_many_it_could_use() {
+    assertThat(team(SMALL, 0).core.status().usefulWorkers()).isEqualTo(120);
+    assertThat(team(LARGE, 0).core.status().usefulWorkers()).isEqualTo(16);
+  }
+
+  @Test
+  void rounds_are_compressed_from_the_first_lease_on_but_never_those_of_one_worker() {
+    assertThat(team(SMALL, 2).run(1).training).allMatch(Work.TrainShared::compressed);
+    assertThat(team(SMALL, 1).run(1).training).noneMatch(Work.TrainShared::compressed);
+    assertThat(team(new Team(2, 0, true, 2, true, 1000, 1), 2).run(1).training)
+        .noneMatch(Work.TrainShared::compressed);
+  }
+
+  /** The lease timeout is an hour. */
+  @ParameterizedTest
+  @ValueSource(ints = {31, 71})
+  void an_idle_worker_takes_over_the_task_of_a_silent_one(int second) {
+    TimedTeam team = team(SMALL, 4);
+    team.after(second * SECOND + SECOND / 2, () -> team.silence("w2"));
+
+    assertThat(team.run(1).epochs).hasSize(1);
+    assertThat(team.now).isLessThan(team(SMALL, 3).run(1).now);
+  }
+
+  @Test
+  void a_slow_worker_costs_no_more_than_its_absence() {
+    TimedTeam team = congested(8);
+    team.slowDown("w0", 4);
+
+    assertThat(thirdEpoch(team)).isLessThanOrEqualTo(thirdEpoch(congested(7)));
+  }
+}

@@ -1,0 +1,63 @@
+package org.actornas.protocol.weights;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class QuarterFloatsTest {
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 7, 8, 9, 128, 129, 1000})
+  void a_number_is_off_by_at_most_a_fourteenth_of_the_largest_in_its_row(int columns) {
+    QuarterFloats format = new QuarterFloats(columns);
+    SplittableRandom random = new SplittableRandom(columns);
+    float[] packed = new float[(int) format.packedLength(3 * columns)];
+    float[] block = new float[3 * columns];
+    for (int row = 0; row < 3; row++) {
+      double largest = Math.pow(1000, -row); // a rare word's row keeps its own scale
+      float[] values = new float[columns];
+      for (int i = 0; i < columns; i++) {
+        values[i] = (float) random.nextDouble(-largest, largest);
+      }
+
+      format.packRow(values, packed, row);
+      double square = format.addRow(packed, row, 2, block);
+
+      double expected = 0;
+      for (int i = 0; i < columns; i++) {
+        float read = block[row * columns + i];
+        assertThat(read / 2.0).isCloseTo(values[i], within(largest / 14));
+        expected += (double) read * read;
+      }
+      assertThat(square).isCloseTo(expected, within(1e-5 * expected));
+    }
+    for (float each : packed) {
+      assertThat(each).isNotNaN();
+    }
+  }
+
+  @Test
+  void a_long_row_takes_a_little_more_than_four_bits_per_number() {
+    assertThat(Float.SIZE * new QuarterFloats(1024).packedLength(2048) / 2048.0).isEqualTo(4.25);
+  }
+
+  @ParameterizedTest
+  @ValueSource(floats = {0, Float.MIN_VALUE, 1e-38f})
+  void a_row_without_a_change_adds_nothing(float value) {
+    QuarterFloats format = new QuarterFloats(9);
+    float[] values = new float[9];
+    Arrays.fill(values, value);
+    float[] packed = new float[(int) format.packedLength(9)];
+    float[] block = new float[9];
+
+    format.packRow(values, packed, 0);
+
+    assertThat(format.addRow(packed, 0, 1, block)).isZero();
+    assertThat(block).containsOnly(0);
+  }
+}

@@ -1,0 +1,102 @@
+package org.actornas.recurrent.scratch;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.corpus.Streams;
+import org.actornas.recurrent.scratch.model.CellModel;
+import org.actornas.recurrent.scratch.model.FloatArray;
+import org.actornas.recurrent.scratch.model.WeightSet;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.JointWeights;
+
+/**
+ * One worker's steps in a lease that several share. Each reads its own part of the streams, so that
+ * an epoch is still one pass over the text. A step counts as several minibatches of the training.
+ */
+final class JointSteps {
+  private final Share share;
+  private final CellModel model;
+  private final JointWeights weights;
+  private final long from;
+  private final long until;
+  private long done;
+  private boolean hasMet = true;
+
+  /**
+   * @param model has the weights with which all workers begin
+   * @param from the minibatches that these weights have had
+   */
+  JointSteps(Work.TrainFromScratch work, CellModel model, long from, Engine.Listener worker) {
+    this.share = work.share().orElseThrow();
+    this.model = model;
+    this.from = from;
+    this.until = work.until();
+    WeightSet start = model.read(CellModel.Weights.CURRENT);
+    Map<String, int[]> shapes = model.shape().weights();
+    this.weights =
+        new JointWeights(
+            worker,
+            blocks(start),
+            name -> {
+              int[] shape = Objects.requireNonNull(shapes.get(name.text()));
+              return shape[shape.length - 1];
+            });
+  }
+
+  private static Map<BlockName, float[]> blocks(WeightSet weights) {
+    Map<BlockName, float[]> blocks = new HashMap<>();
+    weights.arrays().forEach((name, array) -> blocks.put(new BlockName(name), array.values()));
+    return blocks;
+  }
+
+  /** Returns this worker's minibatch when all together have read this many positions. */
+  Minibatch minibatch(Streams text, int position, int steps) {
+    long start = ((long) share.part() * text.length() + position) / share.parts();
+    return text.at((int) start, steps);
+  }
+
+  /** The positions that all workers read in a step. */
+  int positions(int steps) {
+    return share.parts() * steps;
+  }
+
+  /** Counts a step, and meets the others if it is time. Returns the minibatches that are done. */
+  long stepped() {
+    long all = share.steps(until - from);
+    done++;
+    hasMet = false;
+    if (done % share.period() == 0 || done == all) {
+      meet();
+    }
+    return minibatches();
+  }
+
+  private long minibatches() {
+    return from + done * (until - from) / share.steps(until - from);
+  }
+
+  /** Gives the model the weights of all workers. */
+  void meet() {
+    if (hasMet) {
+      return;
+    }
+    WeightSet own = model.read(CellModel.Weights.CURRENT);
+    Map<BlockName, float[]> mean = weights.meet(minibatches(), blocks(own));
+    Map<String, FloatArray> arrays = new LinkedHashMap<>();
+    own.arrays()
+        .forEach(
+            (name, array) ->
+                arrays.put(
+                    name,
+                    new FloatArray(
+                        array.shape(), Objects.requireNonNull(mean.get(new BlockName(name))))));
+    model.write(CellModel.Weights.CURRENT, new WeightSet(arrays));
+    hasMet = true;
+  }
+}
