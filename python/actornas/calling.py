@@ -59,15 +59,16 @@ class Calls:
                 raise TypeError(f"{name} is {given[name]!r:.80}. It must be a number, or a tensor with one element.")
         first = given.get(self._objectives[0])
         is_invalid = isinstance(first, float) and not math.isfinite(first)
-        if self._has_patterns:
+        lacks_numbers = Current.holds and not is_invalid and (not given or self._needed - given.keys())
+        if lacks_numbers and (self._has_patterns or sys.stdout is out):
             _tell("release", out, err)
-            result = given if Current.holds else result  # the reports must follow the released lines
-        elif sys.stdout is out and not is_invalid and (not given or self._needed - given.keys()):
-            _tell("release", out, err)
+            result = given if self._has_patterns else result  # the reports must follow the released lines
             self.notes.add_warning(
                 "The function neither returned nor reported all objectives and constraints, so nas read its output. "
-                "With one worker such a trial fails. Return the numbers, or give them a pattern."
+                "With one worker and no pattern, such a trial fails. Return the numbers, or give them a pattern."
             )
+        elif self._has_patterns:
+            _tell("match", out, err)
         if result:
             report(result)
 

@@ -99,6 +99,17 @@ class SlowFunctionTest(SearchCase):
         limit = {"size": {"max": 9, "pattern": r"size (\d+)"}}
         self.assertEqual(actornas.search(objective, {"n": [1]}, constraints=limit, quiet=True).best.numbers["loss"], 1)
 
+    def test_a_returned_number_beats_a_better_printed_one_beside_a_pattern(self):
+        def objective(choices):
+            for stream, name in (sys.stdout, "size"), (sys.stderr, "delay"):
+                print(f"step 1 loss: 0.01 {name} 4\nstep 2 loss: 0.02 {name} 5", file=stream)
+            return choices["n"]
+
+        limits = {name: {"max": 9, "pattern": name + r" (\d+)"} for name in ("size", "delay")}
+        asked = {"objectives": {"loss": "min"}, "constraints": limits, "settings": {"evaluation.score": "best"}}
+        trials = actornas.search(objective, {"n": [1]}, quiet=True, **asked)
+        self.assertEqual((trials.best.numbers, trials.doubts), ({"loss": 1, "size": 5, "delay": 5}, []))
+
     def test_imports_do_not_count_for_the_timeout(self):
         Path("heavy.py").write_text("import time\ntime.sleep(3)\ndef loss(choices): return 1\n")
         said = self.run_script(

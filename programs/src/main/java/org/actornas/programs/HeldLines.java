@@ -14,7 +14,11 @@ final class HeldLines implements Consumer<String> {
   private static final String HOLD = "\0nas:hold";
   private static final String READ = "\0nas:read";
   private static final String RELEASE = "\0nas:release";
-  static final List<String> CONTROLS = List.of(LOAD, HOLD, READ, RELEASE);
+
+  /** Also begins each line that is passed on only for the patterns. */
+  static final String MATCH = "\0nas:match";
+
+  static final List<String> CONTROLS = List.of(LOAD, HOLD, READ, RELEASE, MATCH);
 
   private static final int MOST_CHARACTERS = 4 << 20;
 
@@ -31,8 +35,8 @@ final class HeldLines implements Consumer<String> {
   public void accept(String line) {
     if (CONTROLS.contains(line)) {
       control = line;
-      while (line.equals(RELEASE) && !held.isEmpty()) {
-        reader.accept(removeOldest());
+      while ((line.equals(RELEASE) || line.equals(MATCH)) && !held.isEmpty()) {
+        reader.accept((line.equals(MATCH) ? MATCH : "") + removeOldest());
       }
     } else if (control.equals(HOLD)) {
       held.add(line);

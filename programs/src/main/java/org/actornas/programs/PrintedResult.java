@@ -115,6 +115,10 @@ final class PrintedResult {
   }
 
   synchronized void readLine(String line) {
+    if (line.startsWith(HeldLines.MATCH)) {
+      patterns.readLine(line.substring(HeldLines.MATCH.length()));
+      return;
+    }
     String rest = PrintedTexts.take(line, doubts::recorded);
     String plain = DECORATION.matcher(rest).replaceAll("");
     objects.flushBefore(plain);
@@ -159,6 +163,7 @@ final class PrintedResult {
 
   private synchronized Optional<Report> finish() {
     objects.flush();
+    add(patterns.take(), false, false);
     tally.finishStep();
     for (String name : disputed) {
       doubts.doubted(

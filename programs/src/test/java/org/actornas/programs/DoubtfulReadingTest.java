@@ -3,6 +3,7 @@ package org.actornas.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -257,6 +258,19 @@ class DoubtfulReadingTest {
             200);
     assertDoubt(all.get(0), "a text was cut");
     assertThat(all.stream().map(Report::remarks).toList().toString()).hasSizeLessThan(45_000);
+  }
+
+  @Test
+  void held_lines_that_are_only_matched_give_no_number_without_a_pattern() {
+    score = TrialSettings.Score.BEST;
+    constraints = List.of(new Constraint("size", 0, 9));
+    patterns.put("size", LinePattern.of("size (\\d+)"));
+    List<String> lines = new ArrayList<>();
+    List.of("\0nas:hold", "step 1 acc 99 size 4", "size 5", "\0nas:match", "{\"acc\": 1}")
+        .forEach(new HeldLines(lines::add));
+
+    assertThat(read("acc", String.join(";", lines)).numbersByName())
+        .isEqualTo(Map.of("acc", 1.0, "size", 5.0));
   }
 
   @Test
