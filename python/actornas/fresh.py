@@ -16,7 +16,7 @@ from typing import NoReturn, TextIO
 
 from .calling import Calls
 from .inherited import reseed
-from .module_state import LateImports, ModuleState
+from .module_state import LateImports, ModuleState, edited_files
 from .pickling import HAS_CLOUDPICKLE, Pickler
 from .trial import mark, text_stream
 
@@ -43,6 +43,11 @@ class FreshProcesses:
         with (self._folder / "function").open("wb") as file:
             pickle.dump((sys.argv, script.get("__file__"), set(script), state), file)
             file.write(pickler.buffer.getvalue())
+        for path in edited_files():
+            calls.notes.add_warning(
+                f"{path} has changed since its import. Fresh processes run its new code with its old variables. "
+                "Reload the module, or restart Python."
+            )
 
     def obstacle(self) -> str | None:
         """Returns why a fresh process cannot run the function, once that is known."""

@@ -12,7 +12,7 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 from importlib.machinery import ModuleSpec, SourceFileLoader
 from pathlib import Path
-from types import ModuleType
+from types import CodeType, FunctionType, ModuleType
 from typing import BinaryIO
 
 from .pickling import dumps
@@ -33,6 +33,34 @@ def own_modules() -> dict[str, ModuleType]:
         and not {"site-packages", "dist-packages"} & set(Path(file).parts)
         and sys.modules[name] is not sys.modules["__main__"]
     }
+
+
+def edited_files() -> Iterator[str]:
+    """Yields the files of the user's modules in which a function differs from the imported one."""
+    for module in own_modules().values():
+        loader = module.__loader__
+        if type(loader) is not SourceFileLoader:  # others may rewrite the code, as that of pytest does
+            continue
+        try:
+            on_disk = set(_nested(loader.get_code(loader.name)))
+        except (OSError, SyntaxError):
+            continue  # a fresh process that needs the module fails to load it
+        if any(code.co_filename == loader.path and code not in on_disk for code in _functions(module)):
+            yield loader.path
+
+
+def _nested(code: object) -> Iterator[CodeType]:
+    if isinstance(code, CodeType):
+        yield code
+        for constant in code.co_consts:
+            yield from _nested(constant)
+
+
+def _functions(module: ModuleType) -> Iterator[CodeType]:
+    for value in vars(module).copy().values():
+        for member in vars(value).copy().values() if issubclass(type(value), type) else [value]:
+            if type(member) is FunctionType:
+                yield from _nested(getattr(inspect.unwrap(member), "__code__", None))
 
 
 class ModuleState:
