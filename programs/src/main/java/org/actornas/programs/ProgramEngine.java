@@ -150,7 +150,8 @@ public final class ProgramEngine implements Engine {
       watch.reached(step);
       passed = last + 1;
       int rung = Rungs.reached(first, step);
-      if (rung > last) {
+      // A stop at the last step saves no training. Only the first rung is the user's own choice.
+      if (rung > last && (rung == 0 || !watch.isLast(step))) {
         last = rung;
         listener.reached(rung, withProgress(result));
       }

@@ -15,8 +15,8 @@ import org.actornas.protocol.work.Report;
 
 /**
  * Finds out whether early stopping is on although no program reaches a step at which it could be
- * stopped, and whether the search learns from a training loss or mixed units. The workers of a
- * process share one instance, so that the user is told once.
+ * stopped, and whether the search learns from a training loss or mixed units. It also knows the
+ * last step. The workers of a process share one instance, so that the user is told once.
  */
 public final class StepWatch {
   private static final int MOST_NAMES = 10;
@@ -32,6 +32,7 @@ public final class StepWatch {
   private final Set<String> warnings = new HashSet<>();
   private final Map<String, String> units = new HashMap<>();
   private long highest = Long.MIN_VALUE;
+  private long lastStep = Long.MIN_VALUE;
   private boolean isSettled;
   private boolean hasSeenResult;
 
@@ -69,6 +70,11 @@ public final class StepWatch {
     isSettled |= step >= firstRung;
   }
 
+  /** Whether no program had gone beyond this step when the latest one succeeded. */
+  synchronized boolean isLast(long step) {
+    return step == lastStep;
+  }
+
   /** Notes the names of the numbers in a result, one of which may count the steps. */
   synchronized void printed(Report result) {
     for (Report.NamedNumber number : result.numbers()) {
@@ -98,6 +104,7 @@ public final class StepWatch {
    * Returns a warning after the first successful evaluation, if nothing could be stopped so far.
    */
   synchronized Optional<String> succeeded(Report result) {
+    lastStep = highest;
     if (isSettled) {
       return Optional.empty();
     }

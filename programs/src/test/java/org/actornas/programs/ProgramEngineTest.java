@@ -28,8 +28,14 @@ class ProgramEngineTest {
   private final AtomicLong nanos = new AtomicLong();
   private final List<Report> atRungs = new ArrayList<>();
 
-  /** Each step takes a second, step 2 is the best, and each trial fails at its end. */
+  private final StepWatch watch = new StepWatch(3, ERROR);
+
   private List<Course> courses(int trials, int length) {
+    return courses(trials, length, Report.failed("exit code 1"));
+  }
+
+  /** Each step takes a second, and step 2 is the best. */
+  private List<Course> courses(int trials, int length, Report end) {
     EvaluationMethod method =
         new EvaluationMethod() {
           @Override
@@ -39,7 +45,7 @@ class ProgramEngineTest {
               nanos.addAndGet(1_000_000_000);
               tally.add(OptionalDouble.of(step), Map.of("error", 1.0 + Math.abs(step - 2)));
             }
-            return Report.failed("exit code 1");
+            return end;
           }
 
           @Override
@@ -55,8 +61,7 @@ class ProgramEngineTest {
             atRungs.add(report);
           }
         };
-    try (Engine engine =
-        new ProgramEngine(method, any -> "{}", new StepWatch(3, ERROR), () -> 77, nanos::get)) {
+    try (Engine engine = new ProgramEngine(method, any -> "{}", watch, () -> 77, nanos::get)) {
       return engine
           .evaluate(
               new Work.Evaluate(Collections.nCopies(trials, Architecture.of(0)), 0), 0, listener)
@@ -78,6 +83,25 @@ class ProgramEngineTest {
                 3,
                 List.of(new Course.Point(1, 2), new Course.Point(2, 1), new Course.Point(3, 2)),
                 ""));
+  }
+
+  private List<Double> comparedSteps(int length) {
+    atRungs.clear();
+    courses(1, length, Report.of(1, List.of()));
+    return atRungs.stream().map(report -> report.course().orElseThrow().seconds()).toList();
+  }
+
+  @Test
+  void the_last_step_of_earlier_trials_is_not_compared_but_a_longer_trial_is() {
+    assertThat(comparedSteps(9)).containsExactly(3.0, 9.0);
+    assertThat(comparedSteps(9)).containsExactly(3.0);
+    assertThat(comparedSteps(12)).containsExactly(3.0, 10.0);
+    assertThat(comparedSteps(12)).containsExactly(3.0, 9.0);
+  }
+
+  @Test
+  void the_first_rung_is_compared_even_at_the_last_step() {
+    assertThat(List.of(comparedSteps(3), comparedSteps(3))).containsOnly(List.of(3.0));
   }
 
   @Test
