@@ -155,8 +155,10 @@ class SlowFunctionTest(SearchCase):
         with contextlib.suppress(KeyboardInterrupt):
             actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
         with self.assertWarnsRegex(UserWarning, "12 old trials"):
-            actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
+            trials = actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
         self.assertEqual(len(calls), 15)
+        marks = [(one["state"], one["invalid"]) for one in trials]
+        self.assertEqual(marks, [("failed", True)] * 11 + [("complete", False)] * 3)
 
     def test_a_cell_shows_the_traceback_once_and_a_bar_with_the_best(self):
         ways = [("None", 1), ("None", 2), ("threading.Lock()", 2)]

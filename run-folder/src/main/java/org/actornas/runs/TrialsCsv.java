@@ -66,6 +66,9 @@ public final class TrialsCsv {
     if (run.history().stream().map(trial -> trial.result().code()).distinct().count() > 1) {
       csv.add(csv.unused("trial_", "code"), trial -> trial.result().code());
     }
+    if (run.history().stream().anyMatch(trial -> trial.result().isInvalid())) {
+      csv.add(csv.unused("trial_", "invalid"), trial -> trial.result().isInvalid());
+    }
     csv.addTexts();
     return csv;
   }

@@ -22,6 +22,7 @@ import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
 
 /** Builds the report sections that compare all trials of the searches. */
 final class TrialSections {
@@ -35,10 +36,12 @@ final class TrialSections {
 
   private final Study study;
   private final SearchSpace space;
+  private final boolean hasConfirmations;
 
   private TrialSections(Study study) {
     this.study = study;
     this.space = study.terms().space();
+    this.hasConfirmations = study.trials().stream().anyMatch(Trial::confirms);
   }
 
   static List<Section> of(Study study) {
@@ -111,13 +114,19 @@ final class TrialSections {
     if (hasConstraints()) {
       head.add("Meets the constraints");
     }
+    if (hasConfirmations) {
+      head.add("Confirmed");
+    }
     List<Ranking.Entry> best = study.terms().objectives().rank(study.trials()).best(LISTED);
     List<Part> parts = new ArrayList<>();
     parts.add(
         new Table(
             "best-architectures",
             study.say(
-                "The mean {objective} of each {noun}, and how often it was evaluated. One that was always stopped early has only an early {objective}, and comes last. A dash: the decision is inactive."),
+                    "The mean {objective} of each {noun}, and how often it was evaluated. One that was always stopped early has only an early {objective}, and comes last. A dash: the decision is inactive.")
+                + (hasConfirmations
+                    ? " A confirmed one counts only by its confirmations, which outrank single trials."
+                    : ""),
             head,
             best.stream().map(this::row).toList()));
     best.stream()
@@ -141,6 +150,9 @@ final class TrialSections {
     if (hasConstraints()) {
       double violation = study.terms().objectives().violation(best.report());
       row.add(violation == 0 ? "yes" : Double.isFinite(violation) ? "no" : PageNumbers.NONE);
+    }
+    if (hasConfirmations) {
+      row.add(best.trial().confirms() ? "yes" : "no");
     }
     return row;
   }

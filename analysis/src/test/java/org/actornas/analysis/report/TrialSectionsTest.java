@@ -44,7 +44,7 @@ class TrialSectionsTest {
   @TempDir private Path folder;
 
   /** Creates a run whose first evaluation fails and whose rewards then rise to {@code highest}. */
-  private static RunEvidence run(String strategy, long seed, double highest) {
+  private static RunEvidence run(String strategy, long seed, double highest, Trial... last) {
     List<Trial> trials = new ArrayList<>();
     trials.add(Trial.of(0, Architecture.of(0, 0), Report.failed("exit code 1")));
     for (int units = 0; units < 8; units++) {
@@ -54,6 +54,7 @@ class TrialSectionsTest {
               Architecture.of(1, units),
               Report.of(highest * (units + 1) / 8, List.of())));
     }
+    trials.addAll(List.of(last));
     return new RunEvidence(
         new RunEvidence.Search(
             strategy + "-" + seed,
@@ -110,6 +111,18 @@ class TrialSectionsTest {
         .content()
         .contains("architecture 1,layers,0.5", "architecture 2,units,0.125")
         .doesNotContain("architecture 1,units");
+  }
+
+  @Test
+  void the_best_architectures_say_which_are_confirmed() throws IOException {
+    Trial again = Trial.of(9, Architecture.of(1, 7), Report.of(6.5, List.of())).asConfirmation();
+
+    assertThat(report(List.of(run("random", 1, 8, again)))).contains("outrank single trials");
+    assertThat(Files.readAllLines(folder.resolve("figures/best-architectures.csv")))
+        .startsWith(
+            "Reward,layers,units,Evaluations,Stopped early,Confirmed",
+            "6.500,1,8,1,no,yes",
+            "7,1,7,1,no,no");
   }
 
   @Test
