@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param repeats the number of rows that count in {@code meanValue}; 0 unless this row does
  * @param choices the value of each decision as text; null if it is inactive
  * @param started when the evaluation began; empty if unknown
+ * @param confirms whether the trial repeats one of the best architectures
+ * @param invalid whether the trial has failed because a number was not finite
  */
 record CellRow(
     int line,
@@ -48,7 +50,9 @@ record CellRow(
     List<@Nullable String> choices,
     String state,
     String started,
-    double seconds) {
+    double seconds,
+    boolean confirms,
+    boolean invalid) {
   /** The name of the number that has keys and parameters of its own in the released answers. */
   static final String PERPLEXITY = "perplexity";
 
@@ -86,7 +90,9 @@ record CellRow(
             .timing()
             .map(one -> Instant.ofEpochMilli(one.startMillis()).toString())
             .orElse(""),
-        seconds(trial));
+        seconds(trial),
+        trial.confirms(),
+        trial.result().isInvalid());
   }
 
   static double seconds(Trial trial) {

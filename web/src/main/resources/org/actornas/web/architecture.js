@@ -54,9 +54,10 @@ export function resultColumns(detail) {
 }
 
 /* What an evaluation contributes to the ranking. */
-function result({ objective, sign }, { value, state, mean_value: mean, result: { failure, stopped } }) {
+function result({ objective, sign }, { value, state, confirms, invalid, mean_value: mean, result: { failure, stopped } }) {
+  if (invalid) return html`<span class="soft" title=${failure}>invalid</span>`;
   if (state === 'failed') return html`<span class="bad" title=${failure}>failed</span>`;
-  const text = valueText(objective, sign * (mean ?? value));
+  const text = `${confirms ? 'confirmation, ' : ''}${valueText(objective, sign * (mean ?? value))}`;
   if (state === 'infeasible') return html`<span class="soft">breaks a constraint, ${text}</span>`;
   return stopped ? html`<span class="soft">stopped at ${text}</span>` : html`<strong>${text}</strong>`;
 }

@@ -85,6 +85,24 @@ class TuningInBrowserTest {
   }
 
   @Test
+  void confirmations_and_invalid_combinations_are_marked() throws Exception {
+    Path history = TunedRun.withLosses(folder.resolve("marked")).resolve("history.jsonl");
+    Files.writeString(
+        history,
+        Files.readString(history)
+            .replace("\"step\":3,", "\"step\":3,\"invalid\":true,")
+            .replace("\"step\":5,", "\"step\":5,\"confirms\":true,"));
+
+    show("run/marked/architectures");
+    browser.awaitTexts(".architectures tbody tr:nth-child(2) strong", "confirmation, 4000");
+    browser.awaitTexts(".architectures tbody [title='no memory']", "invalid");
+    browser.link("5").click();
+    browser.awaitTexts("dialog dl div:nth-child(-n+2) dd", "complete", "confirmation");
+    show("run/marked/overview?line=4");
+    browser.awaitTexts("dialog dl div:first-child dd", "invalid combination");
+  }
+
+  @Test
   void slices_have_logarithmic_axes_and_numbers_in_order() {
     show("run/goals/decisions?objective=latency");
     browser.awaitRows("[aria-label^='latency by lr (log)'] canvas", 1);
