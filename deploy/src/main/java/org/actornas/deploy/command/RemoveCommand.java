@@ -129,15 +129,17 @@ final class RemoveCommand implements Callable<Integer> {
   }
 
   private static boolean isConfirmed(String run, PrintWriter console, BufferedReader answers)
-      throws IOException {
+      throws CommandException, IOException {
     console.print("delete " + run + "? [y/N] ");
     console.flush();
     String answer = answers.readLine();
     if (answer == null) {
-      console.println("not deleted: there is no answer. Scripts need --yes");
+      console.println();
       console.flush();
+      throw new CommandException(
+          ExitCode.USAGE, "not deleted: there is no answer. Scripts need --yes");
     }
-    return answer != null && answer.strip().equalsIgnoreCase("y");
+    return answer.strip().equalsIgnoreCase("y");
   }
 
   private static void delete(Path run) throws CommandException {

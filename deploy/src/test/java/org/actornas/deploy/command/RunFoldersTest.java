@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -147,5 +148,17 @@ class RunFoldersTest {
     assertThat(lines("rm", "--yes", old.toString())).containsExactly("deleted " + old);
     assertThat(old).doesNotExist();
     assertThat(error(7, "rm", "--yes", folder.toString())).contains("not the folder of a run");
+  }
+
+  @Test
+  void a_deletion_that_nobody_can_confirm_fails() {
+    InputStream keyboard = System.in;
+    System.setIn(InputStream.nullInputStream());
+    try {
+      assertThat(error(2, "rm", run.toString())).contains("Scripts need --yes");
+    } finally {
+      System.setIn(keyboard);
+    }
+    assertThat(run).exists();
   }
 }
