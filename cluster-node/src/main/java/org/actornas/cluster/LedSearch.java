@@ -105,7 +105,9 @@ final class LedSearch {
     }
   }
 
-  void onWorkers(List<WorkerStatus> workers) {
+  void onStatus(ControllerProtocol.Status status, WorkerNodes nodes) {
+    work().ifPresent(work -> nodes.onStatus(work.session(), status));
+    List<WorkerStatus> workers = status.workers();
     areWorkersSetAside = !workers.isEmpty() && workers.stream().allMatch(WorkerStatus::isSetAside);
   }
 

@@ -78,7 +78,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
 
   private record Removed(HostProtocol.Remove command, Answered answer) implements Command {}
 
-  /** Notices that the last worker node has left or is set aside, which sends no message. */
+  /** Notices changes that send no message: of useful workers, and of nodes that left or fail. */
   private record Review() implements Command {}
 
   private record Retry(String run) implements Command {}
@@ -364,7 +364,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         .running()
         .forEach(
             (run, status) ->
-                searches.search(run).ifPresent(search -> search.onWorkers(status.workers())));
+                searches.search(run).ifPresent(search -> search.onStatus(status, nodes)));
     List<HostProtocol.SearchStatus> statuses =
         searches.status(
             arrived.running(), nodes, partners.clock().instant(), partners.nanoTime().getAsLong());

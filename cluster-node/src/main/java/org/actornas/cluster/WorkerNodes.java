@@ -1,6 +1,7 @@
 package org.actornas.cluster;
 
 import akka.actor.typed.ActorRef;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.actornas.protocol.HostProtocol.Enlist;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.NodeStatus;
+import org.actornas.protocol.status.WorkerStatus;
 
 /** The nodes that offer devices to the search host, and the searches that they work on. */
 final class WorkerNodes {
@@ -41,6 +43,9 @@ final class WorkerNodes {
 
   /** The number of training and evaluation tokens processed, by session. */
   private final Map<String, Long> tokens = new HashMap<>();
+
+  /** The demand of each session. */
+  private final Map<String, Demand> demands = new HashMap<>();
 
   /** A node's latest message and its assigned search. */
   private static final class Entry {
@@ -79,6 +84,11 @@ final class WorkerNodes {
 
     private String name() {
       return last.node().name();
+    }
+
+    /** The mean number of workers that have computed recently. */
+    private double busy() {
+      return last.load().stream().flatMap(load -> load.busy().stream()).reduce(0.0, Double::sum);
     }
   }
 
@@ -145,26 +155,43 @@ final class WorkerNodes {
     searches.clear();
     next.forEach(search -> searches.put(search.session(), search));
     tokens.keySet().retainAll(searches.keySet());
+    demands.keySet().retainAll(searches.keySet());
     divide();
+  }
+
+  /** Notes how many workers a search can use. The next message of a node divides the nodes anew. */
+  void onStatus(String session, ControllerProtocol.Status status) {
+    // workers that are set aside must not keep healthy ones from the search
+    int aside = (int) status.workers().stream().filter(WorkerStatus::isSetAside).count();
+    demand(session).report(status.usefulWorkers() + aside, nanoTime.getAsLong());
+  }
+
+  private Demand demand(String session) {
+    return demands.computeIfAbsent(session, unknown -> new Demand());
   }
 
   private void divide() {
     Map<String, Integer> devices = new LinkedHashMap<>();
     Map<String, String> now = new HashMap<>();
-    byAddress.forEach(
-        (address, entry) -> {
-          if (namesake(entry.last.node()).isEmpty() && !entry.draining) {
-            devices.put(address, entry.last.node().devices().size());
-          }
-          entry.search.ifPresent(search -> now.put(address, search.session()));
-          entry.failures.keySet().retainAll(searches.keySet());
-        });
+    // idle nodes move first, because a busy one must finish its leases
+    byAddress.values().stream()
+        .sorted(Comparator.comparingDouble(Entry::busy))
+        .forEach(
+            entry -> {
+              String address = entry.last.node().address();
+              if (namesake(entry.last.node()).isEmpty() && !entry.draining) {
+                devices.put(address, entry.last.node().devices().size());
+              }
+              entry.search.ifPresent(search -> now.put(address, search.session()));
+              entry.failures.keySet().retainAll(searches.keySet());
+            });
     Map<String, String> shares =
         NodeShares.of(
             devices,
             now,
             List.copyOf(searches.keySet()).subList(0, sharing),
             weights,
+            session -> demand(session).workers(),
             (address, session) -> failure(address, session).isEmpty());
     byAddress.forEach(
         (address, entry) ->

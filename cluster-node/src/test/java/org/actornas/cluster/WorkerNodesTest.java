@@ -14,6 +14,9 @@ import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.protocol.cluster.NodeStatus;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.junit.jupiter.api.Test;
 
@@ -215,5 +218,64 @@ class WorkerNodesTest {
     assertThat(nodes.allowPrograms()).isTrue();
     members.remove(2);
     assertThat(nodes.allowPrograms()).isFalse();
+  }
+
+  @Test
+  void a_search_gives_its_idlest_node_away_after_a_minute_with_few_tasks() {
+    shareThreeNodes();
+
+    for (int second = 2; second <= 60; second += 2) {
+      report(second, 2);
+      assertThat(runs()).containsExactly("run", "run", "other");
+    }
+    report(62, 2);
+    assertThat(runs()).containsExactly("run", "other", "other");
+  }
+
+  @Test
+  void phases_that_alternate_quickly_move_no_node() {
+    shareThreeNodes();
+
+    for (int second = 2; second < 300; second += 2) {
+      report(second, second % 50 == 0 ? 3 : 1);
+      assertThat(runs()).containsExactly("run", "run", "other");
+    }
+  }
+
+  @Test
+  void a_worker_that_is_set_aside_covers_no_useful_worker() {
+    shareThreeNodes();
+
+    report(62, 2, new WorkerStatus("a-1", "cpu", Optional.empty(), 0, WorkerStatus.SET_ASIDE));
+
+    assertThat(runs()).containsExactly("run", "run", "other");
+  }
+
+  /** Gives the busy node a and the idle node b to one search, and c to a search that wants more. */
+  private void shareThreeNodes() {
+    members.add(member("c"));
+    nodes.assign(List.of(SEARCH, OTHER), Map.of(), 2);
+    nodes.onStatus("session-1", status(4));
+    nodes.onStatus("session-2", status(9));
+    enlist("a", a, "session-1", 0);
+    enlist("c", TestInbox.create(), "session-2", 0);
+    NodeDescription idle = new NodeDescription("b", "b:1", List.of("cpu", "cpu"), false);
+    nodes.enlist(new Enlist(idle, "session-1", 0, "", Optional.empty(), b.getRef()));
+  }
+
+  private void report(int second, int useful, WorkerStatus... workers) {
+    now = TimeUnit.SECONDS.toNanos(second);
+    nodes.onStatus("session-1", status(useful, workers));
+    enlist("a", a, "session-1", 0);
+  }
+
+  private static ControllerProtocol.Status status(int useful, WorkerStatus... workers) {
+    Standing standing = new Standing(1, 1, "shared", 0, 1, 0, 0, Objectives.REWARD, List.of());
+    return new ControllerProtocol.Status(
+        standing, List.of(workers), "", 0, 0, false, Optional.empty(), useful);
+  }
+
+  private List<String> runs() {
+    return nodes.statuses().stream().skip(1).map(NodeStatus::run).toList();
   }
 }
