@@ -7,6 +7,8 @@ resources:
   - kubernetes.yaml
 # for workers with GPUs:
 # patches: [{ path: kubernetes-gpu.yaml }]
+# for as many workers as the queue can use:
+# components: [kubernetes-autoscaler]
 namespace: YOUR-NAMESPACE
 images:
   - name: actor-nas

@@ -1123,6 +1123,9 @@ components:
                 required: [task, attempt, work]
                 properties: {task: {type: integer}, attempt: {type: integer}, work: {type: string}}
               idle: {type: string, description: why the worker has no lease; missing if it has one}
+        useful_workers:
+          type: integer
+          description: how many workers the searches whose turn it is could use now, including those that they have
         searches:
           type: array
           description: the open searches in the order of their turn, then the last ones that ended

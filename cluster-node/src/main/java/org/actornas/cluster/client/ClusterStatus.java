@@ -49,7 +49,8 @@ public record ClusterStatus(
     @Nullable Details search,
     @JsonSetter(nulls = Nulls.SET) @Nullable List<WorkerRow> workers,
     List<SearchRow> searches,
-    List<NodeRow> nodes) {
+    List<NodeRow> nodes,
+    int usefulWorkers) {
 
   /** The progress of a running or paused search. */
   public record Details(
@@ -252,7 +253,16 @@ public record ClusterStatus(
     if (named.isEmpty()) {
       String message = run.isEmpty() ? "" : "there is no search " + run;
       return new ClusterStatus(
-          SearchStage.NONE.label(), run, null, null, message, null, null, searches, nodes);
+          SearchStage.NONE.label(),
+          run,
+          null,
+          null,
+          message,
+          null,
+          null,
+          searches,
+          nodes,
+          usefulWorkers(overview));
     }
     SearchStatus search = named.get();
     return new ClusterStatus(
@@ -264,7 +274,19 @@ public record ClusterStatus(
         search.status().map(status -> Details.of(status, search)).orElse(null),
         search.status().map(status -> workerRows(status, overview.nodes())).orElse(null),
         searches,
-        nodes);
+        nodes,
+        usefulWorkers(overview));
+  }
+
+  /**
+   * The number of workers that the searches whose turn it is could use now. A search counts at
+   * least 1 before its controller reports, so that a cluster without workers gets one.
+   */
+  public static int usefulWorkers(Overview overview) {
+    return overview.searches().stream()
+        .filter(one -> one.stage() == SearchStage.STARTING || one.stage() == SearchStage.RUNNING)
+        .mapToInt(one -> Math.max(1, one.status().map(Status::usefulWorkers).orElse(0)))
+        .sum();
   }
 
   private static List<WorkerRow> workerRows(Status status, List<NodeStatus> nodes) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.actornas.cluster.client.ClusterStatus;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
@@ -62,6 +63,11 @@ final class SearchMetrics {
             "actornas_node_tokens_per_second",
             "Tokens that the workers of a node train and evaluate.",
             byNode(speed)));
+    metrics.add(
+        gauge(
+            "actornas_useful_workers",
+            "Workers that the queue could use now, including those that it has.",
+            Stream.of(point(ClusterStatus.usefulWorkers(overview)))));
     new SearchMetrics(overview.searches()).add(metrics);
     return metrics;
   }

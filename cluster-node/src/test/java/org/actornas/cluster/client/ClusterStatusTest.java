@@ -124,7 +124,8 @@ class ClusterStatusTest {
                     + "'submitter':'','waiting':false}],"
                     + "'nodes':[{'name':'w','address':'10.0.0.2:25520','roles':['worker'],"
                     + "'member':'up','reachable':true,'devices':['cpu','cpu'],'tokens_per_second':9000,"
-                    + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}]}"));
+                    + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}],"
+                    + "'useful_workers':4}"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.sun.net.httpserver.HttpServer;
 import java.io.File;
 import java.io.IOException;
@@ -204,6 +205,45 @@ class NodeMetricsTest {
   }
 
   @Test
+  void only_searches_whose_turn_it_is_have_useful_workers() {
+    assertThat(pageOf()).contains("\nactornas_useful_workers 0.0");
+    assertThat(
+            pageOf(
+                search(SearchStage.PAUSED, 5),
+                search(SearchStage.BROKEN, 5),
+                search(SearchStage.FINISHED, 5)))
+        .contains("\nactornas_useful_workers 0.0");
+    assertThat(
+            pageOf(
+                search(SearchStage.RUNNING, 5),
+                search(SearchStage.RUNNING, 2),
+                search(SearchStage.QUEUED, 9)))
+        .contains("\nactornas_useful_workers 7.0");
+  }
+
+  @Test
+  void a_search_can_use_one_worker_before_its_controller_reports() {
+    SearchStatus starting =
+        new SearchStatus("new", SearchStage.STARTING, 0, 1, "", Optional.empty(), 0, 0, "", false);
+
+    assertThat(pageOf(starting, search(SearchStage.RUNNING, 0)))
+        .contains("\nactornas_useful_workers 2.0");
+  }
+
+  private String pageOf(SearchStatus... searches) {
+    return text(Optional.of(new Overview(List.of(searches), List.of())), "");
+  }
+
+  private static SearchStatus search(SearchStage stage, int useful) {
+    Standing standing = new Standing(1, 1, "shared", 0, 1, 0, 0, Objectives.REWARD, List.of());
+    ControllerProtocol.Status status =
+        new ControllerProtocol.Status(
+            standing, List.of(), "", 0, 0, false, Optional.empty(), useful);
+    return new SearchStatus(
+        stage.label() + useful, stage, 0, 1, "", Optional.of(status), 0, 0, "", false);
+  }
+
+  @Test
   void a_scraper_that_prefers_protobuf_gets_text() {
     String protobuf =
         "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited";
@@ -254,7 +294,7 @@ class NodeMetricsTest {
   }
 
   @Test
-  void dashboard_and_alerts_work_with_prometheus(@TempDir Path folder) throws Exception {
+  void dashboard_alerts_and_autoscaler_work_with_prometheus(@TempDir Path folder) throws Exception {
     String prometheus = program("prometheus");
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     HttpServer node = HttpServer.create(any, 0);
@@ -280,8 +320,13 @@ class NodeMetricsTest {
             folder.resolve("prometheus.yml"),
             """
             global: {scrape_interval: 1s, evaluation_interval: 1s}
-            rule_files: [%s]
-            scrape_configs: [{job_name: actor-nas, static_configs: [{targets: ["127.0.0.1:%d"]}]}]
+            rule_files: [%1$s]
+            scrape_configs:
+              - job_name: actor-nas
+                static_configs:
+                  - {targets: ["127.0.0.1:%2$d"], labels: {namespace: YOUR-NAMESPACE, pod: core-0}}
+                  - {targets: ["127.0.0.1:%2$d"], labels: {namespace: YOUR-NAMESPACE, pod: core-1}}
+                  - {targets: ["127.0.0.1:%2$d"], labels: {namespace: YOUR-NAMESPACE, pod: core-2}}
             """
                 .formatted(
                     CONF.resolve("prometheus-alerts.yaml").toRealPath(),
@@ -302,6 +347,11 @@ class NodeMetricsTest {
         new ObjectMapper().readTree(CONF.resolve("grafana-dashboard.json").toFile());
     List<String> queries =
         dashboard.findValues("expr").stream().map(JsonNode::asText).distinct().toList();
+    String scaling =
+        new YAMLMapper()
+            .readTree(CONF.resolve("kubernetes-autoscaler/scaled-object.yaml").toFile())
+            .at("/spec/triggers/0/metadata/query")
+            .asText();
     try {
       assertThat(queries).hasSizeGreaterThan(10);
       Awaitility.await()
@@ -310,12 +360,11 @@ class NodeMetricsTest {
           .untilAsserted(
               () -> {
                 for (String query : queries) {
-                  JsonNode answer =
-                      get(
-                          api.resolve(
-                              "query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8)));
+                  JsonNode answer = ask(api, query);
                   assertThat(answer.at("/data/result")).as(query + ": " + answer).isNotEmpty();
                 }
+                assertThat(values(api, "count(actornas_useful_workers)")).containsExactly("3");
+                assertThat(values(api, scaling)).containsExactly("1");
                 JsonNode rules = get(api.resolve("rules"));
                 assertThat(rules.findValuesAsText("health")).hasSize(5).containsOnly("ok");
               });
@@ -323,6 +372,15 @@ class NodeMetricsTest {
       server.destroyForcibly().waitFor();
       node.stop(0);
     }
+  }
+
+  private static JsonNode ask(URI api, String query) throws IOException, InterruptedException {
+    return get(api.resolve("query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8)));
+  }
+
+  private static List<String> values(URI api, String query)
+      throws IOException, InterruptedException {
+    return ask(api, query).findValues("value").stream().map(at -> at.path(1).asText()).toList();
   }
 
   private static JsonNode get(URI address) throws IOException, InterruptedException {

@@ -41,6 +41,14 @@ public final class StatusView {
   public static List<String> lines(ClusterStatus status, Style style) {
     int width = style.width();
     List<String> lines = new ArrayList<>(ofSearch(status, style));
+    if (status.usefulWorkers() > 0) {
+      int present = status.nodes().stream().mapToInt(node -> node.devices().size()).sum();
+      lines.addAll(
+          wrapped(
+              "workers: the queue could use %,d, and the cluster has %,d"
+                  .formatted(status.usefulWorkers(), present),
+              width));
+    }
     lines.add("");
     List<String> queue = QueueView.table(status);
     if (queue.size() > 2) { // a heading and at least two searches

@@ -65,16 +65,7 @@ class KubernetesManifestTest {
   @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
   void kustomize_adds_only_the_namespace_and_the_image(String example, @TempDir Path folder)
       throws Exception {
-    Files.copy(KubernetesManifest.EXAMPLES.resolve(example), folder.resolve(example));
-    Files.writeString(
-        folder.resolve("kustomization.yaml"),
-        Files.readString(KubernetesManifest.EXAMPLES.resolve("kustomization.yaml"))
-            .replace("- " + KubernetesManifest.ONE_CORE, "- " + example));
-    Path output = folder.resolve("rendered.yaml");
-    try (SystemCommands commands = new SystemCommands()) {
-      assumeTrue(commands.permits("kubectl", "version", "--client"), commands.refusal());
-      commands.run("sh", "-c", "kubectl kustomize \"$1\" >\"$2\"", "-", "" + folder, "" + output);
-    }
+    KubernetesManifest rendered = render(example, folder, "");
 
     List<JsonNode> expected = KubernetesManifest.read(example).objects();
     for (JsonNode object : expected) {
@@ -87,8 +78,56 @@ class KubernetesManifestTest {
             .put("image", "YOUR-REGISTRY/actor-nas:VERSION");
       }
     }
-    assertThat(KubernetesManifest.read(output.toString()).objects())
-        .containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(rendered.objects()).containsExactlyInAnyOrderElementsOf(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
+  void the_autoscaler_alone_sets_the_number_of_worker_pods(String example, @TempDir Path folder)
+      throws Exception {
+    KubernetesManifest manifest = render(example, folder, "components:");
+
+    JsonNode scaler = manifest.get("ScaledObject", "actor-nas-worker");
+    JsonNode target = manifest.get("Deployment", scaler.at("/spec/scaleTargetRef/name").asText());
+    assertThat(target.path("spec").has("replicas")).isFalse();
+    JsonNode trigger = scaler.at("/spec/triggers/0/metadata");
+    assertThat(trigger.path("query").asText())
+        .contains("namespace=" + target.at("/metadata/namespace"));
+    assertThat(manifest.worker().variables()).doesNotContain("NAS_WORKERS", "NAS_DEVICES");
+    assertThat(trigger.path("threshold").asInt())
+        .isEqualTo(
+            new ConfigSources()
+                .file(file(manifest.worker()))
+                .resolve()
+                .settings()
+                .workers()
+                .devices()
+                .size());
+    assertThat(map(manifest.core().workload().at("/spec/template/metadata/annotations")))
+        .containsEntry("prometheus.io/port", "" + manifest.core().port("http").orElseThrow());
+  }
+
+  /**
+   * Runs Kustomize on a copy of the examples.
+   *
+   * @param option the start of a line of kustomization.yaml to uncomment; may be empty
+   */
+  private static KubernetesManifest render(String example, Path folder, String option)
+      throws Exception {
+    Path copy = folder.resolve("conf");
+    Path output = folder.resolve("rendered.yaml");
+    String text =
+        Files.readString(KubernetesManifest.EXAMPLES.resolve("kustomization.yaml"))
+            .replace("- " + KubernetesManifest.ONE_CORE, "- " + example);
+    try (SystemCommands commands = new SystemCommands()) {
+      assumeTrue(commands.permits("kubectl", "version", "--client"), commands.refusal());
+      commands.run("cp", "-R", "" + KubernetesManifest.EXAMPLES, "" + copy);
+      Files.writeString(
+          copy.resolve("kustomization.yaml"),
+          option.isEmpty() ? text : text.replace("# " + option, option));
+      commands.run("sh", "-c", "kubectl kustomize \"$1\" >\"$2\"", "-", "" + copy, "" + output);
+    }
+    return KubernetesManifest.read(output.toString());
   }
 
   /** The volumes that a container can mount. */

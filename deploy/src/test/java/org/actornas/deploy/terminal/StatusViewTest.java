@@ -156,4 +156,13 @@ class StatusViewTest {
         .contains("TASKS")
         .doesNotContainIgnoringCase("token", "baseline");
   }
+
+  @Test
+  void the_useful_workers_stand_beside_those_of_the_cluster() throws Exception {
+    ClusterStatus status =
+        json("{'stage':'running','useful_workers':8,'nodes':[{'devices':['cpu','cpu']}]}");
+
+    assertThat(StatusView.lines(status))
+        .contains("workers: the queue could use 8, and the cluster has 2");
+  }
 }
