@@ -23,6 +23,7 @@
 #
 # To remove a worker, reduce the number of replicas. The worker's node then gives its leases back and
 # leaves the cluster. Do not use nas drain, because the deployment would start the drained node again.
+# The same holds for NAS_LEAVE_WHEN_IDLE. kustomization.yaml can turn on an autoscaler instead.
 #
 #   kubectl -n YOUR-NAMESPACE scale deployment actor-nas-worker --replicas=1
 #

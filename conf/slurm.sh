@@ -10,6 +10,9 @@
 #   NAS_PORT     port of the core node; its web server has the next one (default: derived from the job's number)
 #   NAS_DEVICES  devices of each worker node (default: its allocated GPUs, or else the CPU)
 #
+# With NAS_LEAVE_WHEN_IDLE, the job ends when the last worker node has left, as during a long pause. Until then it
+# keeps all its machines. docs/cluster-reference.md shows workers as jobs of their own, which free theirs.
+#
 #SBATCH --job-name=actor-nas
 #SBATCH --nodes=2
 #SBATCH --ntasks-per-node=1
@@ -112,7 +115,10 @@ fi
 # nas submit --wait cannot follow the search of an earlier job, and would keep waiting without nodes
 until now=$(stages) && ! grep -qvxE 'none|finished|stopped|failed' <<<"$now"; do
   kill -0 "$core" 2>/dev/null || fail "the core node has ended."
-  kill -0 "$workers" 2>/dev/null || fail "all worker nodes have ended."
+  if ! kill -0 "$workers" 2>/dev/null; then
+    wait "$workers" || fail "all worker nodes have ended."
+    fail "all worker nodes have left, because they were idle or drained. The same command continues the search."
+  fi
   pause 10
 done
 "$nas" status

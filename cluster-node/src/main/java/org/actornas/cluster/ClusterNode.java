@@ -16,7 +16,6 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.ClusterSingletonSettings;
 import akka.cluster.typed.JoinSeedNodes;
-import akka.cluster.typed.Leave;
 import akka.cluster.typed.SingletonActor;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
@@ -63,7 +62,7 @@ public final class ClusterNode {
 
   /** Why a node has ended. */
   public enum End {
-    /** The user drained or stopped the node. */
+    /** The user drained or stopped the node, or it was idle for too long. */
     LEFT,
     /** The cluster removed the node: it was unreachable or on the smaller side of a partition. */
     REMOVED,
@@ -233,7 +232,8 @@ public final class ClusterNode {
                             name, self(), devices(), settings.cluster().access().allowPrograms()),
                         search -> searches.crew(search, metrics::transferredBytes),
                         host,
-                        this::leave)))
+                        settings.cluster().leaveWhenIdle(),
+                        this::end)))
             .onFailure(SupervisorStrategy.restartWithBackoff(RESTART, LAST_RESTART, 0.1));
     ActorRef<WorkerHost.Command> workers =
         AskPattern.<SpawnProtocol.Command, ActorRef<WorkerHost.Command>>ask(
@@ -252,11 +252,6 @@ public final class ClusterNode {
                 AskPattern.<WorkerHost.Command, WorkerHost.Ended>ask(
                         workers, WorkerHost.End::new, END_PATIENCE, system.scheduler())
                     .handle((ended, late) -> Done.getInstance()));
-  }
-
-  private void leave() {
-    Cluster cluster = Cluster.get(system);
-    cluster.manager().tell(Leave.create(cluster.selfMember().address()));
   }
 
   /**

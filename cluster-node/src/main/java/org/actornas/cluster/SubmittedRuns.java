@@ -416,6 +416,7 @@ final class SubmittedRuns {
                     natives,
                     rejections)),
         parts::tokens,
+        () -> parts.busyNanos(System.nanoTime()).stream().mapToLong(Long::longValue).sum(),
         () -> {
           long now = System.nanoTime();
           return meter.load(

@@ -34,12 +34,14 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   /**
    * The actor's dependencies.
    *
+   * @param leaveWhenIdle the time without a task after which the node leaves; zero for never
    * @param leaveCluster a callback that runs when a drained node has no workers any more
    */
   record Partners(
       NodeDescription node,
       CrewFactory crews,
       ActorRef<HostProtocol> host,
+      Duration leaveWhenIdle,
       Runnable leaveCluster) {}
 
   /** Creates the crew for a search. This takes seconds, because it reads the search's corpus. */
@@ -53,12 +55,14 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
    * @param actor a function that creates the crew's behavior. Its argument is the actor to notify
    *     if the controller rejects all workers
    * @param tokens the number of tokens that the crew has trained on or evaluated
+   * @param busyNanos the time that the workers have computed, including calls in progress
    * @param load the workers' load; empty if it is not known yet
    * @param natives the workers' models. They use native memory and must be closed
    */
   record PreparedCrew(
       Function<ActorRef<WorkerCrew.Rejection>, Behavior<WorkerCrew.Command>> actor,
       LongSupplier tokens,
+      LongSupplier busyNanos,
       Supplier<Optional<NodeLoad>> load,
       NativeResources natives) {}
 
@@ -98,6 +102,8 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
 
   private long tokensOfEarlierCrews;
   private long crews;
+  private long busyNanos;
+  private int preparations;
 
   private WorkerHost(
       ActorContext<Command> context, TimerScheduler<Command> timers, Partners partners) {
@@ -105,7 +111,8 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
     context.setLoggerName(WorkerHost.class);
     this.partners = partners;
     this.timers = timers;
-    this.core = new WorkerHostCore(partners.node().name(), context::getLog);
+    this.core =
+        new WorkerHostCore(partners.node().name(), partners.leaveWhenIdle(), context::getLog);
     this.background = new Background<>(context);
     this.replyTo = context.messageAdapter(NodeProtocol.class, Received::new);
     timers.startTimerWithFixedDelay(new EnlistNow(), Duration.ZERO, ENLIST_INTERVAL);
@@ -123,8 +130,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         .onMessage(EnlistNow.class, message -> onEnlistNow())
         .onMessage(Received.class, received -> act(core.onMessage(received.message())))
         .onMessage(Prepared.class, this::onPrepared)
-        .onMessage(
-            NotPrepared.class, failed -> act(core.onNotPrepared(failed.search(), failed.reason())))
+        .onMessage(NotPrepared.class, this::onNotPrepared)
         .onMessage(
             Rejection.class,
             rejection -> act(core.onRejected(rejection.search(), rejection.reason())))
@@ -146,7 +152,14 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
                 core.failure(),
                 crew.flatMap(held -> held.prepared().load().get()),
                 replyTo));
-    return this;
+    return tick();
+  }
+
+  private Behavior<Command> tick() {
+    long before = busyNanos;
+    busyNanos = crew.map(held -> held.prepared().busyNanos().getAsLong()).orElse(0L);
+    boolean isOpening = crew.filter(held -> held.prepared().natives().isOpening()).isPresent();
+    return act(core.onTick(busyNanos > before, preparations > 0 || isOpening));
   }
 
   private Behavior<Command> act(List<WorkerHostCore.Action> actions) {
@@ -166,13 +179,20 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   }
 
   private void prepare(NodeProtocol.Assigned search) {
+    preparations++;
     RunLogging.workOn(search.run());
     background.run(
         () -> new Prepared(search, partners.crews().prepare(search)),
         reason -> new NotPrepared(search, reason));
   }
 
+  private Behavior<Command> onNotPrepared(NotPrepared failed) {
+    preparations--;
+    return act(core.onNotPrepared(failed.search(), failed.reason()));
+  }
+
   private Behavior<Command> onPrepared(Prepared message) {
+    preparations--;
     if (core.acceptCrew(message.search())) {
       ActorRef<WorkerCrew.Rejection> rejections =
           getContext()

@@ -1,5 +1,6 @@
 package org.actornas.cluster;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ final class WorkerHostCore {
   private static final int MAX_RETRY_FACTOR = 20;
 
   private final String node;
+  private final Duration leaveWhenIdle;
   private final Supplier<Logger> log;
   private Optional<Assigned> assigned = Optional.empty();
 
@@ -51,8 +53,15 @@ final class WorkerHostCore {
   private boolean isDraining;
   private boolean isEnding;
 
-  WorkerHostCore(String node, Supplier<Logger> log) {
+  /** The time without a task. It is a sum of ticks, so suspended time does not count. */
+  private Duration idle = Duration.ZERO;
+
+  /**
+   * @param leaveWhenIdle the time without a task after which the node leaves; zero for never
+   */
+  WorkerHostCore(String node, Duration leaveWhenIdle, Supplier<Logger> log) {
     this.node = node;
+    this.leaveWhenIdle = leaveWhenIdle;
     this.log = log;
   }
 
@@ -101,8 +110,31 @@ final class WorkerHostCore {
     if (isDraining) {
       return List.of();
     }
-    isDraining = true;
     LogEvent.NODE_DRAINING.log(log.get(), node);
+    return drain();
+  }
+
+  /**
+   * Counts one {@link WorkerHost#ENLIST_INTERVAL}. Preparing only halts the idle time, and so does
+   * the attempt of a rejected crew. Otherwise the retries of a useless node would keep it for ever.
+   */
+  List<Action> onTick(boolean hasComputed, boolean isPreparing) {
+    if (hasComputed && failure.isEmpty()) {
+      idle = Duration.ZERO;
+    }
+    if (hasComputed || isPreparing || isLeaving() || leaveWhenIdle.isZero()) {
+      return List.of();
+    }
+    if (idle.compareTo(leaveWhenIdle) < 0) {
+      idle = idle.plus(WorkerHost.ENLIST_INTERVAL);
+      return List.of();
+    }
+    LogEvent.NODE_IDLE.log(log.get(), node, idle.toSeconds());
+    return drain();
+  }
+
+  private List<Action> drain() {
+    isDraining = true;
     return List.of(running.isPresent() ? Action.DRAIN_CREW : Action.LEAVE_CLUSTER);
   }
 
@@ -117,6 +149,7 @@ final class WorkerHostCore {
     }
     if (!isRejected) {
       failure = "";
+      idle = Duration.ZERO;
     }
     isRejected = false;
     hasLostController = false;

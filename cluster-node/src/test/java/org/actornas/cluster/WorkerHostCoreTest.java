@@ -3,6 +3,7 @@ package org.actornas.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.time.Duration;
 import org.actornas.cluster.WorkerHostCore.Action;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.NodeProtocol;
@@ -17,7 +18,8 @@ class WorkerHostCoreTest {
   private static final Assigned FIRST = search("first");
   private static final Assigned SECOND = search("second");
 
-  private final WorkerHostCore core = new WorkerHostCore("node", () -> NOPLogger.NOP_LOGGER);
+  private final WorkerHostCore core =
+      new WorkerHostCore("node", Duration.ofSeconds(10), () -> NOPLogger.NOP_LOGGER);
 
   private static Assigned search(String run) {
     return new Assigned(
@@ -119,5 +121,46 @@ class WorkerHostCoreTest {
 
     assertThat(core.onRetry()).isEmpty();
     assertThat(core.failure()).isEmpty();
+  }
+
+  @Test
+  void a_node_without_a_search_leaves_once_after_the_idle_time() {
+    core.onMessage(new NodeProtocol.Unassigned());
+    staysFor(10, false, false);
+
+    assertThat(core.onTick(false, false)).containsExactly(Action.LEAVE_CLUSTER);
+    staysFor(20, false, false);
+  }
+
+  @Test
+  void a_new_crew_and_each_task_start_the_idle_time_again() {
+    staysFor(10, false, false);
+    staysFor(60, false, true);
+    core.acceptCrew(FIRST);
+    staysFor(10, false, false);
+    staysFor(60, true, false);
+    staysFor(10, false, false);
+
+    assertThat(core.onTick(false, false)).containsExactly(Action.DRAIN_CREW);
+    assertThat(core.onCrewEnded(false)).containsExactly(Action.LEAVE_CLUSTER);
+  }
+
+  @Test
+  void retries_do_not_keep_a_rejected_node() {
+    core.acceptCrew(FIRST);
+    core.onRejected(FIRST, "other shapes");
+    staysFor(10, false, false);
+    core.onCrewEnded(false);
+    staysFor(4, false, true);
+    core.acceptCrew(FIRST);
+    staysFor(4, true, false);
+
+    assertThat(core.onTick(false, false)).containsExactly(Action.DRAIN_CREW);
+  }
+
+  private void staysFor(int seconds, boolean computes, boolean prepares) {
+    for (int passed = 0; passed < seconds; passed += 2) {
+      assertThat(core.onTick(computes, prepares)).isEmpty();
+    }
   }
 }

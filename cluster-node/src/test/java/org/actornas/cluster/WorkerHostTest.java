@@ -67,7 +67,7 @@ class WorkerHostTest {
         kit.spawn(
             WorkerHost.create(
                 new WorkerHost.Partners(
-                    NODE, this::prepare, host.ref(), () -> departures.add("left"))));
+                    NODE, this::prepare, host.ref(), Duration.ZERO, () -> departures.add("left"))));
   }
 
   @AfterEach
@@ -85,6 +85,7 @@ class WorkerHostTest {
           return crew();
         },
         () -> 7,
+        () -> 0,
         () -> Optional.of(LOAD),
         new NativeResources((resource, failure) -> {}));
   }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * failures.
  */
 public final class NativeResources {
+  private final AtomicInteger opening = new AtomicInteger();
   private final Map<String, NativeCalls<?>> calls = new LinkedHashMap<>();
   private final ProcessEnd end;
 
@@ -44,11 +46,26 @@ public final class NativeResources {
       String name, Device device, Supplier<? extends R> open) {
     calls.values().removeIf(NativeCalls::isClosed);
     NativeCalls<R> opened =
-        NativeCalls.onOwnThread(name, failure -> examined(failure, name, device), open);
+        NativeCalls.onOwnThread(
+            name, failure -> examined(failure, name, device), () -> counted(open));
     if (calls.putIfAbsent(name, opened) != null) {
       throw new IllegalStateException("there is a native resource " + name + " already");
     }
     return opened;
+  }
+
+  /** Whether a resource is being created, which can take long for a large model. */
+  public boolean isOpening() {
+    return opening.get() > 0;
+  }
+
+  private <R> R counted(Supplier<R> open) {
+    opening.incrementAndGet();
+    try {
+      return open.get();
+    } finally {
+      opening.decrementAndGet();
+    }
   }
 
   private Throwable examined(Throwable failure, String name, Device device) {

@@ -52,4 +52,13 @@ class NodeCommandTest {
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(ended.err()).contains("can't listen to nas.cluster.host and port, 192.0.2.7");
   }
+
+  @Test
+  void a_core_node_cannot_leave_when_idle() {
+    SmallSearch.Ended ended =
+        SmallSearch.plain("node", "--role=core,worker", "--set=cluster.leave-when-idle=5m");
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains("nas.cluster.leave-when-idle", "without the role core");
+  }
 }

@@ -79,6 +79,12 @@ final class ClusterKeys {
 
   /** Checks the rules that involve two keys. */
   static void compare(SettingsReader keys) {
+    keys.compare(
+        "cluster.leave-when-idle",
+        "cluster.roles",
+        (Duration idle, List<ClusterConfig.Role> roles) ->
+            idle.isZero() || !roles.contains(ClusterConfig.Role.CORE),
+        "expected 0 s, because nas.cluster.roles has core. Only a node without the role core can leave");
     for (String file : List.of("key", "certificate", "authority")) {
       keys.compare(
           "cluster.tls." + file,
