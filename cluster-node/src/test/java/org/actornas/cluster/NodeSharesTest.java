@@ -174,7 +174,8 @@ class NodeSharesTest {
   /** Divides the nodes between searches "a" and "b", which can use so many workers. */
   private static String capped(Map<String, Integer> devices, String before, int a, int b) {
     Map<String, String> now = new HashMap<>();
-    Arrays.stream(before.split(" ")).forEach(search -> now.put("node-" + (now.size() + 1), search));
+    Arrays.stream(before.split(" ", -1))
+        .forEach(search -> now.put("node-" + (now.size() + 1), search));
     return String.join(
         " ",
         new TreeMap<>(

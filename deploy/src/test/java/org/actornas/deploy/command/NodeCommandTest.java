@@ -61,4 +61,21 @@ class NodeCommandTest {
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(ended.err()).contains("nas.cluster.leave-when-idle", "without the role core");
   }
+
+  @Test
+  void a_pod_that_leaves_when_idle_is_warned_of_its_deployment() {
+    SmallSearch.Ended ended =
+        SmallSearch.plain(
+            "node",
+            "--role=worker",
+            "--set=cluster.directory=" + folder,
+            "--set=cluster.discovery=kubernetes",
+            "--set=cluster.leave-when-idle=5m",
+            "--set=cluster.tls.enabled=true", // the missing files end the node before it joins
+            "--set=cluster.tls.key=" + folder.resolve("n.key"),
+            "--set=cluster.tls.certificate=" + folder.resolve("n.crt"),
+            "--set=cluster.tls.authority=" + folder.resolve("ca.crt"));
+
+    assertThat(ended.out()).contains("A Deployment starts the node again");
+  }
 }
