@@ -112,6 +112,16 @@ public final class CudaDriver {
     return model;
   }
 
+  /** Whether a GPU has tensor cores for bfloat16. */
+  boolean hasMatrixUnits(Device gpu) {
+    try {
+      return visible().contains(gpu)
+          && model(number(result -> calls.cuDeviceGet(result, gpu.index()))).major() >= 8;
+    } catch (GpuException e) {
+      return false; // the check of a configured GPU reports the error
+    }
+  }
+
   private Model model(int handle) throws GpuException {
     byte[] name = new byte[256];
     succeed(calls.cuDeviceGetName(name, name.length, handle));

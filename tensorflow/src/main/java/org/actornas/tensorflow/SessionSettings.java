@@ -18,8 +18,10 @@ import org.tensorflow.proto.RewriterConfig;
  *     its own thread pool. With TensorFlow's shared default pool, sessions would block each other.
  *     On a CPU, the language model divides each minibatch among these threads, which changes the
  *     rounding
+ * @param precision the precision of the language model. Other graphs always use float32
  */
-public record SessionSettings(Device device, int intraOpThreads, int interOpThreads) {
+public record SessionSettings(
+    Device device, int intraOpThreads, int interOpThreads, Precision precision) {
   /**
    * Makes TensorFlow run operations on the thread that calls the session. Any negative thread count
    * has this effect.
@@ -32,6 +34,11 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
           "threads must be at least 1, but are %d (intra) and %d (inter)"
               .formatted(intraOpThreads, interOpThreads));
     }
+  }
+
+  /** Creates settings for float32. */
+  public SessionSettings(Device device, int intraOpThreads, int interOpThreads) {
+    this(device, intraOpThreads, interOpThreads, Precision.FLOAT32);
   }
 
   /**
@@ -55,7 +62,7 @@ public record SessionSettings(Device device, int intraOpThreads, int interOpThre
    * to add their terms in a repeatable order.
    */
   public SessionSettings sequential() {
-    return new SessionSettings(device, intraOpThreads, 1);
+    return new SessionSettings(device, intraOpThreads, 1, precision);
   }
 
   /**

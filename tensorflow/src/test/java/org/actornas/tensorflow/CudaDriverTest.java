@@ -147,4 +147,16 @@ class CudaDriverTest {
 
     assertThat(Gpus.andCpu(Optional.of(driver))).hasToString(devices);
   }
+
+  @Test
+  void a_visible_gpu_has_matrix_units_from_compute_capability_8_on() {
+    TwoGpus gpus = new TwoGpus();
+    CudaDriver asked = new CudaDriver(gpus);
+
+    assertThat(asked.hasMatrixUnits(Device.gpu(1))).isTrue();
+    assertThat(asked.hasMatrixUnits(Device.gpu(2))).isFalse();
+    gpus.capability = 75;
+    assertThat(asked.hasMatrixUnits(Device.gpu(1))).isFalse();
+    assertThat(gpus.contexts).isZero();
+  }
 }

@@ -138,7 +138,7 @@ public final class ArchitectureInput implements Wiring {
       this.tf = loop.tf();
       this.choices = activations.in(loop);
       this.parentNodes = parents.in(loop);
-      this.values = TensorList.empty(tf);
+      this.values = TensorList.empty(tf, TFloat32.class);
     }
 
     @Override
@@ -158,7 +158,8 @@ public final class ArchitectureInput implements Wiring {
 
     @Override
     public Operand<TFloat32> mean() {
-      return tf.math.mean(values.gather(tf, loop.invariant(averaged)), tf.constant(0));
+      return tf.math.mean(
+          values.gather(tf, loop.invariant(averaged), TFloat32.class), tf.constant(0));
     }
   }
 

@@ -11,6 +11,7 @@ import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
 
 /**
  * Backpropagation through time, from the last step to the first. A loop over the time steps
@@ -35,7 +36,7 @@ final class BackwardPass {
   private final ForwardPass.Trace trace;
   private final Wiring.Gradients gradients;
   private final @Nullable LoopVariable<TFloat32> dMemory; // from step t+1 to node 0
-  private final List<Operand<TFloat32>> dz = new ArrayList<>(); // by group, [k C, B] each
+  private final List<Operand<TFloating>> dz = new ArrayList<>(); // by group, [k C, B] each
   private final SortedMap<Integer, Operand<TFloat32>> dValues = new TreeMap<>(); // [H, B] each
 
   /**
@@ -44,7 +45,7 @@ final class BackwardPass {
    * @param matrices the gradients of the matrices of nodes 0 to N-1, [H, C] each
    * @param projection the gradient of the input projection {@code x_t W_x + b}, [T*B, C]
    */
-  record Gradients(List<Operand<TFloat32>> matrices, Operand<TFloat32> projection) {}
+  record Gradients(List<Operand<TFloat32>> matrices, Operand<TFloating> projection) {}
 
   /**
    * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
@@ -106,13 +107,13 @@ final class BackwardPass {
       parts.addAll(0, gradient.z());
       viaHighway.addAll(gradient.viaHighway());
     }
-    Operand<TFloat32> joined = rows.join(parts); // [k C, B]
+    Operand<TFloating> joined = loop.factor(rows.join(parts)); // [k C, B]
     dz.add(0, joined);
     return new InputGradient(cell.matrices().get(group).backward(loop, joined), viaHighway);
   }
 
   /** Records the gradients of the values of nodes 0 to N-1, [T, H, B] each. */
-  Sequences valueGradients() {
+  Sequences<TFloat32> valueGradients() {
     return loop.collect(List.copyOf(dValues.values()));
   }
 
@@ -122,9 +123,9 @@ final class BackwardPass {
    */
   Gradients weightGradients() {
     Ops tf = cell.scope().tf();
-    Sequences parents = forward.parents();
-    Sequences dzByStep = loop.collect(dz);
-    List<Operand<TFloat32>> copies = new ArrayList<>(); // dz by group, [T*B, k C] or [k C, T*B]
+    Sequences<TFloating> parents = forward.parents();
+    Sequences<TFloating> dzByStep = loop.collect(dz);
+    List<Operand<TFloating>> copies = new ArrayList<>(); // dz by group, [T*B, k C] or [k C, T*B]
     SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
     for (int group = 0; group < dz.size(); group++) {
       // Copy one group at a time, so that its product is likely to find the copy in the cache.
@@ -135,11 +136,11 @@ final class BackwardPass {
       // Columns are faster to copy, but the product must then transpose them. The first group's
       // copy is also the gradient of the projection, which needs rows.
       boolean asColumns = group > 0 && transposesCheaply(cell.hidden(), width);
-      Operand<TFloat32> p = cell.tokenColumns(parents.get(inTurn, group), cell.hidden());
-      Operand<TFloat32> ofGroup = dzByStep.get(inTurn, group);
+      Operand<TFloating> p = cell.tokenColumns(parents.get(inTurn, group), cell.hidden());
+      Operand<TFloating> ofGroup = dzByStep.get(inTurn, group);
       copies.add(asColumns ? cell.tokenColumns(ofGroup, width) : cell.tokenRows(ofGroup, width));
       Operand<TFloat32> sideBySide = // [H, k C]
-          tf.linalg.matMul(p, copies.get(group), MatMul.transposeB(asColumns));
+          Factors.product(tf, p, copies.get(group), MatMul.transposeB(asColumns));
       List<Operand<TFloat32>> ofNodes = MatrixAxis.columns(tf).split(sideBySide, nodes.size());
       for (int i = 0; i < nodes.size(); i++) {
         matrices.put(nodes.get(i), ofNodes.get(i));

@@ -8,6 +8,8 @@ import org.actornas.recurrent.form.Activation;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
+import org.tensorflow.types.family.TType;
 
 /**
  * Computes the gradient of the loss with respect to the weight of each choice, as in DARTS (Liu et
@@ -26,7 +28,7 @@ import org.tensorflow.types.TFloat32;
 final class ChoiceGradients {
   private final Recurrence cell;
   private final Ops tf;
-  private final Operand<TFloat32> previous; // h_{t-1} of all steps, [1, T*B, H]
+  private final Operand<TFloating> previous; // h_{t-1} of all steps, [1, T*B, H]
   private final Operand<TFloat32> highways; // the starts of the highway of node 0, [1, T*B, H]
   private final Operand<TFloat32> values; // the values of all nodes, [N, T*B, H]
   private final Operand<TFloat32> dValues; // their gradients, [N, T*B, H]
@@ -35,13 +37,13 @@ final class ChoiceGradients {
     this.cell = cell;
     this.tf = cell.scope().tf();
     this.previous = stack(forward.parents(), 1);
-    this.highways = cell.hasMemory() ? stack(forward.highways(), 1) : previous;
+    this.highways = cell.hasMemory() ? stack(forward.highways(), 1) : Factors.widen(tf, previous);
     this.values = stack(forward.values(), cell.wiring().nodes());
     this.dValues = stack(backward.valueGradients(), cell.wiring().nodes());
   }
 
   /** Stacks the first {@code count} sequences, with one row per token: [count, T*B, H]. */
-  private Operand<TFloat32> stack(Sequences sequences, int count) {
+  private <T extends TType> Operand<T> stack(Sequences<T> sequences, int count) {
     return tf.stack(
         IntStream.range(0, count)
             .mapToObj(i -> cell.tokenRows(sequences.get(tf, i), cell.hidden()))
@@ -55,7 +57,7 @@ final class ChoiceGradients {
    * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
    * @param edges the matrices of all edges, [N (N-1) / 2, H, C]
    */
-  Operand<TFloat32> of(Operand<TFloat32> projection, Operand<TFloat32> edges) {
+  Operand<TFloat32> of(Operand<TFloat32> projection, Operand<TFloating> edges) {
     int nodes = cell.wiring().nodes();
     int columns = cell.equations().parts() * cell.hidden();
     Operand<TFloat32> input = tf.reshape(projection, tf.constant(new int[] {1, -1, columns}));
@@ -64,9 +66,10 @@ final class ChoiceGradients {
             input,
             product(previous, tf.expandDims(cell.matrices().get(0).value(), tf.constant(0))));
     List<Operand<TFloat32>> rows = new ArrayList<>(List.of(of(0, z, highways)));
+    Operand<TFloating> factors = cell.scope().factor(values);
     for (int node = 1; node < nodes; node++) {
-      Operand<TFloat32> read = slice(values, 0, node);
-      rows.add(of(node, product(read, slice(edges, node * (node - 1) / 2, node)), read));
+      Operand<TFloating> ofEdges = slice(edges, node * (node - 1) / 2, node);
+      rows.add(of(node, product(slice(factors, 0, node), ofEdges), slice(values, 0, node)));
     }
     return tf.concat(rows, tf.constant(0));
   }
@@ -95,12 +98,17 @@ final class ChoiceGradients {
   }
 
   /** Returns {@code count} matrices, starting at index {@code begin}. */
-  private Operand<TFloat32> slice(Operand<TFloat32> matrices, int begin, int count) {
+  private <T extends TType> Operand<T> slice(Operand<T> matrices, int begin, int count) {
     return tf.slice(
         matrices, tf.constant(new int[] {begin, 0, 0}), tf.constant(new int[] {count, -1, -1}));
   }
 
-  private Operand<TFloat32> product(Operand<TFloat32> left, Operand<TFloat32> right) {
-    return tf.train.batchMatMul(left, right, TFloat32.class);
+  /**
+   * Only oneDNN uses a CPU's instructions for bfloat16. In float32, it would change the rounding.
+   */
+  private Operand<TFloat32> product(Operand<TFloating> left, Operand<TFloating> right) {
+    return Factors.isFloat32(left)
+        ? tf.train.batchMatMul(left, right, TFloat32.class)
+        : Factors.batchProduct(tf, left, right);
   }
 }

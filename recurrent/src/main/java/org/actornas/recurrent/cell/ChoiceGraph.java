@@ -10,6 +10,7 @@ import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
 
 /**
  * Scores a cell on a minibatch, and computes how the loss depends on each of the cell's decisions.
@@ -42,12 +43,14 @@ public final class ChoiceGraph {
       ArchitectureInput architecture) {
     this.hidden = shape.state();
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, architecture);
+    Operand<TFloating> factors = scope.factor(edges);
     for (int i = 0; i < scope.shardsFor(shape); i++) {
       TextInput text = TextInput.create(scope.tf(), hidden);
       Prediction prediction = model.predict(text);
       SoftmaxLoss.WithGradients softmax = prediction.softmax().meanWithGradients(1);
       replicas.add(
-          new Replica(text, softmax.mean(), prediction.choiceGradients(softmax.dOutputs(), edges)));
+          new Replica(
+              text, softmax.mean(), prediction.choiceGradients(softmax.dOutputs(), factors)));
     }
   }
 

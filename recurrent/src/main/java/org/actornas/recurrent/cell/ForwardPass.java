@@ -12,6 +12,7 @@ import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
+import org.tensorflow.types.family.TFloating;
 
 /** Computes the hidden states h_1 to h_T in a loop over the time steps. */
 final class ForwardPass implements Unrolling {
@@ -26,7 +27,7 @@ final class ForwardPass implements Unrolling {
   // tensors of the loop's body:
   private final Wiring.Values values;
   private final Operand<TFloat32> highway; // the start of the highway of node 0
-  private final List<Operand<TFloat32>> parents = new ArrayList<>(); // by group, [H, B] each
+  private final List<Operand<TFloating>> parents = new ArrayList<>(); // by group, [H, B] each
   private final SortedMap<Integer, NodeEquations.Value> nodes = new TreeMap<>();
   private final HiddenNormClip.Clipped state; // h_t
 
@@ -81,8 +82,9 @@ final class ForwardPass implements Unrolling {
 
   /** Returns {@code W^T p} for the input p of a group, [k C, B]. */
   private Operand<TFloat32> product(int group, Operand<TFloat32> parent) {
-    parents.add(parent);
-    return cell.matrices().get(group).forward(loop, parent);
+    Operand<TFloating> factor = loop.factor(parent);
+    parents.add(factor);
+    return cell.matrices().get(group).forward(loop, factor);
   }
 
   /**
@@ -121,7 +123,7 @@ final class ForwardPass implements Unrolling {
   }
 
   /** Records the start of the highway of node 0, [T, H, B]. */
-  Sequences highways() {
+  Sequences<TFloat32> highways() {
     return loop.collect(List.of(highway));
   }
 
@@ -139,12 +141,12 @@ final class ForwardPass implements Unrolling {
    * Records each group's input to its matrix product, [T, H, B]. For the first group, this is
    * h_{t-1} after dropout.
    */
-  Sequences parents() {
+  Sequences<TFloating> parents() {
     return loop.collect(parents);
   }
 
   /** Records the values of nodes 0 to N-1, [T, H, B] each. */
-  Sequences values() {
+  Sequences<TFloat32> values() {
     return loop.collect(nodes.values().stream().map(NodeEquations.Value::value).toList());
   }
 

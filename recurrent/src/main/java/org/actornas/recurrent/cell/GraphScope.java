@@ -1,10 +1,14 @@
 package org.actornas.recurrent.cell;
 
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.DeviceSpec;
 import org.tensorflow.Graph;
+import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
 
 /**
  * The graph and the device for a part of the model.
@@ -13,8 +17,9 @@ import org.tensorflow.op.Ops;
  * @param isCpu whether the graph is known to run on a CPU
  * @param shards the largest number of {@linkplain Shard shards} into which a model divides a
  *     minibatch
+ * @param precision the precision of the {@link Factors} of matrix products
  */
-public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards) {
+public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards, Precision precision) {
   /** Each shard needs a copy of the graph and memory for its gradients. */
   private static final int MAX_SHARDS = 4;
 
@@ -26,12 +31,18 @@ public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards) {
             .deviceIndex(device.tensorFlowIndex())
             .build();
     int shards = device.isGpu() ? 1 : Math.min(session.interOpThreads(), MAX_SHARDS);
-    return new GraphScope(graph, Ops.create(graph).withDevice(spec), !device.isGpu(), shards);
+    return new GraphScope(
+        graph, Ops.create(graph).withDevice(spec), !device.isGpu(), shards, session.precision());
   }
 
   /** Returns a scope for a graph that another program runs, on a device of its choice. */
   public static GraphScope portable(Graph graph) {
-    return new GraphScope(graph, Ops.create(graph), false, 1);
+    return new GraphScope(graph, Ops.create(graph), false, 1, Precision.FLOAT32);
+  }
+
+  /** Converts a tensor outside the time loops to a factor of matrix products. */
+  Operand<TFloating> factor(Operand<TFloat32> tensor) {
+    return Factors.of(tf, precision, tensor);
   }
 
   /** The most shards for a model. Batch normalization needs all streams together. */
@@ -41,6 +52,6 @@ public record GraphScope(Graph graph, Ops tf, boolean isCpu, int shards) {
 
   /** Returns a scope that prefixes operation names with {@code name}. */
   public GraphScope named(String name) {
-    return new GraphScope(graph, tf.withSubScope(name), isCpu, shards);
+    return new GraphScope(graph, tf.withSubScope(name), isCpu, shards, precision);
   }
 }

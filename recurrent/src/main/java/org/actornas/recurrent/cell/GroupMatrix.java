@@ -5,6 +5,7 @@ import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
 
 /**
  * The matrix W of a {@linkplain Wiring#groups node group}, and its products in the time loops. W
@@ -18,10 +19,10 @@ final class GroupMatrix {
   /** The smallest hidden size at which the matmul primitive is used. */
   static final int LARGE = 512;
 
-  private final Operand<TFloat32> value;
-  private final @Nullable Operand<TFloat32> transposed; // only for the matmul primitive
+  private final Operand<TFloating> value;
+  private final @Nullable Operand<TFloating> transposed; // only for the matmul primitive
 
-  GroupMatrix(GraphScope scope, Operand<TFloat32> value, int hidden) {
+  GroupMatrix(GraphScope scope, Operand<TFloating> value, int hidden) {
     Ops tf = scope.tf();
     this.value = value;
     this.transposed =
@@ -29,35 +30,21 @@ final class GroupMatrix {
   }
 
   /** Returns W. */
-  Operand<TFloat32> value() {
+  Operand<TFloating> value() {
     return value;
   }
 
   /** Returns {@code W^T p}, [k C, B], for the group's input p, [H, B]. */
-  Operand<TFloat32> forward(TimeLoop loop, Operand<TFloat32> p) {
+  Operand<TFloat32> forward(TimeLoop loop, Operand<TFloating> p) {
     return transposed == null
-        ? loop.tf().linalg.matMul(loop.invariant(value), p, MatMul.transposeA(true))
-        : batchMatMul(loop.tf(), loop.invariant(transposed), p);
+        ? Factors.product(loop.tf(), loop.invariant(value), p, MatMul.transposeA(true))
+        : Factors.batchProduct(loop.tf(), loop.invariant(transposed), p);
   }
 
   /** Returns {@code W dz}, [H, B], for the gradient dz of the pre-activations, [k C, B]. */
-  Operand<TFloat32> backward(TimeLoop loop, Operand<TFloat32> dz) {
+  Operand<TFloat32> backward(TimeLoop loop, Operand<TFloating> dz) {
     return transposed == null
-        ? loop.tf().linalg.matMul(loop.invariant(value), dz)
-        : batchMatMul(loop.tf(), loop.invariant(value), dz);
-  }
-
-  /**
-   * Multiplies two matrices with {@code BatchMatMulV2}. The Java API has a class only for {@code
-   * BatchMatMulV3}, which does not use the primitive.
-   */
-  private static Operand<TFloat32> batchMatMul(
-      Ops tf, Operand<TFloat32> left, Operand<TFloat32> right) {
-    return tf.scope()
-        .opBuilder("BatchMatMulV2", "BatchMatMul")
-        .addInput(left.asOutput())
-        .addInput(right.asOutput())
-        .build()
-        .output(0);
+        ? Factors.product(loop.tf(), loop.invariant(value), dz)
+        : Factors.batchProduct(loop.tf(), loop.invariant(value), dz);
   }
 }

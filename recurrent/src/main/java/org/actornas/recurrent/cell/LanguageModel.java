@@ -7,14 +7,14 @@ import java.util.List;
  * which the cell computes the hidden state h_t. Dropout turns h_t into the output o_t, from which
  * the softmax layer predicts the next token.
  *
- * <p>The model arranges the weights for their matrix products once. All {@linkplain Shard shards}
- * of a minibatch share the result.
+ * <p>The model converts and arranges the weights for their matrix products once. All {@linkplain
+ * Shard shards} of a minibatch share the result.
  */
 public final class LanguageModel {
   private final WeightsShape shape;
   private final CellWeights weights;
   private final Recurrence recurrence;
-  private final SoftmaxLoss.Layer softmax;
+  private final Prediction.OuterLayers layers;
 
   public LanguageModel(
       GraphScope scope,
@@ -27,7 +27,10 @@ public final class LanguageModel {
     MatrixAxis columns = MatrixAxis.columns(scope.tf());
     List<GroupMatrix> matrices =
         wiring.groups().stream()
-            .map(group -> columns.join(group.stream().map(weights.matrices()::get).toList()))
+            .map(
+                group ->
+                    columns.join(
+                        group.stream().map(weights.matrices()::get).map(scope::factor).toList()))
             .map(sideBySide -> new GroupMatrix(scope, sideBySide, shape.hidden()))
             .toList();
     this.recurrence =
@@ -39,7 +42,11 @@ public final class LanguageModel {
             StateScaling.of(shape.normalization(), maxHiddenNorm),
             wiring,
             matrices);
-    this.softmax = SoftmaxLoss.Layer.of(scope.tf(), weights.decoder(), weights.softmaxBias());
+    this.layers =
+        new Prediction.OuterLayers(
+            scope.factor(weights.input()),
+            weights.projection().map(scope::factor),
+            SoftmaxLoss.Layer.of(scope, weights.decoder(), weights.softmaxBias()));
   }
 
   /** Applies the model to a text, without dropout. */
@@ -49,6 +56,6 @@ public final class LanguageModel {
 
   /** Applies the model to a text, with the given dropout masks. */
   Prediction predict(TextInput text, DropoutInput dropout) {
-    return new Prediction(shape, weights, recurrence, softmax, text, dropout);
+    return new Prediction(shape, weights, recurrence, layers, text, dropout);
   }
 }

@@ -8,6 +8,8 @@ import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
+import org.tensorflow.types.family.TFloating;
+import org.tensorflow.types.family.TType;
 
 /**
  * An LSTM in place of a cell. The pre-activation {@code z = x_t W_x + b + h_{t-1} W_h} has four
@@ -26,7 +28,7 @@ final class LstmPass implements Unrolling {
   private final List<Operand<TFloat32>> last; // h_T and c_T
 
   // tensors of the loop's body, [H, B] each:
-  private final Operand<TFloat32> dropped; // h_{t-1} after dropout
+  private final Operand<TFloating> dropped; // h_{t-1} after dropout
   private final Operand<TFloat32> before; // c_{t-1}
   private final Operand<TFloat32> input;
   private final Operand<TFloat32> forget;
@@ -51,7 +53,7 @@ final class LstmPass implements Unrolling {
     LoopVariable<TFloat32> c = loop.variable(first.get(1));
 
     Ops tf = loop.tf();
-    this.dropped = loop.masked(h.value(), this.stateMask);
+    this.dropped = loop.factor(loop.masked(h.value(), this.stateMask));
     this.before = c.value();
     Operand<TFloat32> z =
         tf.math.add(
@@ -98,25 +100,26 @@ final class LstmPass implements Unrolling {
     Operand<TFloat32> dc =
         tf.math.add(
             dcNext.value(), Activations.gradient(tf, Activation.TANH, s, tf.math.mul(dh, o)));
-    Operand<TFloat32> dz =
-        MatrixAxis.rows(tf)
-            .join(
-                List.of(
-                    Activations.gradient(tf, Activation.SIGMOID, i, tf.math.mul(dc, u)),
-                    Activations.gradient(
-                        tf, Activation.SIGMOID, f, tf.math.mul(dc, tape.replay(before))),
-                    Activations.gradient(tf, Activation.TANH, u, tf.math.mul(dc, i)),
-                    Activations.gradient(tf, Activation.SIGMOID, o, tf.math.mul(dh, s))));
+    Operand<TFloating> dz =
+        back.factor(
+            MatrixAxis.rows(tf)
+                .join(
+                    List.of(
+                        Activations.gradient(tf, Activation.SIGMOID, i, tf.math.mul(dc, u)),
+                        Activations.gradient(
+                            tf, Activation.SIGMOID, f, tf.math.mul(dc, tape.replay(before))),
+                        Activations.gradient(tf, Activation.TANH, u, tf.math.mul(dc, i)),
+                        Activations.gradient(tf, Activation.SIGMOID, o, tf.math.mul(dh, s)))));
     var unusedH = dhNext.update(back.masked(cell.matrices().get(0).backward(back, dz), stateMask));
     var unusedC = dcNext.update(tf.math.mul(dc, f));
 
-    Operand<TFloat32> dProjection = cell.tokenRows(all(back, dz), 4 * cell.hidden());
-    Operand<TFloat32> parents = cell.tokenColumns(all(loop, dropped), cell.hidden());
+    Operand<TFloating> dProjection = cell.tokenRows(all(back, dz), 4 * cell.hidden());
+    Operand<TFloating> parents = cell.tokenColumns(all(loop, dropped), cell.hidden());
     return new BackwardPass.Gradients(
-        List.of(outer.linalg.matMul(parents, dProjection)), dProjection);
+        List.of(Factors.product(outer, parents, dProjection)), dProjection);
   }
 
-  private Operand<TFloat32> all(TimeLoop in, Operand<TFloat32> matrix) {
+  private <T extends TType> Operand<T> all(TimeLoop in, Operand<T> matrix) {
     return in.collect(List.of(matrix)).get(cell.scope().tf(), 0);
   }
 }

@@ -5,6 +5,7 @@ import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
+import org.tensorflow.types.family.TType;
 
 /**
  * Joins and splits matrices along one axis. All operations share one constant for the axis, because
@@ -29,7 +30,7 @@ final class MatrixAxis {
     return new MatrixAxis(tf, 1);
   }
 
-  Operand<TFloat32> join(List<Operand<TFloat32>> matrices) {
+  <T extends TType> Operand<T> join(List<Operand<T>> matrices) {
     return matrices.size() == 1 ? matrices.get(0) : tf.concat(matrices, axis);
   }
 

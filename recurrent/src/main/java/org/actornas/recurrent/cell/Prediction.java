@@ -1,41 +1,60 @@
 package org.actornas.recurrent.cell;
 
+import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
 
 /**
  * A {@link LanguageModel} applied to one text: its predictions, and the gradients of their loss.
  */
 public final class Prediction {
+  private final GraphScope scope;
   private final Ops tf;
   private final WeightsShape shape;
   private final CellWeights weights;
+  private final OuterLayers layers;
   private final Recurrence recurrence;
   private final TextInput text;
   private final DropoutInput dropout;
-  private final Operand<TFloat32> words; // x, [T*B, E]
+  private final Operand<TFloating> words; // x, [T*B, E]
   private final Operand<TFloat32> projection; // x_t W_x + b, [T, B, C]
   private final Unrolling forward;
   private final Operand<TFloat32> states; // h_1 to h_T, [T, B, H]
   private final Operand<TFloat32> outputs; // o, [T*B, H]
+  private final Operand<TFloating> outputFactor; // o, for the products with P
   private final SoftmaxLoss softmax;
+
+  /**
+   * The weights before and after the recurrence, as factors.
+   *
+   * @param input the matrix W_x, [E, C]
+   * @param projection the matrix P, [H, E]
+   */
+  record OuterLayers(
+      Operand<TFloating> input,
+      Optional<Operand<TFloating>> projection,
+      SoftmaxLoss.Layer softmax) {}
 
   Prediction(
       WeightsShape shape,
       CellWeights weights,
       Recurrence recurrence,
-      SoftmaxLoss.Layer layer,
+      OuterLayers layers,
       TextInput text,
       DropoutInput dropout) {
-    this.tf = recurrence.scope().tf();
+    this.scope = recurrence.scope();
+    this.tf = scope.tf();
     this.shape = shape;
     this.weights = weights;
+    this.layers = layers;
     this.recurrence = recurrence;
     this.text = text;
     this.dropout = dropout;
-    this.words = inputDropout(tf.gather(weights.embedding(), text.tokens(), tf.constant(0)));
+    this.words =
+        scope.factor(inputDropout(tf.gather(weights.embedding(), text.tokens(), tf.constant(0))));
     this.projection = projection();
     this.forward =
         shape.isLstm()
@@ -44,11 +63,13 @@ public final class Prediction {
     this.states = forward.states();
     this.outputs =
         TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
+    this.outputFactor = scope.factor(outputs);
     Operand<TFloat32> read =
-        weights.projection().isEmpty()
-            ? outputs
-            : tf.linalg.matMul(outputs, weights.projection().get());
-    this.softmax = new SoftmaxLoss(tf, layer, read, text.targets());
+        layers
+            .projection()
+            .map(matrix -> Factors.product(tf, outputFactor, matrix))
+            .orElse(outputs);
+    this.softmax = new SoftmaxLoss(scope, layers.softmax(), read, text.targets());
   }
 
   /**
@@ -67,7 +88,7 @@ public final class Prediction {
   /** Computes the input projection {@code x_t W_x + b} for all time steps at once: [T, B, C]. */
   private Operand<TFloat32> projection() {
     Operand<TFloat32> projected =
-        tf.nn.biasAdd(tf.linalg.matMul(words, weights.input()), weights.inputBias());
+        tf.nn.biasAdd(Factors.product(tf, words, layers.input()), weights.inputBias());
     return text.byStep(tf, projected, shape.cellColumns());
   }
 
@@ -92,24 +113,25 @@ public final class Prediction {
     // run that long product last, while the other threads are idle.
     Operand<TFloat32> dOutputs =
         tf.withControlDependencies(loss.dLayer().predicted()).identity(loss.dOutputs());
-    if (weights.projection().isPresent()) {
-      dOutputs = tf.linalg.matMul(dOutputs, weights.projection().get(), MatMul.transposeB(true));
+    Optional<Operand<TFloat32>> dProjection = Optional.empty();
+    if (layers.projection().isPresent()) {
+      Operand<TFloating> dRead = scope.factor(dOutputs);
+      dProjection = Optional.of(Factors.product(tf, outputFactor, dRead, MatMul.transposeA(true)));
+      dOutputs = Factors.product(tf, dRead, layers.projection().get(), MatMul.transposeB(true));
     }
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
     BackwardPass.Gradients cell = forward.gradients(dStates);
-    Operand<TFloat32> dz = cell.projection(); // [T*B, C]
+    Operand<TFloating> dz = cell.projection(); // [T*B, C]
     Operand<TFloat32> dWords = // dx = dz W_x^T
-        inputDropout(tf.linalg.matMul(dz, weights.input(), MatMul.transposeB(true)));
+        inputDropout(Factors.product(tf, dz, layers.input(), MatMul.transposeB(true)));
     return new ShardGradients(
         loss.mean(),
         loss.dLayer(),
         new SparseRows(text.tokens(), dWords),
-        tf.linalg.matMul(words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
-        tf.reduceSum(dz, tf.constant(0)),
+        Factors.product(tf, words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
+        tf.reduceSum(Factors.widen(tf, dz), tf.constant(0)),
         cell.matrices(),
-        weights
-            .projection()
-            .map(any -> tf.linalg.matMul(outputs, loss.dOutputs(), MatMul.transposeA(true))));
+        dProjection);
   }
 
   /**
@@ -117,7 +139,7 @@ public final class Prediction {
    *
    * @param dOutputs the gradient of the softmax loss with respect to the cell's outputs, [T*B, H]
    */
-  Operand<TFloat32> choiceGradients(Operand<TFloat32> dOutputs, Operand<TFloat32> edges) {
+  Operand<TFloat32> choiceGradients(Operand<TFloat32> dOutputs, Operand<TFloating> edges) {
     ForwardPass cell = (ForwardPass) forward; // an LSTM has no choices
     BackwardPass backward = new BackwardPass(cell, statesGradient(dOutputs, Penalties.NONE));
     return new ChoiceGradients(recurrence, cell, backward).of(projection, edges);

@@ -4,6 +4,7 @@ import java.util.List;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TType;
 
 /**
  * The recurrence {@code h_t = cell(x_t, h_{t-1})}: the common part of {@link ForwardPass} and
@@ -37,12 +38,12 @@ record Recurrence(
    * Transposes the matrix of each time step. This converts [T, B, n] to the layout of the loops,
    * [T, n, B], and back.
    */
-  Operand<TFloat32> transposeSteps(Operand<TFloat32> matrices) {
+  <T extends TType> Operand<T> transposeSteps(Operand<T> matrices) {
     return scope.tf().linalg.transpose(matrices, scope.tf().array(0, 2, 1));
   }
 
   /** Converts the matrices of all time steps from [T, n, B] to one row per token, [T*B, n]. */
-  Operand<TFloat32> tokenRows(Operand<TFloat32> matrices, int n) {
+  <T extends TType> Operand<T> tokenRows(Operand<T> matrices, int n) {
     return TextInput.rows(scope.tf(), transposeSteps(matrices), n);
   }
 
@@ -50,7 +51,7 @@ record Recurrence(
    * Converts the matrices of all time steps from [T, n, B] to one column per token, [n, T*B]. This
    * is faster than {@link #tokenRows}, because the values of the B streams stay together.
    */
-  Operand<TFloat32> tokenColumns(Operand<TFloat32> matrices, int n) {
+  <T extends TType> Operand<T> tokenColumns(Operand<T> matrices, int n) {
     Ops tf = scope.tf();
     return tf.reshape(tf.linalg.transpose(matrices, tf.array(1, 0, 2)), tf.array(n, -1));
   }

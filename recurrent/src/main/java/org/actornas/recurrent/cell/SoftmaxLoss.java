@@ -9,6 +9,7 @@ import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TBool;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
+import org.tensorflow.types.family.TFloating;
 
 /**
  * The negative log-likelihood of the targets under {@code p = softmax(o D^T + b)}. Here o holds the
@@ -19,6 +20,7 @@ public final class SoftmaxLoss {
   /** The logarithm of a smaller probability can be inaccurate, because float32 underflows. */
   private static final float MIN_PROBABILITY = 1e-30f;
 
+  private final GraphScope scope;
   private final Ops tf;
   private final Layer layer;
   private final Operand<TFloat32> outputs; // o, [T*B, H]
@@ -33,12 +35,15 @@ public final class SoftmaxLoss {
    * @param joined the matrix {@code [D, b]^T}, [H+1, V]. For small H, a product with this copy is
    *     faster than one that transposes D itself
    */
-  record Layer(Operand<TFloat32> decoder, Operand<TFloat32> bias, Operand<TFloat32> joined) {
-    static Layer of(Ops tf, Operand<TFloat32> decoder, Operand<TFloat32> bias) {
-      List<Operand<TFloat32>> parts =
+  record Layer(Operand<TFloating> decoder, Operand<TFloat32> bias, Operand<TFloating> joined) {
+    static Layer of(GraphScope scope, Operand<TFloat32> decoder, Operand<TFloat32> bias) {
+      Ops tf = scope.tf();
+      Operand<TFloating> factor = scope.factor(decoder);
+      List<Operand<TFloating>> parts =
           List.of(
-              tf.linalg.transpose(decoder, tf.array(1, 0)), tf.expandDims(bias, tf.constant(0)));
-      return new Layer(decoder, bias, MatrixAxis.rows(tf).join(parts));
+              tf.linalg.transpose(factor, tf.array(1, 0)),
+              tf.expandDims(scope.factor(bias), tf.constant(0)));
+      return new Layer(factor, bias, MatrixAxis.rows(tf).join(parts));
     }
   }
 
@@ -77,8 +82,9 @@ public final class SoftmaxLoss {
     }
   }
 
-  SoftmaxLoss(Ops tf, Layer layer, Operand<TFloat32> outputs, Operand<TInt32> targets) {
-    this.tf = tf;
+  SoftmaxLoss(GraphScope scope, Layer layer, Operand<TFloat32> outputs, Operand<TInt32> targets) {
+    this.scope = scope;
+    this.tf = scope.tf();
     this.layer = layer;
     this.outputs = outputs;
     Operand<TFloat32> ones =
@@ -90,7 +96,8 @@ public final class SoftmaxLoss {
   /** Returns the logits {@code o D^T + b}, with shape [T*B, V]. */
   public Operand<TFloat32> logits() {
     return tf.nn.biasAdd(
-        tf.linalg.matMul(outputs, layer.decoder(), MatMul.transposeB(true)), layer.bias());
+        Factors.product(tf, scope.factor(outputs), layer.decoder(), MatMul.transposeB(true)),
+        layer.bias());
   }
 
   /**
@@ -98,7 +105,7 @@ public final class SoftmaxLoss {
    * a pass over the logits. It is faster than {@link #logits} for a whole minibatch.
    */
   private Operand<TFloat32> fusedLogits(Operand<TFloat32> left) {
-    return tf.linalg.matMul(left, layer.joined());
+    return Factors.product(tf, scope.factor(left), layer.joined());
   }
 
   /** Returns the total loss of all targets, as a scalar. */
@@ -147,17 +154,20 @@ public final class SoftmaxLoss {
     Operand<TFloat32> p = tf.nn.softmax(fusedLogits(outputsAndOne));
     Operand<TFloat32> share =
         tf.math.div(tf.constant(weight), tf.dtypes.cast(tf.size(targets), TFloat32.class));
+    // Both terms of each difference use the same rounded factor, so that its error cancels.
+    Operand<TFloating> pFactor = scope.factor(p);
     Operand<TFloat32> dOutputs =
         tf.math.sub(
-            tf.linalg.matMul(p, layer.decoder()),
-            tf.gather(layer.decoder(), targets, tf.constant(0)));
+            Factors.product(tf, pFactor, layer.decoder()),
+            Factors.widen(tf, tf.gather(layer.decoder(), targets, tf.constant(0))));
 
-    Operand<TFloat32> scaled = tf.math.mul(outputsAndOne, share);
+    Operand<TFloating> scaled = scope.factor(tf.math.mul(outputsAndOne, share));
     // For small H, this product is faster than its transpose p^T [o, 1].
-    Operand<TFloat32> product = tf.linalg.matMul(scaled, p, MatMul.transposeA(true)); // [H+1, V]
+    Operand<TFloat32> product =
+        Factors.product(tf, scaled, pFactor, MatMul.transposeA(true)); // [H+1, V]
     return new WithGradients(
         tf.math.mul(total(p), share),
         tf.math.mul(dOutputs, share),
-        new LayerGradient(product, new SparseRows(targets, scaled)));
+        new LayerGradient(product, new SparseRows(targets, Factors.widen(tf, scaled))));
   }
 }

@@ -22,10 +22,10 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
   }
 
   /** Creates an empty list, to which a loop can append matrices of any shape. */
-  static TensorList empty(Ops tf) {
+  static TensorList empty(Ops tf, Class<? extends TType> type) {
     Operand<TInt32> anyShape = tf.array(-1, -1);
     Operand<TInt32> unlimited = tf.constant(-1);
-    return new TensorList(tf.emptyTensorList(anyShape, unlimited, TFloat32.class), anyShape);
+    return new TensorList(tf.emptyTensorList(anyShape, unlimited, type), anyShape);
   }
 
   /** Splits a tensor along its first axis. */
@@ -40,7 +40,7 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
   }
 
   /** Returns a copy of this list with {@code element} appended. */
-  TensorList plus(Ops tf, Operand<TFloat32> element) {
+  TensorList plus(Ops tf, Operand<?> element) {
     return new TensorList(tf.tensorListPushBack(handle, element), elementShape);
   }
 
@@ -49,7 +49,7 @@ record TensorList(Operand<TType> handle, Operand<TInt32> elementShape) {
   }
 
   /** Stacks the elements at {@code indices} into a tensor of shape [indices, rows, columns]. */
-  Operand<TFloat32> gather(Ops tf, Operand<TInt32> indices) {
-    return tf.tensorListGather(handle, indices, elementShape, TFloat32.class);
+  <T extends TType> Operand<T> gather(Ops tf, Operand<TInt32> indices, Class<T> type) {
+    return tf.tensorListGather(handle, indices, elementShape, type);
   }
 }

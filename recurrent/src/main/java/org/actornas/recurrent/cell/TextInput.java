@@ -9,6 +9,7 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
+import org.tensorflow.types.family.TType;
 
 /**
  * A minibatch and its initial hidden state, as tensors.
@@ -71,7 +72,7 @@ public record TextInput(
   }
 
   /** Reshapes [T, B, columns] to [T*B, columns]. */
-  static Operand<TFloat32> rows(Ops tf, Operand<TFloat32> matrices, int columns) {
+  static <T extends TType> Operand<T> rows(Ops tf, Operand<T> matrices, int columns) {
     return tf.reshape(matrices, tf.constant(new int[] {-1, columns}));
   }
 }

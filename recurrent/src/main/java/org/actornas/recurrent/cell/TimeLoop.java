@@ -14,6 +14,7 @@ import org.tensorflow.op.core.SwitchCond;
 import org.tensorflow.types.TBool;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
+import org.tensorflow.types.family.TFloating;
 import org.tensorflow.types.family.TType;
 
 /**
@@ -95,6 +96,11 @@ final class TimeLoop {
     return mask == null ? value : body.math.mul(value, invariant(mask));
   }
 
+  /** Converts a tensor of the body to a factor of matrix products. */
+  Operand<TFloating> factor(Operand<TFloat32> tensor) {
+    return Factors.of(body, scope.precision(), tensor);
+  }
+
   /** Adds a loop variable. The caller must {@linkplain LoopVariable#update update} it once. */
   <T extends TType> LoopVariable<T> variable(Operand<T> initial) {
     return new LoopVariable<>(enter(initial));
@@ -106,19 +112,20 @@ final class TimeLoop {
   }
 
   /** Records the values that matrices of the body have in all time steps. */
-  Sequences collect(List<Operand<TFloat32>> matrices) {
+  <T extends TType> Sequences<T> collect(List<Operand<T>> matrices) {
+    Class<T> type = matrices.get(0).type();
     Ops tf = scope.tf();
     // All matrices share one list, because each loop variable adds operations to each iteration.
-    TensorList empty = TensorList.empty(tf);
+    TensorList empty = TensorList.empty(tf, type);
     LoopVariable<TType> variable = variable(empty.handle());
     TensorList list = new TensorList(variable.value(), empty.elementShape());
-    for (Operand<TFloat32> matrix : matrices) {
+    for (Operand<T> matrix : matrices) {
       list = list.plus(body, matrix);
     }
     TensorList all = new TensorList(variable.update(list.handle()), empty.elementShape());
     Operand<TInt32> count = tf.constant(matrices.size());
     Operand<TInt32> ascending = tf.range(tf.constant(0), tf.math.mul(steps, count), count);
-    return new Sequences(all, backward ? tf.reverse(ascending, tf.array(0)) : ascending);
+    return new Sequences<>(all, type, backward ? tf.reverse(ascending, tf.array(0)) : ascending);
   }
 
   /**
@@ -126,13 +133,13 @@ final class TimeLoop {
    *
    * @param starts the index in the list of each time step's first matrix, [T]
    */
-  record Sequences(TensorList list, Operand<TInt32> starts) {
+  record Sequences<T extends TType>(TensorList list, Class<T> type, Operand<TInt32> starts) {
     /**
      * Copies the values of one matrix into a tensor, [T, rows, columns]. Time step 0 comes first,
      * even if the loop runs backward.
      */
-    Operand<TFloat32> get(Ops tf, int matrix) {
-      return list.gather(tf, tf.math.add(starts, tf.constant(matrix)));
+    Operand<T> get(Ops tf, int matrix) {
+      return list.gather(tf, tf.math.add(starts, tf.constant(matrix)), type);
     }
   }
 

@@ -17,6 +17,7 @@ import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.export.ServingModel;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
@@ -46,7 +47,7 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
     this.nanoTime = clock(worker);
     try {
       // An export knows no device, so it lacks the products that suit only a CPU.
-      scope = new GraphScope(graph, GraphScope.of(graph, worker).tf(), false, 1);
+      scope = new GraphScope(graph, GraphScope.of(graph, worker).tf(), false, 1, Precision.FLOAT32);
       weights =
           ServingModel.constants(
               scope.tf(),

@@ -40,13 +40,13 @@ class GroupMatrixTest {
         Session session = SessionSettings.singleThreaded().open(graph)) {
       GraphScope scope = GraphScope.of(graph, SessionSettings.singleThreaded());
       Ops tf = scope.tf();
-      GroupMatrix matrix = new GroupMatrix(scope, tf.constant(w), hidden);
+      GroupMatrix matrix = new GroupMatrix(scope, scope.factor(tf.constant(w)), hidden);
       TimeLoop loop = TimeLoop.forward(scope, tf.constant(1));
-      TimeLoop.Sequences products =
+      TimeLoop.Sequences<TFloat32> products =
           loop.collect(
               List.of(
-                  matrix.forward(loop, loop.invariant(tf.constant(p))),
-                  matrix.backward(loop, loop.invariant(tf.constant(dz)))));
+                  matrix.forward(loop, loop.invariant(scope.factor(tf.constant(p)))),
+                  matrix.backward(loop, loop.invariant(scope.factor(tf.constant(dz))))));
       try (Result result =
           session.runner().fetch(products.get(tf, 0)).fetch(products.get(tf, 1)).run()) {
         assertThat(Feeds.array(result, 0)).isEqualTo(forward);
@@ -65,7 +65,9 @@ class GroupMatrixTest {
   }
 
   private static boolean copies(GraphScope scope) {
-    var unused = new GroupMatrix(scope, scope.tf().placeholder(TFloat32.class), GroupMatrix.LARGE);
+    var unused =
+        new GroupMatrix(
+            scope, scope.factor(scope.tf().placeholder(TFloat32.class)), GroupMatrix.LARGE);
     return scope.graph().toGraphDef().getNodeList().stream()
         .anyMatch(node -> node.getOp().equals("Transpose"));
   }

@@ -21,12 +21,15 @@ class SoftmaxLossTest {
   void loss_and_gradients_are_right_however_improbable_the_target_is(float other) {
     try (Graph graph = new Graph();
         Session session = SessionSettings.singleThreaded().open(graph)) {
-      Ops tf = Ops.create(graph);
+      GraphScope scope = GraphScope.portable(graph);
+      Ops tf = scope.tf();
       SoftmaxLoss.WithGradients loss =
           new SoftmaxLoss(
-                  tf,
+                  scope,
                   SoftmaxLoss.Layer.of(
-                      tf, tf.constant(new float[][] {{0}, {other / 2}}), tf.constant(new float[2])),
+                      scope,
+                      tf.constant(new float[][] {{0}, {other / 2}}),
+                      tf.constant(new float[2])),
                   tf.constant(new float[][] {{2}}),
                   tf.constant(new int[] {0}))
               .meanWithGradients(1);

@@ -67,7 +67,7 @@ class TimeLoopTest {
     LoopVariable<TFloat32> number = loop.variable(zero);
     Operand<TFloat32> next = append(loop, number, loop.current(digits));
     var unused = number.update(next);
-    TimeLoop.Sequences collected = loop.collect(List.of(number.value(), next));
+    TimeLoop.Sequences<TFloat32> collected = loop.collect(List.of(number.value(), next));
 
     assertThat(value(collected.get(tf, 0))).containsExactly(32, 3, 0);
     assertThat(value(collected.get(tf, 1))).containsExactly(321, 32, 3);
@@ -80,7 +80,7 @@ class TimeLoopTest {
     Operand<TFloat32> digit = forward.current(digits);
     Operand<TFloat32> square = forward.tf().math.square(digit);
     Tape tape = new Tape(tf, forward, backward, List.of(digit, square));
-    TimeLoop.Sequences replayed =
+    TimeLoop.Sequences<TFloat32> replayed =
         backward.collect(List.of(tape.replay(square), tape.replay(digit)));
 
     assertThat(value(replayed.get(tf, 0))).containsExactly(1, 4, 9);

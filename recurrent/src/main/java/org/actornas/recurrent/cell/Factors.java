@@ -1,0 +1,61 @@
+package org.actornas.recurrent.cell;
+
+import org.actornas.tensorflow.Precision;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.op.linalg.MatMul;
+import org.tensorflow.types.TBfloat16;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
+
+/**
+ * Converts and multiplies the factors of matrix products. A factor has the type {@code TFloating}:
+ * float32 or bfloat16, as the {@link Precision} says. In float32, a conversion adds no operation.
+ * Convert a tensor once, before it is copied or enters a loop, and use it in all of its products.
+ *
+ * <p>TensorFlow's kernels sum in float32, but round the result to the type of the factors. None
+ * returns the float32 sum itself.
+ */
+final class Factors {
+  private Factors() {}
+
+  /** Converts a tensor to a factor. */
+  @SuppressWarnings("unchecked") // both types extend TFloating, and an operand is only read
+  static Operand<TFloating> of(Ops tf, Precision precision, Operand<TFloat32> tensor) {
+    Operand<? extends TFloating> factor =
+        precision == Precision.FLOAT32 ? tensor : tf.dtypes.cast(tensor, TBfloat16.class);
+    return (Operand<TFloating>) factor;
+  }
+
+  /** Converts a factor or a product to float32, which is exact. */
+  static Operand<TFloat32> widen(Ops tf, Operand<TFloating> factor) {
+    return isFloat32(factor)
+        ? factor.asOutput().expect(TFloat32.class)
+        : tf.dtypes.cast(factor, TFloat32.class);
+  }
+
+  static boolean isFloat32(Operand<TFloating> factor) {
+    return factor.type().equals(TFloat32.class);
+  }
+
+  /** Multiplies two matrices with {@code MatMul}. */
+  static Operand<TFloat32> product(
+      Ops tf, Operand<TFloating> left, Operand<TFloating> right, MatMul.Options... options) {
+    return widen(tf, tf.linalg.matMul(left, right, options));
+  }
+
+  /**
+   * Multiplies with {@code BatchMatMulV2}, which uses oneDNN's matmul primitive on a CPU. The Java
+   * API has a class only for {@code BatchMatMulV3}, which does not.
+   */
+  static Operand<TFloat32> batchProduct(Ops tf, Operand<TFloating> left, Operand<TFloating> right) {
+    return widen(
+        tf,
+        tf.scope()
+            .opBuilder("BatchMatMulV2", "BatchMatMul")
+            .addInput(left.asOutput())
+            .addInput(right.asOutput())
+            .build()
+            .output(0));
+  }
+}
