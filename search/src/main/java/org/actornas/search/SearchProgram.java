@@ -19,6 +19,7 @@ import org.actornas.protocol.log.Labelled;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.config.PrecisionChoice;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
@@ -85,6 +86,7 @@ public final class SearchProgram {
         "nas.tensorflow.inter-op-threads",
         Integer.toString(Math.min(most, config.threads().interOp())));
     keys.put("nas.tensorflow.gpu-math", Labelled.labelOf(config.gpuMath()));
+    keys.put(PrecisionChoice.KEY, Labelled.labelOf(config.precision()));
     keys.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
     return command;
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.programs.CommandPaths;
 import org.actornas.programs.ProgramSettings;
@@ -18,12 +19,14 @@ import org.actornas.programs.TrialSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.PrecisionChoice;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.MatrixUnits;
 
 /**
  * Finds the settings of a search that have no effect, or one that is easy to overlook. It needs the
@@ -51,6 +54,8 @@ public final class SettingNotes {
       List.of(
           new Group(Keys.SHARED_WEIGHTS, SHARED_WEIGHTS, ", which has no shared weights"),
           new Group(Keys.CORPUS, "corpus", ", because the program reads its own data"),
+          new Group(
+              Keys.CORPUS, "tensorflow.precision", ", because the program does the computing"),
           new Group(Keys.PROGRAM, PROGRAM, ", which runs no program"),
           new Group(
               Keys.COMMAND,
@@ -106,10 +111,33 @@ public final class SettingNotes {
 
   /** Returns the notes about the program of a search on a worker node. */
   public static List<SettingNote> onNode(SearchConfig config) {
-    return Stream.concat(
+    return Stream.of(
             hiddenGpus(config).stream(),
+            withoutMatrixUnits(config, MatrixUnits::existOn).stream(),
             paths(config, config.evaluation().program().folders().start()).stream())
+        .flatMap(some -> some)
         .toList();
+  }
+
+  /** Returns a note if the run asks for bfloat16 on a device that has no hardware for it. */
+  public static Optional<SettingNote> withoutMatrixUnits(
+      SearchConfig config, Predicate<Device> hasMatrixUnits) {
+    // The values are those of the run, even where a node has chosen float32 instead.
+    if (!"bfloat16".equals(config.values().get(PrecisionChoice.KEY))) {
+      return Optional.empty();
+    }
+    String effect =
+        config.precision() == PrecisionChoice.BFLOAT16
+            ? "it is slower than float32. Set tensorflow.precision = float32"
+            : "this node computes in float32";
+    return config.tensorFlowDevices().stream()
+        .filter(hasMatrixUnits.negate())
+        .findFirst()
+        .map(
+            device ->
+                new SettingNote(
+                    "tensorflow.precision",
+                    "%s has no matrix units for bfloat16, so %s".formatted(device, effect)));
   }
 
   private void addKind() {
@@ -188,7 +216,10 @@ public final class SettingNotes {
         true,
         "evaluation.score evaluation.step-name evaluation.step-pattern evaluation.repeats evaluation.keep-alive evaluation.keep-files",
         withKind + ", but only with kind = command");
-    idle(true, "tensorflow.gpu-math", withKind + ", because the program does the computing");
+    idle(
+        true,
+        "tensorflow.gpu-math tensorflow.precision",
+        withKind + ", because the program does the computing");
     float factor = config.search().shared().learningRate().initial();
     if (factor < 1 / USUAL_FACTOR || factor > USUAL_FACTOR) {
       notes.add(
@@ -232,6 +263,7 @@ public final class SettingNotes {
     if (!isSetByUser("nas." + DEVICES) || isInRunFile("nas." + DEVICES)) {
       hiddenGpus(config).ifPresent(notes::add);
     }
+    withoutMatrixUnits(config, MatrixUnits::existOn).ifPresent(notes::add);
   }
 
   /**

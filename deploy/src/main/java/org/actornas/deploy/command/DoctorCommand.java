@@ -27,12 +27,15 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InvalidConfigException, JsonProcessingException {
     ResolvedConfig resolved =
-        config.sources().resolve().withWorkers(Runtime.getRuntime().availableProcessors());
+        config
+            .sources()
+            .resolve()
+            .withWorkers(Runtime.getRuntime().availableProcessors())
+            .withPrecision();
     List<Check> checks = new ArrayList<>(Machine.checks(resolved));
     show(checks);
     // checked last, because TensorFlow takes seconds to load (a minute on first use)
-    List<Check> tensorFlow =
-        Machine.tensorFlow(resolved.settings().tensorFlowDevices(), resolved.settings().gpuMath());
+    List<Check> tensorFlow = Machine.tensorFlow(resolved.settings());
     show(tensorFlow);
     checks.addAll(tensorFlow);
     if (json) {

@@ -1,5 +1,6 @@
 package org.actornas.deploy.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.actornas.recurrent.model.ProbeStep;
@@ -9,30 +10,39 @@ import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuException;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.Gpus;
+import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
 
-/** The checks of {@code nas doctor} for each configured GPU. */
+/** The checks of {@code nas doctor} for each configured GPU, and for a CPU that uses bfloat16. */
 final class GpuChecks {
   private static final double LOSS_TOLERANCE = 0.001;
 
   /** TF32 has three digits, and its rounding moves some inputs of a ReLU across zero. */
   private static final double GRADIENT_TOLERANCE = 0.05;
 
+  /** The factor on both tolerances for bfloat16, which has three bits fewer than TF32. */
+  private static final double BFLOAT16_FACTOR = 3;
+
   private GpuChecks() {}
 
-  static List<Check> of(Device gpu, GpuMath math) {
-    SessionSettings session = new SessionSettings(gpu, 1, 2);
+  static List<Check> of(Device device, GpuMath math, Precision precision) {
+    SessionSettings session = new SessionSettings(device, 1, device.isGpu() ? 2 : 1, precision);
     try {
-      return List.of(
-          model(gpu, Gpus.open(session, math)),
+      List<Check> checks = new ArrayList<>();
+      if (device.isGpu()) {
+        checks.add(model(device, Gpus.open(session, math)));
+      }
+      checks.add(
           step(
-              gpu,
+              device,
+              precision,
               ProbeStep.on(session, System::nanoTime),
               ProbeStep.on(SessionSettings.singleThreaded(), System::nanoTime)));
+      return checks;
     } catch (GpuException e) {
-      return List.of(Check.bad(gpu.text(), String.valueOf(e.getMessage())));
+      return List.of(Check.bad(device.text(), String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
-      return List.of(Check.bad(gpu.text(), "a training step fails: " + FailureText.of(e)));
+      return List.of(Check.bad(device.text(), "a training step fails: " + FailureText.of(e)));
     }
   }
 
@@ -55,9 +65,10 @@ final class GpuChecks {
         : Check.ok(gpu.text(), model.toString());
   }
 
-  static Check step(Device gpu, ProbeStep found, ProbeStep cpu) {
+  static Check step(Device device, Precision precision, ProbeStep found, ProbeStep cpu) {
     double error = found.gradientError(cpu);
-    String name = gpu + " step";
+    String name = device + " step";
+    double factor = precision == Precision.BFLOAT16 ? BFLOAT16_FACTOR : 1;
     String results =
         String.format(
             Locale.ROOT,
@@ -68,10 +79,11 @@ final class GpuChecks {
     String speed =
         String.format(
             Locale.ROOT,
-            "%,.0f tokens/s, %.1f times as fast as one core",
+            "%,.0f tokens/s, %.1f times as fast as one core in float32",
             found.tokensPerSecond(),
             found.tokensPerSecond() / cpu.tokensPerSecond());
-    return Math.abs(found.loss() / cpu.loss() - 1) <= LOSS_TOLERANCE && error <= GRADIENT_TOLERANCE
+    return Math.abs(found.loss() / cpu.loss() - 1) <= factor * LOSS_TOLERANCE
+            && error <= factor * GRADIENT_TOLERANCE
         ? Check.ok(name, results + "; " + speed)
         : Check.bad(name, "wrong results: " + results + "; see docs/gpu.md#check-the-gpu");
   }

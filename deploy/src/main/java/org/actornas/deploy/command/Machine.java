@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
@@ -18,9 +20,10 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 import org.actornas.tensorflow.Device;
-import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.Gpus;
+import org.actornas.tensorflow.MatrixUnits;
 import org.actornas.tensorflow.NativeCache;
+import org.actornas.tensorflow.Precision;
 
 /** The checks of {@code nas doctor}. */
 final class Machine {
@@ -97,7 +100,9 @@ final class Machine {
    * Checks that TensorFlow loads and that the requested devices exist. On first use, TensorFlow
    * unpacks its native library.
    */
-  static List<Check> tensorFlow(List<Device> wanted, GpuMath math) {
+  static List<Check> tensorFlow(SearchConfig config) {
+    List<Device> wanted = config.tensorFlowDevices();
+    Precision precision = config.precision().ofSessions();
     try {
       Path cache = NativeCache.require();
       List<Check> checks = new ArrayList<>();
@@ -107,16 +112,32 @@ final class Machine {
       if (Gpus.isCudaBuild() && wanted.stream().noneMatch(Device::isGpu)) {
         checks.add(GpuChecks.untested());
       }
+      if (!wanted.isEmpty()) {
+        checks.add(precision(precision, wanted, MatrixUnits::existOn));
+      }
       wanted.stream()
-          .filter(Device::isGpu)
+          .filter(device -> device.isGpu() || precision == Precision.BFLOAT16)
           .distinct()
-          .forEach(gpu -> checks.addAll(GpuChecks.of(gpu, math)));
+          .forEach(device -> checks.addAll(GpuChecks.of(device, config.gpuMath(), precision)));
       return checks;
     } catch (NativeCache.UnusableCacheException e) {
       return List.of(Check.bad("native cache", String.valueOf(e.getMessage())));
     } catch (LinkageError | RuntimeException e) {
       return List.of(Check.bad("tensorflow", "cannot be loaded: " + FailureText.of(e)));
     }
+  }
+
+  static Check precision(
+      Precision precision, List<Device> wanted, Predicate<Device> hasMatrixUnits) {
+    Optional<Device> lacking = wanted.stream().filter(hasMatrixUnits.negate()).findFirst();
+    String detail =
+        "%s; %s matrix units for bfloat16"
+            .formatted(
+                Labelled.labelOf(precision),
+                lacking.map(device -> device + " has no").orElse("every device has"));
+    return precision == Precision.BFLOAT16 && lacking.isPresent()
+        ? Check.warning("precision", detail + ", so float32 is faster")
+        : Check.ok("precision", detail);
   }
 
   static Check unknownWords(UnknownWords words) {

@@ -38,6 +38,7 @@ import org.actornas.search.FoundDevices;
 import org.actornas.search.LifeCycle;
 import org.actornas.search.LocalTraining;
 import org.actornas.search.RunDirectory;
+import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
@@ -47,6 +48,7 @@ import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Style;
+import org.actornas.tensorflow.MatrixUnits;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -158,7 +160,7 @@ final class TrainCommand implements Callable<Integer> {
     if (isBest() && run != null && showsEarlierResult(run, wanted)) {
       return ExitCode.OK.code();
     }
-    Assignment assignment = assignment(run, CorpusChecks.here(wanted));
+    Assignment assignment = assignment(run, CorpusChecks.here(wanted.withTrainingPrecision()));
     return inFolder(
         assignment.directory(),
         assignment.config(),
@@ -272,6 +274,8 @@ final class TrainCommand implements Callable<Integer> {
     boolean best = isBest();
     resolved.notes().forEach(err::println);
     SearchConfig settings = resolved.settings();
+    SettingNotes.withoutMatrixUnits(settings, MatrixUnits::existOn)
+        .ifPresent(note -> err.println(note.text()));
     GivenArchitecture given =
         best && run != null
             ? GivenArchitecture.best(run)

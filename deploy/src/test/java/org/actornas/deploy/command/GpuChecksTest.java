@@ -6,6 +6,7 @@ import java.util.List;
 import org.actornas.recurrent.model.ProbeStep;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,9 @@ class GpuChecksTest {
     ProbeStep found = ProbeStep.on(new SessionSettings(GPU, 1, 2), System::nanoTime);
     ProbeStep cpu = ProbeStep.on(new SessionSettings(Device.CPU, 1, 2), System::nanoTime);
 
-    assertThat(GpuChecks.step(GPU, found, cpu).text()).startsWith("ok").contains("tokens/s");
+    assertThat(GpuChecks.step(GPU, Precision.FLOAT32, found, cpu).text())
+        .startsWith("ok")
+        .contains("tokens/s");
     assertThat(found.gradientError(cpu)).isLessThan(0.001);
   }
 
@@ -30,7 +33,16 @@ class GpuChecksTest {
     ProbeStep cpu = new ProbeStep(7, List.of(new float[] {1}, new float[] {1000}), 1);
     ProbeStep found = new ProbeStep(loss, List.of(new float[] {change}, new float[] {1000}), 1);
 
-    assertThat(GpuChecks.step(GPU, found, cpu).state()).isEqualTo(state);
+    assertThat(GpuChecks.step(GPU, Precision.FLOAT32, found, cpu).state()).isEqualTo(state);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7.01, 1.1, OK", "7.1, 1, BAD", "7, 1.2, BAD"})
+  void bfloat16_has_wider_tolerances(double loss, float change, Check.State state) {
+    ProbeStep cpu = new ProbeStep(7, List.of(new float[] {1}), 1);
+    ProbeStep found = new ProbeStep(loss, List.of(new float[] {change}), 1);
+
+    assertThat(GpuChecks.step(GPU, Precision.BFLOAT16, found, cpu).state()).isEqualTo(state);
   }
 
   @ParameterizedTest

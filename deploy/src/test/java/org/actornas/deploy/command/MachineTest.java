@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.tensorflow.Device;
-import org.actornas.tensorflow.GpuMath;
+import org.actornas.tensorflow.Precision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -75,10 +75,31 @@ class MachineTest {
         .extracting(Check::name)
         .containsExactly(
             "java", "heap", "cores", "corpus", "unknown words", "memory", "run folder");
-    assertThat(Machine.tensorFlow(List.of(Device.CPU), GpuMath.FAST))
+    assertThat(Machine.tensorFlow(new ConfigSources().resolve().settings()))
         .filteredOn(check -> check.name().equals("devices"))
         .extracting(Check::state)
         .containsExactly(Check.State.OK);
+  }
+
+  @Test
+  void bfloat16_gets_a_step_on_the_cpu_that_agrees_with_float32() throws Exception {
+    ConfigSources mixed = new ConfigSources().assignment("tensorflow.precision=bfloat16");
+
+    assertThat(Machine.tensorFlow(mixed.resolve().settings()))
+        .filteredOn(check -> check.name().equals("cpu step"))
+        .extracting(Check::state)
+        .containsExactly(Check.State.OK);
+  }
+
+  @Test
+  void only_bfloat16_without_matrix_units_gets_a_warning() {
+    List<Device> both = List.of(Device.gpu(0), Device.CPU);
+
+    assertThat(Machine.precision(Precision.BFLOAT16, both, Device::isGpu).text())
+        .startsWith("warn")
+        .contains("cpu has no matrix units");
+    assertThat(Machine.precision(Precision.BFLOAT16, both, any -> true).text()).startsWith("ok");
+    assertThat(Machine.precision(Precision.FLOAT32, both, any -> false).text()).startsWith("ok");
   }
 
   @Test

@@ -90,8 +90,9 @@ class SubmitCommandTest {
     assertThat(body.path("run").asText()).isEqualTo("r1");
     String text = body.path("config").asText();
     assertThat(text)
-        .doesNotContain("elsewhere", " directory =", "devices", "count =", "log {", "tensorflow {")
-        .doesNotContain("cluster {");
+        .doesNotContain("elsewhere", " directory =", "devices", "count =", "log {", "op-threads =")
+        .doesNotContain("cluster {", "gpu-math =")
+        .contains("precision =");
     ResolvedConfig read = new ConfigSources().text(text, "what was submitted").resolve();
     assertThat(read.settings().evaluation().program().folders().start())
         .isEqualTo(Path.of("").toAbsolutePath());

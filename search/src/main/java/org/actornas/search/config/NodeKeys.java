@@ -11,7 +11,9 @@ final class NodeKeys {
           "nas.run.directory",
           "nas.workers.count",
           "nas.workers.devices",
-          "nas.tensorflow",
+          "nas.tensorflow.intra-op-threads",
+          "nas.tensorflow.inter-op-threads",
+          "nas.tensorflow.gpu-math",
           "nas.log",
           "akka");
 

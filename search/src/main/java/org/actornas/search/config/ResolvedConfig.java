@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.actornas.protocol.log.Labelled;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.MatrixUnits;
 
 /**
  * A valid configuration.
@@ -26,14 +28,15 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
 
   /**
    * Fills in the values that depend on this machine or the working directory. Chooses TensorFlow's
-   * thread counts if they are 0 and the number of workers if it is auto, and makes paths {@link
-   * #absolute}.
+   * thread counts if they are 0 and the number of workers and the precision if they are auto, and
+   * makes paths {@link #absolute}.
    *
    * @param cores the number of cores of this machine
    */
   public ResolvedConfig on(int cores) {
     SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
     return withWorkers(cores)
+        .withPrecision()
         .with("nas.tensorflow.intra-op-threads", threads.intraOp())
         .with("nas.tensorflow.inter-op-threads", threads.interOp())
         .absolute();
@@ -55,6 +58,25 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
         fillsCores
             ? workers.countToFill(threads, cores)
             : new TrialResources(settings, cores).count());
+  }
+
+  /** Chooses the precision of a search if it is auto. */
+  public ResolvedConfig withPrecision() {
+    return withPrecision(settings.trainedHidden());
+  }
+
+  private ResolvedConfig withPrecision(int hidden) {
+    PrecisionChoice chosen =
+        settings
+            .precision()
+            .chosen(hidden, settings.tensorFlowDevices(), settings.gpuMath(), MatrixUnits::existOn);
+    return with(PrecisionChoice.KEY, Labelled.labelOf(chosen));
+  }
+
+  /** Chooses the precision of a training from scratch if it is auto. */
+  public ResolvedConfig withTrainingPrecision() {
+    int hidden = settings.scratch().sizes().hidden(); // 0 if it depends on the text and the cell
+    return withPrecision(hidden == 0 ? settings.trainedHidden() : hidden);
   }
 
   /** Makes the paths {@code corpus.path} and {@code run.warm-start} absolute. */

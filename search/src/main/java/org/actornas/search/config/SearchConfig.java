@@ -33,6 +33,7 @@ import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
+import org.actornas.tensorflow.MatrixUnits;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Problem;
 import org.slf4j.event.Level;
@@ -64,6 +65,7 @@ public record SearchConfig(
     Weights weights,
     Threads threads,
     GpuMath gpuMath,
+    PrecisionChoice precision,
     Log log,
     Shipping shipping,
     ClusterConfig cluster,
@@ -389,6 +391,11 @@ public record SearchConfig(
         weights,
         node.threads().chosen(trainedHidden(), cores),
         node.gpuMath(),
+        precision.onNode(
+            trainedHidden(),
+            text().isPresent() ? node.workers().devices() : List.of(),
+            node.gpuMath(),
+            MatrixUnits::existOn),
         node.log(),
         shipping,
         node.cluster(),
@@ -466,6 +473,7 @@ public record SearchConfig(
     if (threads.intraOp() == 0 || threads.interOp() == 0) {
       throw new IllegalStateException("TensorFlow's threads were not chosen: " + threads);
     }
-    return new SessionSettings(device, threads.intraOp(), threads.interOp());
+    return new SessionSettings(
+        device, threads.intraOp(), threads.interOp(), precision.ofSessions());
   }
 }

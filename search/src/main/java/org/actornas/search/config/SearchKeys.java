@@ -301,6 +301,7 @@ final class SearchKeys {
               whole("tensorflow.intra-op-threads", 0, 1024),
               whole("tensorflow.inter-op-threads", 0, 1024)),
           choice("tensorflow.gpu-math", GpuMath.class),
+          choice("tensorflow.precision", PrecisionChoice.class),
           record(
               SearchConfig.Log.class,
               choice("log.console-level", Level.class),

@@ -1,0 +1,54 @@
+package org.actornas.search.config;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.GpuMath;
+import org.actornas.tensorflow.Precision;
+
+/** The values of {@code tensorflow.precision}. No choice depends on a timing, so each repeats. */
+public enum PrecisionChoice {
+  AUTO,
+  FLOAT32,
+  BFLOAT16;
+
+  public static final String KEY = "nas.tensorflow.precision";
+
+  /** The smallest hidden size for {@link #AUTO}. Smaller products hardly repay the conversions. */
+  private static final int LARGE = 512;
+
+  /** The precision of the sessions. It is float32 until {@link #AUTO} is replaced. */
+  public Precision ofSessions() {
+    return this == BFLOAT16 ? Precision.BFLOAT16 : Precision.FLOAT32;
+  }
+
+  /**
+   * Replaces {@link #AUTO} by the precision that suits a model on all of the devices.
+   *
+   * @param devices the devices that compute the language model; empty if there is no such model
+   */
+  PrecisionChoice chosen(
+      int hidden, List<Device> devices, GpuMath math, Predicate<Device> hasMatrixUnits) {
+    if (this != AUTO) {
+      return this;
+    }
+    boolean wantsAllBits = math != GpuMath.FAST && devices.stream().anyMatch(Device::isGpu);
+    return hidden >= LARGE
+            && !wantsAllBits
+            && !devices.isEmpty()
+            && devices.stream().allMatch(hasMatrixUnits)
+        ? BFLOAT16
+        : FLOAT32;
+  }
+
+  /**
+   * As {@link #chosen}, but a node without matrix units never uses bfloat16, which would slow the
+   * whole search. Nodes may differ, because they exchange only weights and scores.
+   */
+  PrecisionChoice onNode(
+      int hidden, List<Device> devices, GpuMath math, Predicate<Device> hasMatrixUnits) {
+    return this == BFLOAT16 && !devices.stream().allMatch(hasMatrixUnits)
+        ? FLOAT32
+        : chosen(hidden, devices, math, hasMatrixUnits);
+  }
+}
