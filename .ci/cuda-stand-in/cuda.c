@@ -132,7 +132,8 @@ int cuMemHostAlloc(uintptr_t *memory, size_t size) { return cuMemAlloc_v2(memory
 int cudaMalloc(uintptr_t *memory, size_t size) { return cuMemAlloc_v2(memory, size); }
 
 int cuPointerGetAttribute(void *value, int attribute) {
-  enum { CONTEXT = 1, MEMORY_TYPE = 2, ON_DEVICE = 2 };
+  enum { CONTEXT = 1, MEMORY_TYPE = 2, ON_DEVICE = 2, DEVICE_ORDINAL = 9 };
+  if (attribute == DEVICE_ORDINAL) return cuCtxGetDevice(value);
   if (attribute == MEMORY_TYPE) *(int *)value = ON_DEVICE;
   return attribute == CONTEXT ? cuCtxGetCurrent(value) : OK;
 }
@@ -215,3 +216,5 @@ SUCCEEDS(cuMemsetD32Async)
 SUCCEEDS(cudaMemsetAsync)
 SUCCEEDS(cublasSgemv_v2)
 SUCCEEDS(cublasSgemmStridedBatched)
+SUCCEEDS(cublasSgemmEx)
+SUCCEEDS(cublasGemmStridedBatchedEx)
