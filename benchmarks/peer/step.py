@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """The shared model in PyTorch, as fast as its usual operations allow: the peer of the benchmark of steps.
 
-Usage: step.py H B T V THREADS
+Usage: step.py H B T V THREADS PRECISION
+
+PRECISION is float32, or bfloat16 for torch.autocast with a state in bfloat16.
 
 Reads one command per line and answers with an empty line when it is done:
   product            multiplies two 2048 x 2048 matrices
@@ -60,17 +62,19 @@ def highway(activation, z, parent):
 
 
 def main():
-    hidden, batch, steps, vocabulary, threads = map(int, sys.argv[1:])
+    hidden, batch, steps, vocabulary, threads = map(int, sys.argv[1:6])
+    mixed = sys.argv[6] == "bfloat16"
     torch.set_num_threads(threads)
     torch.manual_seed(1)
     model = SharedModel(hidden, vocabulary)
     optimizer = torch.optim.SGD(model.parameters(), lr=1)
     tokens, targets = torch.randint(vocabulary, (2, steps, batch))
-    zero = torch.zeros(batch, hidden)
+    zero = torch.zeros(batch, hidden, dtype=torch.bfloat16 if mixed else torch.float32)
     matrix = torch.rand(2048, 2048)
 
     def loss(decisions):
-        return functional.cross_entropy(model(tokens, zero, decisions), targets.flatten())
+        with torch.autocast("cpu", dtype=torch.bfloat16, enabled=mixed):
+            return functional.cross_entropy(model(tokens, zero, decisions), targets.flatten())
 
     print(torch.__version__, flush=True)
     for line in sys.stdin:

@@ -24,7 +24,7 @@ import org.actornas.worker.engine.Engine;
 
 /**
  * Measures the host's work for a GPU at the paper's sizes. {@code .ci/gpu} starts it on the
- * stand-in for CUDA, whose kernels take no time.
+ * stand-in for CUDA, whose kernels take no time. The argument is the precision.
  */
 final class GpuHostProcess {
   private static final Device GPU = Device.gpu(0);
@@ -33,7 +33,8 @@ final class GpuHostProcess {
   private GpuHostProcess() {}
 
   public static void main(String[] arguments) throws Exception {
-    SearchConfig config = ProductSettings.large().resolve();
+    SearchConfig config =
+        ProductSettings.large().with("tensorflow.precision", arguments[0]).resolve();
     var unused = Gpus.open(config.session(GPU), config.gpuMath());
     SearchParts parts = ProductSettings.parts(config);
     List<Result> results = new ArrayList<>(List.of(fromScratch(parts)));

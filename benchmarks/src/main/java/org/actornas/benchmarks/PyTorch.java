@@ -8,7 +8,9 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import org.actornas.tensorflow.Precision;
 
 /**
  * Runs the PyTorch script {@code peer/step.py}. The script computes one step of the model for each
@@ -30,16 +32,18 @@ final class PyTorch implements AutoCloseable {
   /**
    * Starts the program.
    *
+   * @param precision bfloat16 for {@code torch.autocast}
    * @param arguments the hidden size H, the batch size B, the number of time steps T, the
    *     vocabulary size V, and the number of threads
    */
-  static PyTorch start(Integer... arguments) throws IOException {
+  static PyTorch start(Precision precision, Integer... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(SupernetJobs.PYTHON, requireNonNull(System.getProperty("benchmarks.peer"))));
     for (Integer argument : arguments) {
       command.add(argument.toString());
     }
+    command.add(precision.name().toLowerCase(Locale.ROOT));
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     // These variables stop malloc from returning each freed tensor to the operating system, which

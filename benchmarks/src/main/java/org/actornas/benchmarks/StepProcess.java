@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.recurrent.cell.TrainingStep;
@@ -25,6 +26,8 @@ import org.actornas.recurrent.model.SharedModel;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.MatrixUnits;
+import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
@@ -89,12 +92,13 @@ final class StepProcess implements AutoCloseable {
       return "H = %d, B = %d, T = %d, V = %d".formatted(hidden, batch, steps, vocabulary);
     }
 
-    SearchConfig config(int threads) {
+    SearchConfig config(int threads, Precision precision) {
       return ProductSettings.preset(preset)
           .with("model.hidden-size", hidden)
           .with("model.batch-size", batch)
           .with("model.bptt-steps", steps)
           .with("tensorflow.intra-op-threads", threads)
+          .with("tensorflow.precision", Labelled.labelOf(precision))
           .resolve();
     }
 
@@ -122,8 +126,8 @@ final class StepProcess implements AutoCloseable {
   /**
    * @param threads how many threads a TensorFlow operation uses; 0 for the default
    */
-  private StepProcess(Size size, int threads) {
-    SearchConfig config = size.config(threads);
+  private StepProcess(Size size, int threads, Precision precision) {
+    SearchConfig config = size.config(threads, precision);
     WeightsShape shape = config.model().shape(size.vocabulary());
     CounterRandom random = new CounterRandom(config.run().seed());
     this.size = size;
@@ -152,7 +156,7 @@ final class StepProcess implements AutoCloseable {
   /** Benchmarks one model size against a large matrix multiplication. */
   static List<Result> measure(int hidden, int threads, int rounds) throws Exception {
     long begun = System.nanoTime();
-    try (StepProcess steps = new StepProcess(Size.of(hidden), threads)) {
+    try (StepProcess steps = new StepProcess(Size.of(hidden), threads, Precision.FLOAT32)) {
       double buildSeconds = (System.nanoTime() - begun) / 1e9;
       double firstSeconds = Rounds.seconds(steps::train);
       Rounds times = Rounds.time(rounds, steps.timed());
@@ -178,31 +182,50 @@ final class StepProcess implements AutoCloseable {
     }
   }
 
-  /** Benchmarks one model size against a PyTorch implementation of the same model. */
+  /**
+   * Benchmarks one model size against a PyTorch implementation of the same model. On a CPU with
+   * matrix units, it also compares bfloat16 with PyTorch's autocast.
+   */
   static List<Result> compare(int hidden, int threads, int rounds) throws Exception {
-    Size size = Size.of(hidden);
-    try (StepProcess steps = new StepProcess(size, threads);
+    Result plain = compare(Size.of(hidden), threads, rounds, Precision.FLOAT32);
+    return MatrixUnits.existOn(Device.CPU)
+        ? List.of(plain, compare(Size.of(hidden), threads, rounds, Precision.BFLOAT16))
+        : List.of(plain);
+  }
+
+  private static Result compare(Size size, int threads, int rounds, Precision precision)
+      throws Exception {
+    try (StepProcess steps = new StepProcess(size, threads, precision);
         PyTorch peer =
-            PyTorch.start(hidden, size.batch(), size.steps(), size.vocabulary(), steps.cores())) {
+            PyTorch.start(
+                precision,
+                size.hidden(),
+                size.batch(),
+                size.steps(),
+                size.vocabulary(),
+                steps.cores())) {
       List<Timed> timed = new ArrayList<>(steps.timed());
       timed.add(Timed.warmed("PyTorch's ceiling", 2, () -> peer.run("product")));
       timed.add(Timed.warmed("PyTorch's training", 2, () -> peer.run("train " + steps.nextCell())));
       timed.add(
           Timed.warmed("PyTorch's evaluation", 2, () -> peer.run("evaluate " + steps.nextCell())));
       Rounds times = Rounds.time(rounds, timed);
-      return List.of(
-          Result.of("Steps, compared with PyTorch " + peer.version(), size.toString())
-              .with("intra-op threads", steps.session.intraOpThreads())
-              .with("inter-op threads", steps.session.interOpThreads())
-              .with("training s", times.seconds()[1])
-              .with("PyTorch", times.seconds()[4])
-              .with("times as fast", times.ratio(4, 1))
-              .with("evaluation s", times.seconds()[2])
-              .with("PyTorch's", times.seconds()[5])
-              .with("times as fast in evaluation", times.ratio(5, 2))
-              .with("ceiling GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(0)))
-              .with("PyTorch's GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(3)))
-              .with("CPU of others %", times.othersCpuPercent()));
+      String title =
+          precision == Precision.FLOAT32
+              ? "Steps, compared with PyTorch "
+              : "Steps in bfloat16, compared with autocast in PyTorch ";
+      return Result.of(title + peer.version(), size.toString())
+          .with("intra-op threads", steps.session.intraOpThreads())
+          .with("inter-op threads", steps.session.interOpThreads())
+          .with("training s", times.seconds()[1])
+          .with("PyTorch", times.seconds()[4])
+          .with("times as fast", times.ratio(4, 1))
+          .with("evaluation s", times.seconds()[2])
+          .with("PyTorch's", times.seconds()[5])
+          .with("times as fast in evaluation", times.ratio(5, 2))
+          .with("ceiling GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(0)))
+          .with("PyTorch's GFLOP/s", scaled(MatrixProduct.FLOPS / 1e9, times.inverse(3)))
+          .with("CPU of others %", times.othersCpuPercent());
     }
   }
 
@@ -215,7 +238,7 @@ final class StepProcess implements AutoCloseable {
   static List<Result> profile(int threads, int rounds, Path picture) throws IOException {
     List<StepTimeline> timelines = new ArrayList<>();
     for (Size size : Size.ALL) {
-      try (StepProcess steps = new StepProcess(size, threads)) {
+      try (StepProcess steps = new StepProcess(size, threads, Precision.FLOAT32)) {
         List<StepTimeline> traced =
             Stream.generate(steps::trace)
                 .limit(rounds)
