@@ -770,6 +770,8 @@ components:
         result: {$ref: "#/components/schemas/Result"}
         value: {$ref: "#/components/schemas/Number", description: of the run's objective}
         mean_value: {$ref: "#/components/schemas/Number", description: of the rows that count in mean_reward}
+        confirms: {type: boolean, description: whether the trial repeats one of the best architectures}
+        invalid: {type: boolean, description: whether the trial has failed because a number was not finite}
     NamedTexts:
       type: array
       items:
