@@ -38,13 +38,15 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
-              + " scaling, nodes, snapshot, ranking, worth, gains, race, search; pytorch, which needs PyTorch; release, which needs"
+              + " joint, scaling, nodes, snapshot, ranking, worth, gains, race, search; links, which needs iproute2"
+              + " and network namespaces; pytorch, which needs PyTorch; release, which needs"
               + " --against; optuna and conditions, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes and supernet_optuna, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.complementOf(
           EnumSet.of(
               Part.PYTORCH,
+              Part.LINKS,
               Part.RELEASE,
               Part.OPTUNA,
               Part.CONDITIONS,

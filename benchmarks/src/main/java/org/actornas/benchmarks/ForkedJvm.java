@@ -50,15 +50,21 @@ final class ForkedJvm {
    */
   static List<String> run(Class<?> main, List<String> arguments)
       throws IOException, InterruptedException {
-    return run(main, arguments, Map.of());
+    return run(main, arguments, Map.of(), List.of());
   }
 
-  /** Runs a main class with additional environment variables, and returns its output. */
-  static List<String> run(Class<?> main, List<String> arguments, Map<String, String> environment)
+  /**
+   * Runs a main class with additional environment variables, and returns its output.
+   *
+   * @param starter the words before the java command
+   */
+  static List<String> run(
+      Class<?> main, List<String> arguments, Map<String, String> environment, List<String> starter)
       throws IOException, InterruptedException {
     Path output = Files.createTempFile("benchmark", ".txt");
     ProcessBuilder builder = builder(main, arguments).redirectOutput(output.toFile());
     builder.environment().putAll(environment);
+    builder.command().addAll(0, starter);
     Process process = builder.start();
     try {
       int code = process.waitFor();

@@ -66,7 +66,7 @@ final class JointProcess {
           Result.of(
                   "A model of the finals, trained by several workers",
                   "%s, %d worker(s), seed %s".formatted(words[1], workers, words[2]))
-              .with("minibatches of each", Math.ceil(Share.cost(workers) * MINIBATCHES))
+              .with("minibatches of each", Math.rint(Share.cost(workers) * MINIBATCHES))
               .with("test perplexity", last.number(CellTrainee.TEST)));
     }
   }

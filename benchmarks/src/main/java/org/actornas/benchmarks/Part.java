@@ -22,6 +22,7 @@ enum Part {
   WORKERS,
   JOINT,
   SCALING,
+  LINKS,
   NODES,
   SNAPSHOT,
   RANKING,
@@ -43,7 +44,7 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, NODES, SNAPSHOT -> List.of("");
+      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, LINKS, NODES, SNAPSHOT -> List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
           List.of(
@@ -100,7 +101,8 @@ enum Part {
               Stream.of(name(), variant, rounds, threads, directory, file)
                   .map(String::valueOf)
                   .toList(),
-              environment());
+              environment(),
+              this == LINKS ? LinksProcess.ALONE : List.of());
       return Arrays.asList(new ObjectMapper().readValue(file.toFile(), Result[].class));
     } finally {
       Files.delete(file);
@@ -129,6 +131,7 @@ enum Part {
       case WORKERS -> WorkersProcess.measure(variant);
       case JOINT -> JointProcess.measure(variant);
       case SCALING -> ScalingProcess.measure();
+      case LINKS -> LinksProcess.measure();
       case NODES -> NodesProcess.measure();
       case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));

@@ -232,7 +232,7 @@ public final class ClusterNode {
                             name, self(), devices(), settings.cluster().access().allowPrograms()),
                         search -> searches.crew(search, metrics::transferredBytes),
                         host,
-                        settings.cluster().leaveWhenIdle(),
+                        settings.cluster().joining().leaveWhenIdle(),
                         this::end)))
             .onFailure(SupervisorStrategy.restartWithBackoff(RESTART, LAST_RESTART, 0.1));
     ActorRef<WorkerHost.Command> workers =

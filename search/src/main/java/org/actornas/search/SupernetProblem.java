@@ -84,7 +84,7 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
             objectives(),
             this::json,
             config.study().retrainMinibatches(),
-            config.weights().compression(),
+            config.weights().ownOptimizers(),
             seat.shelf(),
             seat.progress()::incrementAndGet));
   }

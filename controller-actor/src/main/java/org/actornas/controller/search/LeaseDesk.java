@@ -2,19 +2,13 @@ package org.actornas.controller.search;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
-import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Work;
@@ -103,12 +97,6 @@ public final class LeaseDesk<W> {
     void exhausted(Leases.Lost lost, String reason);
   }
 
-  /** After this many attempts, one worker does a task, because a broken one spoils them all. */
-  private static final int JOINT_ATTEMPTS = 2;
-
-  /** How long an elastic team waits for enough idle workers to share a lease. */
-  private static final Duration GATHERING = Duration.ofSeconds(2);
-
   private final Rules rules;
   private final Search<W> search;
   private final SearchLog log;
@@ -117,8 +105,7 @@ public final class LeaseDesk<W> {
   private final SecondOpinions opinions;
   private final Assistants assistants;
 
-  /** Since when a task has waited for enough idle workers. */
-  private OptionalLong gatheringSince = OptionalLong.empty();
+  private final Grants<W> grants;
 
   /** The time of the latest {@link #grant}. */
   private long granting;
@@ -137,10 +124,10 @@ public final class LeaseDesk<W> {
     this.rules = rules;
     this.search = search;
     this.log = log;
-    this.leases =
-        new Leases(term, rules.leaseTimeout().toNanos(), rules.maxAttempts(), this::mayTake);
     this.opinions = new SecondOpinions(workers::ids, log);
-    this.assistants = new Assistants(rules.leaseTimeout().toNanos());
+    this.grants = new Grants<>(rules, term, search, workers, opinions, log);
+    this.leases = grants.leases;
+    this.assistants = grants.assistants;
     this.lastProgress = now;
   }
 
@@ -435,138 +422,17 @@ public final class LeaseDesk<W> {
             id -> opinions.allowsNewTask(id, granting) && !leases.hasTaskFor(id));
   }
 
-  /** Leases waiting tasks to waiting workers, idle workers first, and then overdue ones. */
+  /** Leases waiting tasks to waiting workers, and then overdue ones. */
   public void grant(long now) {
     granting = now;
-    while (!closed && !paused && leases.waitingCount() > 0) {
-      Set<String> busy = busy();
-      Optional<Workers.Entry<W>> worker =
-          workers.firstWaiting(
-              busy,
-              id -> busy.isEmpty() || !search.holdsBack(id, leases.waitingCount()),
-              leases::hasTaskFor,
-              this::rank);
-      if (worker.isEmpty()) {
-        break;
-      }
-      give(worker.get());
-    }
     if (!closed && !paused) {
-      leases.granted().stream()
-          .filter(held -> search.due(held.task()).stream().anyMatch(due -> now - due >= 0))
-          .forEach(this::overtake);
+      grants.make(now);
     }
-  }
-
-  /** Leases a task again if an idle worker can do it. The first result counts, as always. */
-  private void overtake(Leases.Held held) {
-    idle()
-        .filter(worker -> !search.holdsBack(worker.description.id(), 1))
-        .filter(worker -> !leases.hasTaskFor(worker.description.id()))
-        .filter(worker -> mayTake(worker.description.id(), held.task()))
-        .findFirst()
-        .ifPresent(
-            worker -> {
-              log.leaseOvertaken(leases.giveBack(held.id(), held.worker()).orElseThrow());
-              workers.taskLost(held.worker(), held.task().id());
-              search.overtaken(held.task());
-              give(worker);
-            });
   }
 
   /** The next time at which {@link #grant} may lease a task although nothing has happened. */
   OptionalLong nextChance(long now) {
-    LongStream gathered = gatheringSince.stream().map(since -> since + gatheringNanos());
-    return LongStream.concat(
-            leases.granted().stream().flatMapToLong(held -> search.due(held.task()).stream()),
-            gathered)
-        .filter(time -> time - now > 0)
-        .min();
-  }
-
-  private Stream<Workers.Entry<W>> idle() {
-    return workers.idle(busy(), this::rank).stream();
-  }
-
-  /** A worker that has lost a task may be broken or silent, however fast it was. */
-  private double rank(String worker) {
-    boolean forTraining = leases.hasWaitingTraining();
-    return workers.lostTask(worker).isPresent()
-        ? Double.POSITIVE_INFINITY
-        : search.rank(worker, forTraining);
-  }
-
-  private boolean mayTake(String worker, Task task) {
-    return opinions.allows(worker, task.id(), granting)
-        && (!(task instanceof Task.Training) || mayTrain(worker, task))
-        && (parts(task, leases.attempts(task) + 1) == 1 || hasGathered(worker, task));
-  }
-
-  private int parts(Task task, int attempt) {
-    return attempt > JOINT_ATTEMPTS ? 1 : search.parts(task);
-  }
-
-  /** The workers that could share the lease of a task now. */
-  private List<Workers.Entry<W>> freeFor(Task task) {
-    return idle()
-        .filter(worker -> !search.isSlow(worker.description.id()))
-        .filter(worker -> opinions.allows(worker.description.id(), task.id(), granting))
-        .toList();
-  }
-
-  /**
-   * Whether a task need not wait for further workers. On one machine their number decides the
-   * result, so the task waits for all that are not stuck.
-   */
-  private boolean hasGathered(String worker, Task task) {
-    List<Workers.Entry<W>> free = freeFor(task);
-    if (gatheringSince.isEmpty() || (!rules.team().isElastic() && busyCount() > 0)) {
-      gatheringSince = OptionalLong.of(granting);
-    }
-    boolean isLate = granting - gatheringSince.getAsLong() >= gatheringNanos();
-    return free.stream().anyMatch(one -> one.description.id().equals(worker))
-        ? isLate || free.size() >= search.parts(task)
-        : isLate && busyCount() == 0;
-  }
-
-  private long gatheringNanos() {
-    return (rules.team().isElastic() ? GATHERING : rules.leaseTimeout()).toNanos();
-  }
-
-  /** A lost task waits for the busy workers, so that a broken one cannot use up its attempts. */
-  private boolean mayTrain(String worker, Task task) {
-    boolean hasLostIt = workers.lostTask(worker).equals(OptionalLong.of(task.id()));
-    return !(hasLostIt && busyCount() > 0) && search.mayTrain(worker, task);
-  }
-
-  private void give(Workers.Entry<W> holder) {
-    String id = holder.description.id();
-    Leases.NewLease leased = leases.grant(id, granting).orElseThrow();
-    workers.waitsNoMore(id);
-    int parts = parts(leased.task(), leased.id().attempt());
-    List<Workers.Entry<W>> all = new ArrayList<>(List.of(holder));
-    if (parts > 1) {
-      freeFor(leased.task()).stream().limit(parts - 1L).forEach(all::add);
-    }
-    gatheringSince = OptionalLong.empty();
-    List<String> ids = all.stream().map(worker -> worker.description.id()).toList();
-    List<Work> works = search.lease(leased.task(), ids);
-    for (int part = 0; part < all.size(); part++) {
-      if (part > 0) {
-        workers.waitsNoMore(ids.get(part));
-        assistants.add(
-            new Assistants.Seat(ids.get(part), leased.id(), id, leased.task()), granting);
-      }
-      Lease lease =
-          new Lease(
-              leased.id(),
-              rules.leaseTimeout(),
-              works.get(part),
-              leased.task().policyVersion(),
-              search.weightsVersion());
-      search.tell(all.get(part).ref, new WorkerProtocol.LeaseGranted(lease));
-      log.leaseGranted(leased, ids.get(part));
-    }
+    return grants.nextChance(now);
   }
 
   /** Ends all leases and tells all workers that the search has ended. */
@@ -582,13 +448,7 @@ public final class LeaseDesk<W> {
 
   /** The number of workers that have a lease. */
   int busyCount() {
-    return busy().size();
-  }
-
-  private Set<String> busy() {
-    Set<String> busy = new HashSet<>(leases.holders());
-    busy.addAll(assistants.held().keySet());
-    return busy;
+    return grants.busy().size();
   }
 
   /** The workers, without those that are set aside. */

@@ -64,7 +64,7 @@ final class NodeCommand implements Callable<Integer> {
     resolved.notes().forEach(out::println);
     SearchConfig settings = resolved.settings();
     ClusterConfig cluster = settings.cluster();
-    if (!cluster.leaveWhenIdle().isZero()
+    if (!cluster.joining().leaveWhenIdle().isZero()
         && cluster.joining().discovery() == ClusterConfig.Discovery.KUBERNETES) {
       out.println(
           "note: nas.cluster.leave-when-idle frees only the pod of a Job. A Deployment starts the node again");

@@ -13,7 +13,7 @@ public record Share(int part, int parts, int period) {
   public static final int SHORTEST_PERIOD = 20;
 
   /** The share of a single worker's steps that no number of workers saves. */
-  private static final double SERIAL = 0.15;
+  private static final double SERIAL = 0.2;
 
   /** The steps of each of this many workers, as a share of a single worker's. */
   public static double cost(int parts) {
@@ -22,6 +22,6 @@ public record Share(int part, int parts, int period) {
 
   /** The steps that this worker takes in place of a single worker's. */
   public long steps(long alone) {
-    return (long) Math.ceil(cost(parts) * (double) alone);
+    return Math.min(alone, Math.max(1, Math.round(cost(parts) * (double) alone)));
   }
 }

@@ -12,15 +12,15 @@ public record ClusterConfig(
     Address address,
     Joining joining,
     int searchesAtOnce,
-    Duration leaveWhenIdle,
     Storage storage,
     Access access) {
 
   /** The address at which other nodes reach this node. */
   public record Address(String host, int port, int weightsPort) {}
 
-  /** The settings for finding and forming the cluster. */
-  public record Joining(Discovery discovery, int coreNodes, List<String> seeds) {
+  /** The settings for finding, forming and leaving the cluster. */
+  public record Joining(
+      Discovery discovery, int coreNodes, List<String> seeds, Duration leaveWhenIdle) {
     public Joining {
       seeds = List.copyOf(seeds);
     }

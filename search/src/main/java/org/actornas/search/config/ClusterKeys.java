@@ -45,9 +45,9 @@ final class ClusterKeys {
               list(
                   "cluster.seeds",
                   "a list of host:port, such as [\"10.0.0.1:25520\"]",
-                  ClusterKeys::seed)),
+                  ClusterKeys::seed),
+              Key.duration("cluster.leave-when-idle", Duration.ZERO)),
           whole("cluster.searches-at-once", 1, 100),
-          Key.duration("cluster.leave-when-idle", Duration.ZERO),
           record(
               ClusterConfig.Storage.class,
               folder("cluster.directory", "a folder"),

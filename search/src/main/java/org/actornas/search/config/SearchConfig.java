@@ -297,7 +297,8 @@ public record SearchConfig(
   }
 
   /** How the store merges the workers' changes to the shared weights. */
-  public record Weights(Momentum momentum, float stalenessExponent, boolean compression) {}
+  public record Weights(
+      Momentum momentum, float stalenessExponent, boolean compression, boolean ownOptimizers) {}
 
   /** When the store uses its outer optimizer. */
   public enum Momentum {

@@ -295,7 +295,8 @@ final class SearchKeys {
               SearchConfig.Weights.class,
               choice("weights.momentum", SearchConfig.Momentum.class),
               real("weights.staleness-exponent", Range.NOT_NEGATIVE),
-              flag("weights.compression")),
+              flag("weights.compression"),
+              flag("weights.own-optimizers")),
           record(
               SearchConfig.Threads.class,
               whole("tensorflow.intra-op-threads", 0, 1024),
