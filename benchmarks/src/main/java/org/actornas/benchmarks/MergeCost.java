@@ -37,7 +37,7 @@ record MergeCost(
     double drawing) {
   private static final int BLOCKS = 16;
   private static final BlockSize SIZE = new BlockSize(1000, 2000);
-  private static final int ROUNDS = 9;
+  private static final int ROUNDS = 15;
 
   /** Times blocks of the paper's size. */
   static MergeCost measure() {
@@ -52,21 +52,25 @@ record MergeCost(
     Map<BlockName, Long> nothing = new Replica().known(names);
     WeightsProtocol.Pull pull = Unanswered.pull(nothing);
     double[][] times = new double[6][ROUNDS];
+    SharedWeights store = net.store();
+    Compression worker = new Compression(net);
+    var unused = worker.received(pull, store.pull(worker.sent(pull)));
+    float[] delta = HalfFloats.pack(values);
     for (int round = 0; round < ROUNDS; round++) {
-      SharedWeights store = net.store();
-      Compression worker = new Compression(net);
-      times[5][round] = perWeight(() -> worker.received(pull, store.pull(worker.sent(pull))));
-      WeightsProtocol.Push own = push(store, 0, HalfFloats.pack(values), true);
+      WeightsProtocol.Push own = push(store, 2 * round, delta, true);
       times[3][round] = perWeight(() -> worker.sent(own));
       WeightsProtocol.Push first = worker.sent(own);
-      WeightsProtocol.Push second = worker.sent(push(store, 1, HalfFloats.pack(values), true));
+      WeightsProtocol.Push second = worker.sent(push(store, 2 * round + 1, delta, true));
       double ofFirst = perWeight(() -> store.push(first));
       times[1][round] = perWeight(() -> store.push(second));
       // the first push of a round also creates the sums, which happens once per round
       times[2][round] = perWeight(store::mergeRound) + ofFirst - times[1][round];
       times[4][round] = perWeight(() -> worker.received(pull, store.pull(worker.sent(pull))));
-      WeightsProtocol.Push alone = push(store, 2, values, false);
+    }
+    for (int round = 0; round < ROUNDS; round++) {
+      WeightsProtocol.Push alone = push(store, 2 * ROUNDS + round, values, false);
       times[0][round] = perWeight(() -> store.push(alone));
+      times[5][round] = perWeight(() -> names.parallelStream().map(net::initialValue).toList());
     }
     double[] medians =
         IntStream.range(0, 6).mapToDouble(i -> Spread.of(times[i]).median()).toArray();

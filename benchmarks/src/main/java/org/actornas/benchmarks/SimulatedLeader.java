@@ -1,9 +1,11 @@
 package org.actornas.benchmarks;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
@@ -62,6 +65,8 @@ final class SimulatedLeader {
   private int bufferSize;
   private int longestLease;
   private int pushes;
+  private final Deque<Runnable> unread = new ArrayDeque<>();
+  private int beingRead;
   private final Set<Consumer<WorkerProtocol>> used = new HashSet<>();
 
   /** A finished epoch, with the number of workers that got a task. */
@@ -207,9 +212,20 @@ final class SimulatedLeader {
         () -> {
           inRound.addAll(isOfRound ? blocks : List.of());
           answer.accept(weights.push(push));
+          beingRead--;
+          readPushes();
         };
-    incoming.send(
-        bytes(push.deltas(), isOfRound ? Short.BYTES : Float.BYTES),
-        () -> store.work((long) (cost * (double) count(blocks)), applied));
+    unread.add(
+        () ->
+            incoming.send(
+                bytes(push.deltas(), isOfRound ? Short.BYTES : Float.BYTES),
+                () -> store.work((long) (cost * (double) count(blocks)), applied)));
+    readPushes();
+  }
+
+  private void readPushes() {
+    for (; beingRead < WeightsServer.PUSHES_AT_ONCE && !unread.isEmpty(); beingRead++) {
+      unread.remove().run();
+    }
   }
 }

@@ -22,6 +22,10 @@ final class Crew {
   private static final double PATIENCE = 4;
 
   private final Set<String> members = new HashSet<>();
+
+  /** The workers that got a task in this epoch. Even a slow one gets one, since it may recover. */
+  private final Set<String> tried = new HashSet<>();
+
   private final Map<String, Paces> paces = new HashMap<>();
 
   /** The latest lease of each unfinished task. */
@@ -63,16 +67,22 @@ final class Crew {
   boolean wouldDelay(String worker, int waiting) {
     long held = starts.values().stream().filter(start -> start.worker().equals(worker)).count();
     return evaluating().isSlow(worker)
+        && tried.contains(worker)
         && (double) (held + 1) * evaluating().overtakes(worker) >= waiting;
   }
 
   void leased(Task task, String worker, long now) {
     members.add(worker);
+    tried.add(worker);
     starts.put(task.id(), new Start(worker, now));
   }
 
-  /** Returns how long the worker has needed; empty if it was not the last to get the task. */
-  OptionalLong finished(Task task, String worker, long now) {
+  /**
+   * Returns how long the worker has needed; empty if it was not the last to get the task.
+   *
+   * @param transfer how long it has waited for the store
+   */
+  OptionalLong finished(Task task, String worker, Duration transfer, long now) {
     Start start = starts.remove(task.id());
     Long before = lastResults.put(worker, now);
     if (start == null || !start.worker().equals(worker)) {
@@ -81,7 +91,11 @@ final class Crew {
     // a lease arrives while its worker finishes the one before
     long took =
         Math.max(1, Math.min(now - start.time(), before == null ? Long.MAX_VALUE : now - before));
-    paces(task.kind()).add(worker, (double) took / task.architectures().size());
+    // the first evaluations after a round wait for its changes, however fast their worker is
+    if (task instanceof Task.Training || 2 * transfer.toNanos() < took) {
+      long own = task instanceof Task.Training ? took : took - transfer.toNanos();
+      paces(task.kind()).add(worker, (double) own / task.architectures().size());
+    }
     return OptionalLong.of(took);
   }
 
@@ -126,10 +140,12 @@ final class Crew {
     return OptionalLong.of(start.time() + (long) allowed + JITTER.toNanos());
   }
 
-  /** Ends an epoch. If the crew is larger than this size, the slowest workers leave it. */
+  /** Ends an epoch. Slow workers give up their places, and so do any beyond this size. */
   void epochEnded(int size) {
     paces.values().forEach(Paces::epochEnded);
+    tried.clear();
     for (String worker : evaluating().slowWorkers()) {
+      members.remove(worker);
       // Otherwise a slow worker would get a lease of training that another one must repeat.
       double guess = training().usual() * evaluating().of(worker) / evaluating().usual();
       if (guess > training().of(worker)) {

@@ -73,8 +73,9 @@ final class ElasticRound implements Round {
       return needs <= (double) left;
     }
     // An epoch waits for all its tasks, so a slow worker leaves the last ones to the others.
+    double expected = pace > 0 ? pace : paces.usual(); // the members so far may all be new
     return awaited().findAny().isEmpty()
-        || needs <= (double) left + roundsToCome() * pace * minibatches;
+        || needs <= (double) left + roundsToCome() * expected * minibatches;
   }
 
   private static boolean has(Map<Long, Member> members, String worker) {

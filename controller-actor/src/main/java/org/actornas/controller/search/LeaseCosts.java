@@ -22,8 +22,8 @@ final class LeaseCosts {
    * The cost of a lease.
    *
    * @param transfer how long the worker waits for the store
-   * @param perWorker the transfer divided by the size of the round. All workers use the core node
-   *     at the same time, so each further one delays a round by about this much
+   * @param perWorker the longest transfer of the round, divided by its size. All workers use the
+   *     core node at the same time, so each further one delays a round by about this much
    */
   record Cost(double transfer, double perMinibatch, double perWorker) {
     boolean movesSlowly() {
@@ -37,8 +37,9 @@ final class LeaseCosts {
   }
 
   void roundEnded() {
+    double longest = ofRound.stream().mapToDouble(Cost::transfer).max().orElse(0);
     for (Cost cost : ofRound) {
-      recent.add(new Cost(cost.transfer(), cost.perMinibatch(), cost.transfer() / ofRound.size()));
+      recent.add(new Cost(cost.transfer(), cost.perMinibatch(), longest / ofRound.size()));
     }
     ofRound.clear();
     recent.subList(0, Math.max(0, recent.size() - KEPT)).clear();

@@ -27,7 +27,7 @@ record PhasePlan(
   private static final double EVALUATIONS_PER_STEP = 3;
 
   /** A pull occupies the core node for less time than a push, which the store must also sum. */
-  private static final double PULL_PER_PUSH = 0.8;
+  private static final double PULL_PER_PUSH = 2.0 / 3;
 
   /** The most workers that pay in shared training. */
   int trainers() {

@@ -222,7 +222,7 @@ final class Teamwork {
   List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
     time.finished(transfer);
     Task task = result.task();
-    OptionalLong took = crew.finished(task, result.worker(), now);
+    OptionalLong took = crew.finished(task, result.worker(), transfer, now);
     if (task instanceof Task.Training) {
       took.ifPresent(nanos -> costs.finished(task, nanos, transfer));
       round.finished(result, now);

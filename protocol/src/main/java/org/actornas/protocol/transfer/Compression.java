@@ -89,7 +89,7 @@ public final class Compression {
     for (BlockDelta change : changes) {
       QuarterFloats format = new QuarterFloats(change.columns());
       for (int row = 0; row < values.length / change.columns(); row++) {
-        var unused = format.addRow(change.values(), row, 1, values);
+        format.addRow(change.values(), row, 1, values);
       }
     }
     return new BlockValue(base.name(), base.version() + changes.size(), values);
@@ -119,9 +119,7 @@ public final class Compression {
     float[] packed = new float[Math.toIntExact(format.packedLength(count))];
     float[] values = new float[columns];
     for (int row = 0; row < count / columns; row++) {
-      for (int i = 0; i < columns; i++) {
-        values[i] = HalfFloats.at(delta.values(), row * columns + i);
-      }
+      HalfFloats.unpack(delta.values(), row * columns, values);
       format.packRow(values, packed, row);
     }
     return new BlockDelta(delta.name(), delta.baseVersion(), packed, columns, true);

@@ -39,6 +39,12 @@ import org.slf4j.LoggerFactory;
 public final class WeightsServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WeightsServer.class);
 
+  /**
+   * The most pushes that are read at the same time. If all were, they would all end together, and
+   * the store could not sum one while the next ones arrive.
+   */
+  public static final int PUSHES_AT_ONCE = 4;
+
   /** Limits the threads that unknown peers can occupy. */
   private static final int MAX_CONNECTIONS = 1_000;
 
@@ -230,11 +236,7 @@ public final class WeightsServer implements AutoCloseable {
       frames.skipArrays(head);
       return MessageFormat.tooLarge(head, settings.largestBytes());
     }
-    // a request that waits for others must not hold the memory that they need
-    int needed =
-        MessageFormat.waitsForOthers(head)
-            ? 0
-            : kibibytes(Math.min(head.arrayBytes(), settings.memoryBytes()));
+    int needed = share(head);
     if (needed > 0) { // pulls skip the semaphore, so that they do not queue behind pushes
       memory.acquire(needed);
     }
@@ -243,6 +245,16 @@ public final class WeightsServer implements AutoCloseable {
     } finally {
       memory.release(needed);
     }
+  }
+
+  /** The part of the memory that a request takes. One that waits for others leaves it to them. */
+  private int share(Frame.Head head) {
+    if (head.arrayBytes() == 0 || MessageFormat.waitsForOthers(head)) {
+      return 0;
+    }
+    return Math.max(
+        kibibytes(Math.min(head.arrayBytes(), settings.memoryBytes())),
+        kibibytes(settings.memoryBytes()) / PUSHES_AT_ONCE);
   }
 
   private Answer ask(Function<ActorRef<Answer>, WeightsProtocol> request)

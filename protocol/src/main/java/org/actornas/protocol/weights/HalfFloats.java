@@ -30,6 +30,18 @@ public final class HalfFloats {
     return (bits + 0x7FFF + ((bits >>> Short.SIZE) & 1)) & HIGH;
   }
 
+  /** Fills an array with the packed numbers from an index on. */
+  public static void unpack(float[] packed, int from, float[] values) {
+    int odd = from & 1;
+    values[0] = at(packed, from);
+    for (int pair = 0; pair < (values.length - odd) / 2; pair++) {
+      int bits = Float.floatToRawIntBits(packed[(from + odd) / 2 + pair]);
+      values[odd + 2 * pair] = Float.intBitsToFloat(bits & HIGH);
+      values[odd + 2 * pair + 1] = Float.intBitsToFloat(bits << Short.SIZE);
+    }
+    values[values.length - 1] = at(packed, from + values.length - 1);
+  }
+
   /** Returns one of the packed numbers. */
   public static float at(float[] packed, int index) {
     int bits = Float.floatToRawIntBits(packed[index >> 1]);

@@ -26,7 +26,8 @@ class QuarterFloatsTest {
       }
 
       format.packRow(values, packed, row);
-      double square = format.addRow(packed, row, 2, block);
+      format.addRow(packed, row, 2, block);
+      double square = 4 * format.square(packed, row);
 
       double expected = 0;
       for (int i = 0; i < columns; i++) {
@@ -38,6 +39,19 @@ class QuarterFloatsTest {
     }
     for (float each : packed) {
       assertThat(each).isNotNaN();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void a_row_of_16_bits_is_read_from_any_index(int columns) {
+    float[] all = {1, 2, 3, 4, 5, 6, 7};
+    for (int from = 0; from + columns <= all.length; from++) {
+      float[] row = new float[columns];
+
+      HalfFloats.unpack(HalfFloats.pack(all), from, row);
+
+      assertThat(row).containsExactly(Arrays.copyOfRange(all, from, from + columns));
     }
   }
 
@@ -57,7 +71,9 @@ class QuarterFloatsTest {
 
     format.packRow(values, packed, 0);
 
-    assertThat(format.addRow(packed, 0, 1, block)).isZero();
+    format.addRow(packed, 0, 1, block);
+
+    assertThat(format.square(packed, 0)).isZero();
     assertThat(block).containsOnly(0);
   }
 }

@@ -35,7 +35,7 @@ final class RoundChanges {
       System.arraycopy(error, from, change, 0, columns);
       format.packRow(change, packed, row);
       System.arraycopy(now, from, next, from, columns);
-      var unused = format.addRow(packed, row, 1, next);
+      format.addRow(packed, row, 1, next);
       for (int i = from; i < from + columns; i++) {
         error[i] -= next[i] - now[i];
       }

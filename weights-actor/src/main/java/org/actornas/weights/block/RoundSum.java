@@ -47,7 +47,8 @@ final class RoundSum {
     QuarterFloats format = new QuarterFloats(columns);
     double[] rows = new double[size / columns];
     for (int row = 0; row < rows.length; row++) {
-      rows[row] = format.addRow(packed, row, scale, coarse);
+      format.addRow(packed, row, scale, coarse);
+      rows[row] = (double) scale * scale * format.square(packed, row);
     }
     squares.put(task, rows);
   }
@@ -84,10 +85,7 @@ final class RoundSum {
       }
     }
     for (int from = 0; from < size; from += columns) {
-      double ofSum = 0;
-      for (int i = from; i < from + columns; i++) {
-        ofSum += mean[i] * mean[i];
-      }
+      double ofSum = square(mean, from);
       double ofDeltas = 0;
       for (double[] rows : squares.values()) {
         ofDeltas += rows[from / columns];
@@ -98,5 +96,20 @@ final class RoundSum {
       }
     }
     return mean;
+  }
+
+  /** The squared length of a row. The faster order of the terms would change stored searches. */
+  private double square(float[] values, int from) {
+    double square = 0;
+    int i = from;
+    for (; coarse != null && i + 4 <= from + columns; i += 4) {
+      square +=
+          (values[i] * values[i] + values[i + 1] * values[i + 1])
+              + (values[i + 2] * values[i + 2] + values[i + 3] * values[i + 3]);
+    }
+    for (; i < from + columns; i++) {
+      square += values[i] * values[i];
+    }
+    return square;
   }
 }
