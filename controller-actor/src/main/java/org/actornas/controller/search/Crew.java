@@ -23,9 +23,6 @@ final class Crew {
 
   private final Set<String> members = new HashSet<>();
 
-  /** The workers that got a task in this epoch. Even a slow one gets one, since it may recover. */
-  private final Set<String> tried = new HashSet<>();
-
   private final Map<String, Paces> paces = new HashMap<>();
 
   /** The latest lease of each unfinished task. */
@@ -44,7 +41,9 @@ final class Crew {
   }
 
   private Paces paces(String kind) {
-    return paces.computeIfAbsent(kind, any -> new Paces());
+    // A single evaluation says little, because architectures differ in size.
+    return paces.computeIfAbsent(
+        kind, any -> kind.equals(Work.Evaluate.KIND) ? new Paces(3, 15) : new Paces(1, 2));
   }
 
   boolean has(String worker) {
@@ -67,13 +66,11 @@ final class Crew {
   boolean wouldDelay(String worker, int waiting) {
     long held = starts.values().stream().filter(start -> start.worker().equals(worker)).count();
     return evaluating().isSlow(worker)
-        && tried.contains(worker)
         && (double) (held + 1) * evaluating().overtakes(worker) >= waiting;
   }
 
   void leased(Task task, String worker, long now) {
     members.add(worker);
-    tried.add(worker);
     starts.put(task.id(), new Start(worker, now));
   }
 
@@ -92,9 +89,8 @@ final class Crew {
     long took =
         Math.max(1, Math.min(now - start.time(), before == null ? Long.MAX_VALUE : now - before));
     // the first evaluations after a round wait for its changes, however fast their worker is
-    if (task instanceof Task.Training || 2 * transfer.toNanos() < took) {
-      long own = task instanceof Task.Training ? took : took - transfer.toNanos();
-      paces(task.kind()).add(worker, (double) own / task.architectures().size());
+    if (task instanceof Task.Training || 4 * transfer.toNanos() < took) {
+      paces(task.kind()).add(worker, (double) took / task.architectures().size());
     }
     return OptionalLong.of(took);
   }
@@ -143,7 +139,6 @@ final class Crew {
   /** Ends an epoch. Slow workers give up their places, and so do any beyond this size. */
   void epochEnded(int size) {
     paces.values().forEach(Paces::epochEnded);
-    tried.clear();
     for (String worker : evaluating().slowWorkers()) {
       members.remove(worker);
       // Otherwise a slow worker would get a lease of training that another one must repeat.
@@ -153,6 +148,7 @@ final class Crew {
         training().add(worker, guess);
       }
     }
+    evaluating().slowWorkers().forEach(evaluating()::forget); // they may recover
     members.stream()
         .sorted(Comparator.comparingDouble(evaluating()::of).thenComparing(worker -> worker))
         .skip(size)

@@ -3,6 +3,7 @@ package org.actornas.controller.search;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,21 +20,53 @@ final class Paces {
   /** A worker that was too slow to get a lease is measured again after this many epochs. */
   private static final int IDLE_EPOCHS = 3;
 
-  private final Map<String, LastTwo> measured = new HashMap<>();
+  private final int fewest;
+  private final int most;
+  private final Map<String, Recent> measured = new HashMap<>();
   private int epoch;
   private double usual;
 
-  private record LastTwo(double last, double before, int epoch) {}
+  private record Recent(List<Double> paces, double median, int epoch) {}
+
+  /** Takes a worker's pace from between {@code fewest} and {@code most} of its last leases. */
+  Paces(int fewest, int most) {
+    this.fewest = fewest;
+    this.most = most;
+  }
 
   void add(String worker, double pace) {
-    LastTwo old = measured.get(worker);
-    measured.put(worker, new LastTwo(pace, old == null ? pace : old.last(), epoch));
-    usual = ofRound(measured.keySet().stream());
+    Recent old = measured.get(worker);
+    List<Double> paces =
+        Stream.concat(Stream.of(pace), old == null ? Stream.empty() : old.paces().stream())
+            .limit(most)
+            .toList();
+    double median = paces.stream().sorted().toList().get((paces.size() - 1) / 2);
+    measured.put(worker, new Recent(paces, paces.size() < fewest ? 0 : median, epoch));
+    review();
   }
 
   void forget(String worker) {
     measured.remove(worker);
+    review();
+  }
+
+  void epochEnded() {
+    measured.values().removeIf(paces -> epoch - paces.epoch() >= IDLE_EPOCHS);
+    review();
+    epoch++;
+  }
+
+  private void review() {
     usual = ofRound(measured.keySet().stream());
+  }
+
+  /**
+   * Returns the lower median of a worker's last paces, so that a single delay does not make it a
+   * slow worker. A new worker has the pace 0.
+   */
+  double of(String worker) {
+    Recent paces = measured.get(worker);
+    return paces == null ? 0 : paces.median();
   }
 
   /** The pace of the slowest of all workers that is worth waiting for; 0 if none is measured. */
@@ -51,25 +84,13 @@ final class Paces {
 
   /** The tasks that the other workers do in the time in which this one does one. */
   double overtakes(String worker) {
-    return measured.keySet().stream()
-        .filter(other -> !other.equals(worker))
-        .mapToDouble(other -> Math.floor(of(worker) / of(other)))
+    return known(measured.keySet().stream().filter(other -> !other.equals(worker)))
+        .map(pace -> Math.floor(of(worker) / pace))
         .sum();
   }
 
-  void epochEnded() {
-    measured.values().removeIf(paces -> epoch - paces.epoch() >= IDLE_EPOCHS);
-    usual = ofRound(measured.keySet().stream());
-    epoch++;
-  }
-
-  /**
-   * Returns the better of a worker's last two paces, so that a single delay does not make it a slow
-   * worker. A new worker has the pace 0.
-   */
-  double of(String worker) {
-    LastTwo paces = measured.get(worker);
-    return paces == null ? 0 : Math.min(paces.last(), paces.before());
+  private DoubleStream known(Stream<String> workers) {
+    return workers.distinct().mapToDouble(this::of).filter(pace -> pace > 0);
   }
 
   /**
@@ -77,8 +98,7 @@ final class Paces {
    * a round of that pace, a worker that is n times as fast does n leases.
    */
   double ofRound(Stream<String> workers) {
-    double[] paces =
-        workers.distinct().mapToDouble(this::of).filter(pace -> pace > 0).sorted().toArray();
+    double[] paces = known(workers).sorted().toArray();
     double best = 0;
     double bestProgress = 0;
     for (double round : paces) {

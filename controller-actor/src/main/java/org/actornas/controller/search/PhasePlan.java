@@ -29,9 +29,14 @@ record PhasePlan(
   /** A pull occupies the core node for less time than a push, which the store must also sum. */
   private static final double PULL_PER_PUSH = 2.0 / 3;
 
-  /** The most workers that pay in shared training. */
+  /**
+   * The most workers that pay in shared training. Fewer than one for each of the longest leases
+   * would save no transfer.
+   */
   int trainers() {
-    return cost.map(usual -> paying(settings.shared().minibatches() * usual.perMinibatch(), usual))
+    int minibatches = settings.shared().minibatches();
+    int leases = Math.min(MOST, (minibatches - 1) / team.longestLease() + 1);
+    return cost.map(usual -> Math.max(leases, paying(minibatches * usual.perMinibatch(), usual)))
         .orElseGet(this::unmeasured);
   }
 

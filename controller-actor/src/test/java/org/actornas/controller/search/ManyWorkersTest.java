@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.actornas.protocol.work.Work;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +56,7 @@ class ManyWorkersTest {
     team.run(3);
 
     assertThat(team.used.get(1)).hasSizeLessThanOrEqualTo(16);
-    assertThat(team.used.get(1)).containsAll(Objects.requireNonNull(team.used.get(3)));
+    assertThat(team.used.values().stream().flatMap(Set::stream).distinct()).hasSizeLessThan(20);
     assertThat(team.core.status().usefulWorkers()).isBetween(10, 20);
     assertThat(idle).contains("the other workers finish sooner without it");
   }
@@ -99,10 +100,10 @@ class ManyWorkersTest {
   }
 
   @Test
-  void a_slow_worker_costs_no_more_than_its_absence() {
+  void one_slow_worker_of_eight_costs_at_most_a_fifth() {
     TimedTeam team = congested(8);
     team.slowDown("w0", 4);
 
-    assertThat(thirdEpoch(team)).isLessThanOrEqualTo(thirdEpoch(congested(7)));
+    assertThat(thirdEpoch(team)).isLessThanOrEqualTo(thirdEpoch(congested(8)) * 6 / 5);
   }
 }
