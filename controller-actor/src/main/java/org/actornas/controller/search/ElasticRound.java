@@ -74,7 +74,8 @@ final class ElasticRound implements Round {
     }
     // An epoch waits for all its tasks, so a slow worker leaves the last ones to the others.
     double expected = pace > 0 ? pace : paces.usual(); // the members so far may all be new
-    return awaited().findAny().isEmpty()
+    Member holder = running.get(task.id()); // of an overdue task
+    return awaited().allMatch(member -> member.equals(holder))
         || needs <= (double) left + roundsToCome() * expected * minibatches;
   }
 

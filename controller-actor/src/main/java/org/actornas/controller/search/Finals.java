@@ -21,8 +21,8 @@ import org.actornas.runs.plan.FinalsPlan;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says. A
- * round ends when all its finalists have reached its goal, so the winner depends neither on the
- * number of workers nor on their speed.
+ * round ends when all its finalists have reached its goal, so the order of their results does not
+ * matter.
  *
  * <p>A finalist that diverges starts again. If it has to give up, the best one that was dropped
  * takes its place. A lower learning rate costs more than the winner leads by, so in the last round

@@ -2,8 +2,10 @@ package org.actornas.controller.search;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -34,6 +36,8 @@ final class Grants<W> {
   private final Workers<W> workers;
   private final SecondOpinions opinions;
   private final SearchLog log;
+
+  private final Map<String, Set<Lease.LeaseId>> overtaken = new HashMap<>();
 
   /** The time of the latest {@link #make}. */
   private long granting;
@@ -82,8 +86,26 @@ final class Grants<W> {
       give(worker.get());
     }
     leases.granted().stream()
-        .filter(held -> search.due(held.task()).stream().anyMatch(due -> now - due >= 0))
+        .filter(held -> due(held).anyMatch(due -> now - due >= 0))
         .forEach(this::overtake);
+  }
+
+  /** A task that is overdue twice is just long. */
+  private LongStream due(Leases.Held held) {
+    return held.id().attempt() == 1 ? search.due(held.task()).stream() : LongStream.empty();
+  }
+
+  /**
+   * Whether a worker may finish a lease that another one has taken over. An interruption would end
+   * its program, which may be slow only because it is starting.
+   */
+  boolean tolerates(Lease.LeaseId lease, String worker) {
+    return overtaken.getOrDefault(worker, Set.of()).contains(lease);
+  }
+
+  /** Forgets the overtaken leases of a worker that has no lease any more. */
+  void rests(String worker) {
+    overtaken.remove(worker);
   }
 
   /** Leases a task again if an idle worker can do it. The first result counts, as always. */
@@ -98,16 +120,17 @@ final class Grants<W> {
               log.leaseOvertaken(leases.giveBack(held.id(), held.worker()).orElseThrow());
               workers.taskLost(held.worker(), held.task().id());
               search.overtaken(held.task());
-              give(worker);
+              overtaken.computeIfAbsent(held.worker(), any -> new HashSet<>()).add(held.id());
+              if (leases.hasTaskFor(worker.description.id())) {
+                give(worker);
+              }
             });
   }
 
   /** The next time at which {@link #make} may lease a task although nothing has happened. */
   OptionalLong nextChance(long now) {
     LongStream gathered = gatheringSince.stream().map(since -> since + gatheringNanos());
-    return LongStream.concat(
-            leases.granted().stream().flatMapToLong(held -> search.due(held.task()).stream()),
-            gathered)
+    return LongStream.concat(leases.granted().stream().flatMapToLong(this::due), gathered)
         .filter(time -> time - now > 0)
         .min();
   }

@@ -177,6 +177,9 @@ public final class LeaseDesk<W> {
         .of(id)
         .filter(seat -> !currentLease.equals(Optional.of(seat.lease())))
         .ifPresent(seat -> breakUp(seat, true, "its worker asked for work again", now));
+    if (currentLease.isEmpty()) {
+      grants.rests(id);
+    }
     workers.waits(id);
     grant(now);
     return isNew;
@@ -199,7 +202,7 @@ public final class LeaseDesk<W> {
 
   /** Extends a lease at the worker's request. */
   public void renew(LeaseId lease, String workerId, W ref, long now) {
-    if (assistants.renew(lease, workerId, now)) {
+    if (assistants.renew(lease, workerId, now) || grants.tolerates(lease, workerId)) {
       return;
     }
     if (!leases.renew(lease, workerId, now)) {
@@ -311,6 +314,7 @@ public final class LeaseDesk<W> {
   private void dismiss(String workerId, long now) {
     workers.leave(workerId);
     search.left(workerId);
+    grants.rests(workerId);
     assistants
         .of(workerId)
         .filter(any -> !closed)

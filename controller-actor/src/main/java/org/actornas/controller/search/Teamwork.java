@@ -29,6 +29,7 @@ final class Teamwork {
   private final LeaseCosts costs = new LeaseCosts();
   private final TimeUse time = new TimeUse();
   private final Crew crew = new Crew();
+  private final TeamLimit teamLimit = new TeamLimit();
 
   /** The evaluations that wait for the result of an earlier task. */
   private final Map<Long, TaskResult> early = new HashMap<>();
@@ -149,7 +150,8 @@ final class Teamwork {
   }
 
   private int partsAmong(int available, int models) {
-    return plan.perModel(team.perModelWith(available, models), period());
+    return plan.perModel(
+        Math.min(teamLimit.most(), team.perModelWith(available, models)), period());
   }
 
   private int period() {
@@ -159,6 +161,9 @@ final class Teamwork {
   /** Returns the work of each of the workers that get a task now. */
   List<Work> lease(Task task, List<String> holders, long now) {
     if (task instanceof Task.ScratchTraining leg) {
+      if (team.isElastic()) {
+        teamLimit.leased(task, holders.size(), now);
+      }
       return holders.size() == 1
           ? List.of(leg.work())
           : IntStream.range(0, holders.size())
@@ -189,6 +194,7 @@ final class Teamwork {
 
   void left(String worker) {
     crew.left(worker);
+    teamLimit.workerLeft();
   }
 
   /** Chooses the length of the leases for the epoch that is planned now. */
@@ -222,6 +228,7 @@ final class Teamwork {
   List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
     time.finished(transfer);
     Task task = result.task();
+    teamLimit.finished(task, transfer, now);
     OptionalLong took = crew.finished(task, result.worker(), transfer, now);
     if (task instanceof Task.Training) {
       took.ifPresent(nanos -> costs.finished(task, nanos, transfer));

@@ -84,6 +84,14 @@ class JointFinalsTest {
     assertThat(parts(team.run(9))).containsOnly(1);
   }
 
+  @Test
+  void teams_that_mostly_wait_are_halved() {
+    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1);
+    team.meetings = Duration.ofSeconds(100);
+
+    assertThat(parts(team.run(9))).startsWith(2, 2).endsWith(1, 1);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"w0", "w1", "w2", "w3"})
   void if_one_worker_dies_its_teammate_loses_the_lease_and_the_finals_end(String victim) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.actornas.protocol.work.Work;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,10 +101,30 @@ class ManyWorkersTest {
   }
 
   @Test
-  void one_slow_worker_of_eight_costs_at_most_a_fifth() {
+  void the_last_task_of_a_phase_is_taken_over_although_it_is_alone_in_its_round() {
+    for (int victim = 0; victim < 7; victim++) {
+      TimedTeam team = team(SMALL, 7); // 17 rounds of 7 tasks, and one of 1
+      String worker = "w" + victim;
+      team.after(35 * SECOND, () -> team.silence(worker));
+
+      assertThat(team.run(1).trainedAt.get(0)).isLessThan(45 * SECOND);
+    }
+  }
+
+  @Test
+  void a_task_that_is_just_long_is_taken_over_once() {
+    TimedTeam team = team(SMALL, 7);
+    team.after(
+        33 * SECOND, () -> IntStream.range(0, 7).forEach(id -> team.slowDown("w" + id, 100)));
+
+    assertThat(team.run(1).training).hasSize(121);
+  }
+
+  @Test
+  void a_slow_worker_costs_little_more_than_its_absence() {
     TimedTeam team = congested(8);
     team.slowDown("w0", 4);
 
-    assertThat(thirdEpoch(team)).isLessThanOrEqualTo(thirdEpoch(congested(8)) * 6 / 5);
+    assertThat(thirdEpoch(team)).isLessThanOrEqualTo(thirdEpoch(congested(7)) * 11 / 10);
   }
 }

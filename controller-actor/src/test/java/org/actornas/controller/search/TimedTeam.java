@@ -67,6 +67,9 @@ final class TimedTeam {
 
   Duration transfer = Duration.ZERO;
 
+  /** The time that a shared lease of the finals waits for its averages. */
+  Duration meetings = Duration.ZERO;
+
   /** The time for which each push of a round occupies the core node. */
   Duration perPush = Duration.ZERO;
 
@@ -226,7 +229,9 @@ final class TimedTeam {
       after(2, () -> ask(id, Optional.empty()));
       return;
     }
-    Duration moving = work instanceof Work.TrainShared ? transfer : Duration.ZERO;
+    boolean isJoint = work instanceof Work.TrainFromScratch part && part.share().isPresent();
+    Duration moving =
+        work instanceof Work.TrainShared ? transfer : isJoint ? meetings : Duration.ZERO;
     double size = work.architectures().size();
     if (work instanceof Work.TrainFromScratch leg && !leg.isRetraining()) {
       legs.add(leg);

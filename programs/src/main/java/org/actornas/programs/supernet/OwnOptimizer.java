@@ -45,6 +45,11 @@ final class OwnOptimizer {
     }
   }
 
+  /** Drops the state of a training that has failed, because it may not be finite. */
+  void forget() {
+    own.clear();
+  }
+
   private static String prefixOf(Work.TrainShared work) {
     return OF_CURSOR + work.cursor().id() + ":";
   }

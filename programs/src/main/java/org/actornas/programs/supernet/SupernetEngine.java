@@ -102,6 +102,15 @@ public final class SupernetEngine implements Engine {
   /** Outside a round the result has values, because a sum with a delta would be rounded. */
   @Override
   public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
+    try {
+      return train(work, base);
+    } catch (RuntimeException e) {
+      optimizer.forget();
+      throw e;
+    }
+  }
+
+  private Training train(Work.TrainShared work, List<BlockValue> base) {
     program.sendOutput();
     shared.clear(); // it may have new state blocks of a push that never arrived
     install(base);

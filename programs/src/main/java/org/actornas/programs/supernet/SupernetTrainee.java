@@ -31,7 +31,7 @@ final class SupernetTrainee implements Trainee {
   private final String choices;
   private final Work.TrainFromScratch work;
 
-  /** The blocks that differ from the untrained model's. */
+  /** At least the blocks that differ from the untrained model's. */
   private final Map<BlockName, float[]> blocks = new TreeMap<>();
 
   /** The steps that the loaded blocks have had. */
@@ -67,14 +67,19 @@ final class SupernetTrainee implements Trainee {
       long end = Math.min(steps, first + period);
       List<ProgramModel.Step> list =
           LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
+      Map<BlockName, float[]> changed = new HashMap<>();
       try {
-        dropped += model.train(list, blocks::put).dropped();
+        dropped += model.train(list, joint.isPresent() ? changed::put : blocks::put).dropped();
       } catch (ProgramModel.DivergedException e) {
         joint.ifPresent(weights -> weights.meet(from + end, Map.of()));
         return Report.failed(String.valueOf(e.getMessage()));
       }
       if (joint.isPresent()) {
-        Map<BlockName, float[]> mean = joint.get().meet(from + end, blocks);
+        blocks.putAll(changed);
+        // without any delta, the others would take the training for diverged
+        changed.computeIfAbsent(
+            new BlockName(model.description().weights().firstKey()), blocks::get);
+        Map<BlockName, float[]> mean = joint.get().meet(from + end, changed);
         if (mean.isEmpty()) {
           return Report.failed("The training has diverged on another worker");
         }

@@ -100,11 +100,15 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
   @Override
   public Receive<WeightsProtocol> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Pull.class, pull -> send(() -> pull(pull), pull.replyTo()))
-        .onMessage(Push.class, push -> send(() -> push(push), push.replyTo()))
+        .onMessage(Pull.class, pull -> send(pull.request(), () -> pull(pull), pull.replyTo()))
+        .onMessage(Push.class, push -> send(push.request(), () -> push(push), push.replyTo()))
         .onMessage(
             Seed.class,
-            seed -> send(() -> exchange("push", MessageFormat.write(seed)), seed.replyTo()))
+            seed ->
+                send(
+                    seed.request(),
+                    () -> exchange("push", MessageFormat.write(seed)),
+                    seed.replyTo()))
         .onMessage(Average.class, this::onAverage)
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
@@ -124,16 +128,18 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
   }
 
   private Behavior<WeightsProtocol> onAverage(Average own) {
-    meeting = submit(() -> exchange("push", MessageFormat.write(own)), own.replyTo());
+    meeting =
+        submit(own.request(), () -> exchange("push", MessageFormat.write(own)), own.replyTo());
     return this;
   }
 
-  private Behavior<WeightsProtocol> send(Callable<Answer> request, ActorRef<Answer> replyTo) {
-    var unused = submit(request, replyTo);
+  private Behavior<WeightsProtocol> send(
+      long id, Callable<Answer> request, ActorRef<Answer> replyTo) {
+    var unused = submit(id, request, replyTo);
     return this;
   }
 
-  private Future<?> submit(Callable<Answer> request, ActorRef<Answer> replyTo) {
+  private Future<?> submit(long id, Callable<Answer> request, ActorRef<Answer> replyTo) {
     if (meeting != null) { // the worker has given it up, and the others may never come
       meeting.cancel(true);
       meeting = null;
@@ -141,7 +147,11 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
     Future<?> exchange =
         thread.submit(
             () -> {
-              replyTo.tell(request.call());
+              try {
+                replyTo.tell(request.call());
+              } catch (IOException | RuntimeException e) { // those of the connection are retried
+                replyTo.tell(new WeightsProtocol.Rejected(id, e.toString()));
+              }
               return null;
             });
     giveUpAfter(PARTS, exchange);

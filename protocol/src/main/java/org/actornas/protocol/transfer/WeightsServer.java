@@ -50,7 +50,7 @@ public final class WeightsServer implements AutoCloseable {
 
   /**
    * How long the server waits for the store's answer to one request. The store needs a few seconds
-   * at most.
+   * at most. A worker that waits longer for its teammates repeats its request.
    */
   private static final Duration STORE_TIMEOUT = Duration.ofMinutes(1);
 

@@ -17,7 +17,8 @@ import org.actornas.worker.engine.JointWeights;
 
 /**
  * One worker's steps in a lease that several share. Each reads its own part of the streams, so that
- * an epoch is still one pass over the text. A step counts as several minibatches of the training.
+ * an epoch of one team is one pass over the text. A step counts as several minibatches of the
+ * training.
  */
 final class JointSteps {
   private final Share share;

@@ -3,6 +3,7 @@ package org.actornas.weights.block;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -30,6 +31,7 @@ public final class Meetings {
           .thenComparingInt(meeting -> meeting.lease().attempt())
           .thenComparingLong(Meeting::step);
 
+  private static final int KEPT = 4;
   private static final String GONE = "the other workers of the training have gone on";
 
   private final BiConsumer<Average, Answer> reply;
@@ -37,8 +39,8 @@ public final class Meetings {
   /** The meeting of each training that some workers wait for. */
   private final Map<String, SortedMap<Integer, Average>> open = new HashMap<>();
 
-  /** The last mean of each training, for a worker whose answer was lost. */
-  private final Map<String, Held> held = new HashMap<>();
+  /** The last means of the trainings that have met last, for a worker whose answer was lost. */
+  private final Map<String, Held> held = new LinkedHashMap<>();
 
   private record Held(Meeting meeting, List<BlockDelta> mean) {}
 
@@ -94,7 +96,11 @@ public final class Meetings {
         all.stream().anyMatch(request -> request.deltas().isEmpty())
             ? List.of()
             : blocks.parallelStream().map(Meetings::mean).toList();
+    held.remove(meeting.training());
     held.put(meeting.training(), new Held(meeting, mean));
+    if (held.size() > KEPT) {
+      held.remove(held.keySet().iterator().next());
+    }
     answer(all, id -> new Averaged(id, mean));
   }
 

@@ -14,9 +14,9 @@ import org.actornas.protocol.work.Outcome;
  * one task until the controller has accepted the outcome of this task. So only the last task of a
  * cursor can be repeated.
  *
- * <p>A worker that was disconnected for a long time may still push an earlier task. The store
- * rejects that push. It recognizes an earlier task by its lower ID, because tasks receive cursors
- * in the order of their IDs.
+ * <p>A worker that was slow or disconnected may still push an earlier task. The store ignores that
+ * push. It recognizes an earlier task by its lower ID, because tasks receive cursors in the order
+ * of their IDs.
  */
 final class PushLedger {
   private final Map<Integer, Push> lastOfCursor = new HashMap<>();

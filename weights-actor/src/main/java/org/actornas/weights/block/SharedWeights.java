@@ -176,10 +176,6 @@ public final class SharedWeights {
 
   /** Why a push must be rejected; empty if it can be applied or is a duplicate. */
   public Optional<String> faultOf(Push push) {
-    if (outcomeOf(push.taskId()).isEmpty()
-        && ledger.isPast(push.taskId(), push.outcome().next().id())) {
-      return Optional.of("a later task of the same cursor was pushed before");
-    }
     if (needsSeed()) {
       return Optional.of("the store has no blocks yet");
     }
@@ -226,8 +222,15 @@ public final class SharedWeights {
         : BlockSize.of(block(delta.name()).values().length, delta.columns());
   }
 
-  private Optional<Outcome.Trained> outcomeOf(long taskId) {
-    return Optional.ofNullable(optimizer.pushes().get(taskId)).or(() -> ledger.outcomeOf(taskId));
+  /**
+   * The outcome of a task that was pushed before. If its cursor has gone on, the controller has had
+   * its result, and the push's own outcome stands in for the forgotten one.
+   */
+  private Optional<Outcome.Trained> earlier(Push push) {
+    long task = push.taskId();
+    return Optional.ofNullable(optimizer.pushes().get(task))
+        .or(() -> ledger.outcomeOf(task))
+        .or(() -> Optional.of(push.outcome()).filter(own -> ledger.isPast(task, own.next().id())));
   }
 
   /** The share of a valid delta that counts: 1, unless its block has changed since the pull. */
@@ -244,7 +247,7 @@ public final class SharedWeights {
    * changes nothing.
    */
   public Pushed push(Push push) {
-    Optional<Outcome.Trained> first = outcomeOf(push.taskId());
+    Optional<Outcome.Trained> first = earlier(push);
     if (first.isPresent()) {
       return new Pushed(push.request(), true, Map.of(), first.get(), version());
     }

@@ -87,7 +87,7 @@ class CompressedRoundsTest {
       // as from a worker on the core node, so that only the change of the round is rounded
       for (SharedWeights each : List.of(store, exact)) {
         var unused = each.push(push(each, each == store, delta));
-        var merged = each.mergeRound();
+        assertThat(each.mergeRound()).isPresent();
       }
     }
 
@@ -105,6 +105,19 @@ class CompressedRoundsTest {
 
     assertThat(values(store)).containsExactly(values(exact), within(0.3f));
     assertThat(values(store)).isNotEqualTo(values(exact));
+  }
+
+  @Test
+  void the_push_of_an_overtaken_worker_is_ignored_after_its_cursor_has_gone_on() {
+    Push stale = push(store, true, noise());
+    Push later = push(store, true, noise());
+    var unused =
+        store.push(new Push(0, later.source(), later.deltas(), List.of(), stale.outcome(), NOBODY));
+    assertThat(store.mergeRound()).isPresent();
+
+    assertThat(store.faultOf(stale)).isEmpty();
+    assertThat(store.push(stale).duplicate()).isTrue();
+    assertThat(store.mergeRound()).isEmpty();
   }
 
   @Test

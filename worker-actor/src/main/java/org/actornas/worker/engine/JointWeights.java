@@ -35,7 +35,8 @@ public final class JointWeights {
    * Waits for the other workers, and returns the weights with which all go on.
    *
    * @param step the minibatches of the training that are done
-   * @param trained this worker's weights; empty if its training has diverged
+   * @param trained at least the weights that this worker has changed; empty if its training has
+   *     diverged
    * @return empty if the training of any worker has diverged
    */
   public Map<BlockName, float[]> meet(long step, Map<BlockName, float[]> trained) {
