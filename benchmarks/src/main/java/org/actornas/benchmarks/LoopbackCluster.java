@@ -42,11 +42,6 @@ final class LoopbackCluster implements AutoCloseable {
     start("worker", 0, 0, own);
   }
 
-  /** Sends SIGKILL to the worker node that started last. */
-  void killWorker() throws InterruptedException {
-    nodes.remove(nodes.size() - 1).destroyForcibly().waitFor();
-  }
-
   Path runs() {
     return folder.resolve("runs");
   }

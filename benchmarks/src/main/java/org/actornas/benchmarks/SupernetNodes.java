@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
 
-/**
- * Times the convolutional search on one worker node, and on two of which one is killed and
- * replaced.
- */
+/** Times the convolutional search on one worker node and on two. */
 final class SupernetNodes {
   private record Timing(
       double untilFinals, double seconds, double sharedAccuracy, double testAccuracy) {}
@@ -23,8 +20,7 @@ final class SupernetNodes {
     for (int seed = 1; seed <= (jobs.smoke() ? 1 : 3); seed++) {
       Timing one = search(jobs, seed, 1);
       results.accept(row("seed " + seed + ", one worker node", one, one));
-      results.accept(
-          row("seed " + seed + ", two, one killed and replaced", search(jobs, seed, 2), one));
+      results.accept(row("seed " + seed + ", two", search(jobs, seed, 2), one));
     }
   }
 
@@ -46,14 +42,8 @@ final class SupernetNodes {
               run,
               jobs.cnn(
                   SupernetJobs.python(SupernetJobs.EXAMPLES.resolve("cnn.py").toString()),
-                  "--seed=" + seed,
-                  "--set=workers.lease-timeout=4s"));
+                  "--seed=" + seed));
       double submitted = SupernetJobs.now();
-      if (workers > 1) {
-        cluster.awaitSecondEpoch(run);
-        cluster.killWorker();
-        cluster.startWorker();
-      }
       double seconds = cluster.awaitEnd(run) - begun / 1e9;
       Path folder = cluster.runs().resolve(run);
       List<JsonNode> samples =

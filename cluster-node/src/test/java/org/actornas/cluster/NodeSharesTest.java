@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class NodeSharesTest {
-  private static final ToIntFunction<String> ANY = search -> Integer.MAX_VALUE;
+  private static int any(String search) {
+    return Integer.MAX_VALUE;
+  }
 
   private static Map<String, Integer> devices(int... counts) {
     Map<String, Integer> devices = new LinkedHashMap<>();
@@ -33,7 +34,12 @@ class NodeSharesTest {
         " ",
         new TreeMap<>(
                 NodeShares.of(
-                    devices, now, List.of(searches), Map.of(), ANY, (node, search) -> true))
+                    devices,
+                    now,
+                    List.of(searches),
+                    Map.of(),
+                    NodeSharesTest::any,
+                    (node, search) -> true))
             .values());
   }
 
@@ -49,7 +55,7 @@ class NodeSharesTest {
                 Map.of("node-1", "a"),
                 List.of(),
                 Map.of(),
-                ANY,
+                NodeSharesTest::any,
                 (node, search) -> true))
         .isEmpty();
   }
@@ -76,12 +82,17 @@ class NodeSharesTest {
                 Map.of("node-1", "a", "node-2", "a", "node-3", "a"),
                 List.of("a", "b"),
                 Map.of(),
-                ANY,
+                NodeSharesTest::any,
                 (node, search) -> node.equals("node-3") || search.equals("a")))
         .isEqualTo(Map.of("node-1", "a", "node-2", "a", "node-3", "b"));
     assertThat(
             NodeShares.of(
-                devices(1), Map.of(), List.of("a", "b"), Map.of(), ANY, (node, search) -> false))
+                devices(1),
+                Map.of(),
+                List.of("a", "b"),
+                Map.of(),
+                NodeSharesTest::any,
+                (node, search) -> false))
         .isEqualTo(Map.of("node-1", "a"));
   }
 
@@ -101,7 +112,12 @@ class NodeSharesTest {
 
     assertThat(
             NodeShares.of(
-                devices(8, 8), now, List.of("a", "b"), Map.of("a", 4), ANY, (node, search) -> true))
+                devices(8, 8),
+                now,
+                List.of("a", "b"),
+                Map.of("a", 4),
+                NodeSharesTest::any,
+                (node, search) -> true))
         .isEqualTo(Map.of("node-1", "b", "node-2", "a"));
     assertThat(
             NodeShares.of(
@@ -109,7 +125,7 @@ class NodeSharesTest {
                 now,
                 List.of("unfit", "a", "b"),
                 Map.of(),
-                ANY,
+                NodeSharesTest::any,
                 (node, search) -> !search.equals("unfit")))
         .containsValues("a", "b");
   }
@@ -193,7 +209,12 @@ class NodeSharesTest {
   private static Collection<String> weighed(Map<String, Integer> devices, Map<String, String> now) {
     return new TreeMap<>(
             NodeShares.of(
-                devices, now, List.of("a", "b"), Map.of("b", 2), ANY, (node, search) -> true))
+                devices,
+                now,
+                List.of("a", "b"),
+                Map.of("b", 2),
+                NodeSharesTest::any,
+                (node, search) -> true))
         .values();
   }
 }

@@ -31,7 +31,7 @@ class ClusterSurvivalTest {
     killed.kill();
     cluster.awaitFinished();
 
-    assertThat(core.events("lease-lost"))
+    assertThat(TestCluster.takenAway(core))
         .anySatisfy(lost -> assertThat(lost.path("task").asLong()).isEqualTo(task));
     TestCluster.report(
         "the task of a killed worker", kill, cluster.awaitEvent(core, "lease-reissued", task));

@@ -65,7 +65,7 @@ class ClusterTroubleTest {
     cluster.awaitEpoch(2);
 
     long task = cluster.holdInLease(held).path("task").asLong();
-    cluster.awaitEvent(core, "lease-lost", task);
+    cluster.awaitEvent(core, "lease-reissued", task);
     ClusterClient client = TestCluster.client(core);
     client.command("pause", "");
     cluster.awaitWorkerNodes(1);

@@ -349,6 +349,13 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
         .orElseThrow();
   }
 
+  /** The events of leases that were lost, or that an idle worker took over before that. */
+  static List<JsonNode> takenAway(NodeProcess core) {
+    return Stream.of("lease-overtaken", "lease-lost")
+        .flatMap(event -> core.events(event).stream())
+        .toList();
+  }
+
   /** Waits until a node's worker has lost a lease. Returns the task. */
   long awaitLost(NodeProcess core, NodeProcess node) {
     return Awaitility.await(node.name() + " has lost a lease")
@@ -356,7 +363,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
         .pollInterval(Duration.ofMillis(100))
         .until(
             () ->
-                core.events("lease-lost").stream()
+                takenAway(core).stream()
                     .filter(lost -> lost.path("worker").asText().equals(node.name() + "-1"))
                     .map(lost -> lost.path("task").asLong())
                     .findFirst(),
