@@ -118,7 +118,7 @@ public final class ScriptedSearch {
         epochs,
         new SearchSettings.SharedPhase(
             MINIBATCHES, 2, new SearchSettings.LearningRate(20, 0.5f, 2)),
-        new SearchSettings.ControllerPhase(STEPS, CELLS, 80, 0.95f, OptionalInt.of(1)),
+        new SearchSettings.ControllerPhase(STEPS, CELLS, 80, 0.95f, OptionalInt.of(1), 12),
         asynchrony,
         MEMORY,
         new SearchSettings.Candidates(CANDIDATES, 3, retrained));

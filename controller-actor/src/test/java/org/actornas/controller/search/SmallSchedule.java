@@ -26,7 +26,7 @@ public final class SmallSchedule {
     return new SearchSettings(
         epochs,
         new SearchSettings.SharedPhase(3, minibatches, new SearchSettings.LearningRate(20, 1, 1)),
-        new SearchSettings.ControllerPhase(steps, cells, 80, 0.95f, OptionalInt.of(1)),
+        new SearchSettings.ControllerPhase(steps, cells, 80, 0.95f, OptionalInt.of(1), 12),
         new Asynchrony(Schedule.ALTERNATING, 0, 0, 2),
         new MemorySchedule(1, 5, 10, 5, 2, 4),
         candidates);

@@ -109,7 +109,7 @@ final class TimedTeam {
             epochCount,
             new SearchSettings.SharedPhase(
                 MINIBATCHES, 2, new SearchSettings.LearningRate(1, 1, 1)),
-            new SearchSettings.ControllerPhase(STEPS, 1, 80, 0.95f, stepsPerUpdate),
+            new SearchSettings.ControllerPhase(STEPS, 1, 80, 0.95f, stepsPerUpdate, 12),
             new Asynchrony(schedule, overlaps ? 2 : 0, overlaps ? 100 : 0, 2),
             new MemorySchedule(1, 5, 10, 5, 2, 4),
             new SearchSettings.Candidates(8, 1, 0),

@@ -246,7 +246,7 @@ final class Targets {
             new SearchSettings(
                 1,
                 new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
-                new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1)),
+                new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1), 12),
                 new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
                 new SearchSettings.Candidates(1, 1, 0)),

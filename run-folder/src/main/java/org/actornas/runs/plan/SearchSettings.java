@@ -27,9 +27,6 @@ public record SearchSettings(
   /** A worker evaluates this many steps between two updates, so that it seldom waits for one. */
   private static final int STEPS_PER_WORKER = 4;
 
-  /** The number of updates that an epoch keeps, however many workers there are. */
-  private static final int FEWEST_UPDATES = 12;
-
   public SearchSettings {
     if (budget.replacesEpochs()) {
       epochs =
@@ -102,20 +99,22 @@ public record SearchSettings(
    * @param baselineDecay the decay of the moving average of the rewards, 0.95 in the paper
    * @param stepsPerUpdate the number of steps that one policy update learns from; empty to follow
    *     the number of workers
+   * @param fewestUpdates the updates that an epoch then keeps, however many workers there are
    */
   public record ControllerPhase(
       int steps,
       int architecturesPerStep,
       float rewardScale,
       float baselineDecay,
-      OptionalInt stepsPerUpdate) {}
+      OptionalInt stepsPerUpdate,
+      int fewestUpdates) {}
 
   /** The number of steps that one policy update learns from, for a team of this size. */
   public int stepsPerUpdate(int workers) {
     if (!usesSharedWeights()) {
       return 1;
     }
-    int most = Math.max(1, controller.steps() / FEWEST_UPDATES);
+    int most = Math.max(1, controller.steps() / controller.fewestUpdates());
     return controller
         .stepsPerUpdate()
         .orElse(workers == 1 ? 1 : Math.min(STEPS_PER_WORKER * workers, most));

@@ -162,7 +162,8 @@ final class SearchKeys {
               whole("policy.architectures-per-step", 1, MAX_SIZE),
               real("search.reward-scale", Range.POSITIVE),
               real("search.baseline-decay", Range.BELOW_ONE),
-              Key.wholeOrAuto("policy.steps-per-update", 1, 1024)),
+              Key.wholeOrAuto("policy.steps-per-update", 1, 1024),
+              whole("policy.fewest-updates", 1)),
           record(
               Asynchrony.class,
               choice("search.schedule", Schedule.class),

@@ -55,7 +55,8 @@ record SearchPlan(ControllerSettings settings) {
                     1 + (int) world.below(2),
                     80,
                     0.95f,
-                    OptionalInt.of(1 + (int) world.below(3))),
+                    OptionalInt.of(1 + (int) world.below(3)),
+                    12),
                 asynchrony(world),
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
                 new SearchSettings.Candidates(

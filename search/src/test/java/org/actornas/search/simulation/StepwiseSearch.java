@@ -75,7 +75,7 @@ final class StepwiseSearch implements AutoCloseable {
           new SearchSettings(
               2,
               new SearchSettings.SharedPhase(3, 1, new SearchSettings.LearningRate(1, 1, 1)),
-              new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1)),
+              new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1), 12),
               new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
               new MemorySchedule(1, 2, 3, 1, 2, 2),
               new SearchSettings.Candidates(2, 1, 1)),
