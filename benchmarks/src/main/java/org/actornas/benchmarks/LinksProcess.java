@@ -41,10 +41,11 @@ final class LinksProcess {
 
   private LinksProcess() {}
 
-  static List<Result> measure() throws IOException, InterruptedException {
+  static List<Result> measure(Path directory) throws IOException, InterruptedException {
     throttle();
     MergeCost cost = MergeCost.measure();
-    List<JsonNode> events = realSearch();
+    List<JsonNode> events =
+        realSearch(Files.createTempDirectory(directory.toAbsolutePath(), "links-"));
     ProductSettings settings = ProductSettings.preset("demo");
     SEARCH.forEach(settings::with);
     SimulatedHardware hardware =
@@ -93,30 +94,28 @@ final class LinksProcess {
   }
 
   /** Returns the events of all nodes. */
-  private static List<JsonNode> realSearch() throws IOException, InterruptedException {
-    try (TemporaryFolder folder = TemporaryFolder.create()) {
-      try (LoopbackCluster cluster =
-          new LoopbackCluster(folder.path(), "--set=cluster.weights-port=" + PORT)) {
-        for (int node = 0; node < NODES; node++) {
-          cluster.startWorker("--set=workers.count=" + WORKERS_PER_NODE);
-        }
-        cluster.awaitNodes(1 + NODES);
-        List<String> options = new ArrayList<>(List.of("--epochs=" + ScalingProcess.EPOCH));
-        options.add("--set=search.final-samples=1");
-        SEARCH.forEach((key, value) -> options.add("--set=%s=%s".formatted(key, value)));
-        cluster.submit("links", options);
-        cluster.awaitEnd("links");
+  private static List<JsonNode> realSearch(Path folder) throws IOException, InterruptedException {
+    try (LoopbackCluster cluster =
+        new LoopbackCluster(folder, "--set=cluster.weights-port=" + PORT)) {
+      for (int node = 0; node < NODES; node++) {
+        cluster.startWorker("--set=workers.count=" + WORKERS_PER_NODE);
       }
-      List<JsonNode> events = new ArrayList<>();
-      try (Stream<Path> logs = Files.list(folder.path().resolve("logs"))) {
-        for (Path log : logs.filter(file -> file.toString().endsWith(".jsonl")).toList()) {
-          for (String line : Files.readAllLines(log)) {
-            events.add(new JsonMapper().readTree(line));
-          }
-        }
-      }
-      return events;
+      cluster.awaitNodes(1 + NODES);
+      List<String> options = new ArrayList<>(List.of("--epochs=" + ScalingProcess.EPOCH));
+      options.add("--set=search.final-samples=1");
+      SEARCH.forEach((key, value) -> options.add("--set=%s=%s".formatted(key, value)));
+      cluster.submit("links", options);
+      cluster.awaitEnd("links");
     }
+    List<JsonNode> events = new ArrayList<>();
+    try (Stream<Path> logs = Files.list(folder.resolve("logs"))) {
+      for (Path log : logs.filter(file -> file.toString().endsWith(".jsonl")).toList()) {
+        for (String line : Files.readAllLines(log)) {
+          events.add(new JsonMapper().readTree(line));
+        }
+      }
+    }
+    return events;
   }
 
   private static Stream<JsonNode> named(String name, List<JsonNode> events) {

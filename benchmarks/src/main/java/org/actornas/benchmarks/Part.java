@@ -131,7 +131,7 @@ enum Part {
       case WORKERS -> WorkersProcess.measure(variant);
       case JOINT -> JointProcess.measure(variant);
       case SCALING -> ScalingProcess.measure();
-      case LINKS -> LinksProcess.measure();
+      case LINKS -> LinksProcess.measure(directory);
       case NODES -> NodesProcess.measure();
       case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));

@@ -85,8 +85,11 @@ final class ElasticRound implements Round {
 
   /** The number of rounds of this size that the tasks without a lease would fill. */
   private double roundsToCome() {
-    long waiting = openTasks.getAsLong() - running.size() - late.size() - results.size();
-    return Math.ceil((double) waiting / (double) (awaited().count() + finished.size()));
+    return Math.ceil((double) waiting() / (double) (awaited().count() + finished.size()));
+  }
+
+  private long waiting() {
+    return openTasks.getAsLong() - running.size() - late.size() - results.size();
   }
 
   private Stream<Member> awaited() {
@@ -143,8 +146,10 @@ final class ElasticRound implements Round {
 
   @Override
   public OptionalLong deadline() {
+    // With no task left to begin, an early end would only give everybody another change to pull.
+    Stream<Member> members = waiting() == 0 ? running.values().stream() : awaited();
     return results.isEmpty()
         ? OptionalLong.empty()
-        : awaited().mapToLong(member -> member.endAt(PATIENCE * Math.max(pace, slowest))).max();
+        : members.mapToLong(member -> member.endAt(PATIENCE * Math.max(pace, slowest))).max();
   }
 }

@@ -112,6 +112,17 @@ class ManyWorkersTest {
   }
 
   @Test
+  void the_last_round_of_a_phase_waits_for_workers_that_were_slow_before() {
+    TimedTeam team = team(new Team(0, 0, false, 60, true, 1L << 30, 1), 4);
+    team.transfer = Duration.ofSeconds(20);
+    team.slowDown("w3", 1.4);
+    team.run(1).slowDown("w3", 1.1);
+    team.rounds.clear();
+
+    assertThat(team.run(2).rounds).containsExactly(4);
+  }
+
+  @Test
   void a_task_that_is_just_long_is_taken_over_once() {
     TimedTeam team = team(SMALL, 7);
     team.after(
