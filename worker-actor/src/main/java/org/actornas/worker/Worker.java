@@ -236,6 +236,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void logDone(Lease lease, Effort effort, double loss) {
+    boolean assists = lease.work() instanceof Work.TrainFromScratch work && work.assists();
     LogEvent.LEASE_DONE.log(
         getContext().getLog(),
         lease.taskId(),
@@ -245,7 +246,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         seconds(effort.ended() - effort.began()),
         seconds(effort.began() - idleSince),
         effort.tokens(),
-        effort.tokens() == 0 && Double.isNaN(loss) ? "none" : loss);
+        assists || (effort.tokens() == 0 && Double.isNaN(loss)) ? "none" : loss);
     idleSince = effort.ended();
   }
 

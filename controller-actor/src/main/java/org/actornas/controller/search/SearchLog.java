@@ -75,6 +75,10 @@ public final class SearchLog {
     log(LogEvent.LEASES_RESIZED, epoch, minibatches);
   }
 
+  void teamsResized(int workers) {
+    log(LogEvent.TEAMS_RESIZED, workers);
+  }
+
   void epochLimited(int epoch, Limit limit) {
     log(LogEvent.EPOCH_LIMITED, epoch, limit.cause().label(), rounded(limit.computing()));
   }

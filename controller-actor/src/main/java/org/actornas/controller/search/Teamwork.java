@@ -38,6 +38,7 @@ final class Teamwork {
   private int workers;
   private int slowWorkers;
   private int expected;
+  private int perModel = 1;
   private int minibatchesPerLease;
 
   Teamwork(Team team, SearchSettings settings, SearchState state, SearchLog log) {
@@ -161,6 +162,10 @@ final class Teamwork {
   /** Returns the work of each of the workers that get a task now. */
   List<Work> lease(Task task, List<String> holders, long now) {
     if (task instanceof Task.ScratchTraining leg) {
+      if (leg.stage() == Phase.FINALS && holders.size() != perModel) {
+        perModel = holders.size();
+        log.teamsResized(perModel);
+      }
       if (team.isElastic()) {
         teamLimit.leased(task, holders.size(), now);
       }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
@@ -98,6 +99,26 @@ class FinalsRunTest {
         .isNotNegative()
         .isLessThan(report.indexOf("id=\"verdict\""));
     assertThat(RunFile.EVALUATIONS.in(run)).doesNotExist();
+  }
+
+  @Test
+  void four_workers_train_each_model_in_pairs_and_repeat_the_result() throws IOException {
+    List<TrainingResult> results = new ArrayList<>();
+    for (String name : List.of("a", "b")) {
+      Path in = Files.createDirectory(folder.resolve(name));
+      List<String> words = search(in);
+      words.set(words.indexOf("--workers=2"), "--workers=4");
+      nas(words.toArray(String[]::new));
+      results.add(result(in.resolve("run")));
+    }
+
+    List<String> log = Files.readAllLines(folder.resolve("a/run/logs/local.jsonl"));
+    assertThat(log.stream().filter(line -> line.matches(".*lease-done.*train-finalist.*")))
+        .hasSize(2 * (int) log.stream().filter(line -> line.contains("finalist-trained")).count());
+    assertThat(log).filteredOn(line -> line.contains("teams-resized")).hasSize(1);
+    assertThat(results.get(1).testPerplexity()).isEqualTo(results.get(0).testPerplexity());
+    assertThat(results.get(0).testPerplexity())
+        .isCloseTo(result(shared.resolve("run")).testPerplexity(), withinPercentage(15));
   }
 
   @Test

@@ -63,6 +63,15 @@ class NodeCommandTest {
   }
 
   @Test
+  void an_idle_time_needs_its_unit() {
+    SmallSearch.Ended ended =
+        SmallSearch.plain("node", "--role=worker", "--set=cluster.leave-when-idle=600");
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains("nas.cluster.leave-when-idle", "with its unit");
+  }
+
+  @Test
   void a_pod_that_leaves_when_idle_is_warned_of_its_deployment() {
     SmallSearch.Ended ended =
         SmallSearch.plain(

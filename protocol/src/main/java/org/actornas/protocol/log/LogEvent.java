@@ -287,6 +287,10 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("task", "candidate", "worker", "perplexity", "architecture"),
       "A worker trained a final candidate from scratch for a short time."),
+  TEAMS_RESIZED(
+      Level.INFO,
+      List.of("workers"),
+      "From now on, this many workers train each model of the finals together. At first it is one."),
   FINALIST_TRAINED(
       Level.INFO,
       List.of(

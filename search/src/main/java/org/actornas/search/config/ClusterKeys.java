@@ -46,7 +46,7 @@ final class ClusterKeys {
                   "cluster.seeds",
                   "a list of host:port, such as [\"10.0.0.1:25520\"]",
                   ClusterKeys::seed),
-              Key.duration("cluster.leave-when-idle", Duration.ZERO)),
+              Key.durationWithUnit("cluster.leave-when-idle")),
           whole("cluster.searches-at-once", 1, 100),
           record(
               ClusterConfig.Storage.class,

@@ -219,6 +219,18 @@ record Key<T>(
         value -> value.compareTo(min) >= 0);
   }
 
+  /** A duration that must name its unit, because milliseconds taken by mistake would do harm. */
+  static Key<Duration> durationWithUnit(String path) {
+    return new Key<>(
+        path,
+        "0, or a duration with its unit, such as 10 minutes",
+        (config, key) ->
+            config.getString(key).strip().matches("[\\d.]*[1-9][\\d.]*")
+                ? Duration.ofSeconds(-1)
+                : config.getDuration(key),
+        value -> !value.isNegative());
+  }
+
   /** A key whose value is a size in bytes. */
   static Key<Long> size(String path, long min) {
     return new Key<>(
