@@ -30,7 +30,7 @@ import org.actornas.worker.engine.Replica;
  * minibatches.
  *
  * <p>One engine computes the leases of a round in turn, and the real store merges them. The result
- * is the same as if the workers trained at the same time, on a cluster.
+ * is the same as if the workers trained at the same time.
  */
 final class WorkersProcess {
   private static final int CELLS = 15;
@@ -67,6 +67,7 @@ final class WorkersProcess {
     ProductSettings settings =
         ProductSettings.preset("demo")
             .with("run.strategy", "random")
+            .with("weights.compression", false)
             .with("run.seed", words.get(2));
 
     words.stream()
