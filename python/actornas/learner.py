@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager
 from typing import Any, Protocol
 
@@ -35,14 +35,18 @@ class Learner(Protocol):
     def train(self, choices: Choices, batch: Any, rate: float) -> float:
         """Takes one step and returns its loss, which is not finite if the step was skipped."""
 
-    def evaluating(self, choices: Choices, calibration: Iterable[Any]) -> AbstractContextManager[None]:
+    def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> AbstractContextManager[None]:
         """Prepares the model for `evaluate` and `export`, and restores it afterwards."""
 
     def evaluate(self, choices: Choices, batch: Any) -> Any:
         """Returns the result of the user's function."""
 
-    def export(self, choices: Choices, path: str) -> None:
-        """Writes the architecture's weights as safetensors."""
+    def export(self, choices: Choices, folder: str) -> Callable[[Any], Any]:
+        """Writes the architecture's model, reads it again, and returns a function that evaluates it on a batch."""
+
+
+class UnmeasurableError(Exception):
+    """The user's `evaluate` does not work with the result of `extract`."""
 
 
 def signature(tensor: Any) -> str:

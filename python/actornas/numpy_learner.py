@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator
+import os
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
 import numpy as np
 
-from .learner import signature
+from .learner import UnmeasurableError, signature
 from .recipe import Choices, Recipe, as_number
-from .weights_file import check_types, write_weights
+from .weights_file import FILE, check_types, read_weights, write_weights
 
 
 class NumpyLearner:
@@ -58,7 +59,7 @@ class NumpyLearner:
         return math.nan
 
     @contextmanager
-    def evaluating(self, choices: Choices, calibration: Iterable[Any]) -> Iterator[None]:
+    def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> Iterator[None]:
         before = self._snapshot()
         yield
         self._restore(before)
@@ -66,11 +67,26 @@ class NumpyLearner:
     def evaluate(self, choices: Choices, batch: Any) -> Any:
         return self._recipe.evaluate(self._arrays, choices, batch)
 
-    def export(self, choices: Choices, path: str) -> None:
-        arrays = self._recipe.extract(self._arrays, choices) if self._recipe.extract else self._arrays
+    def export(self, choices: Choices, folder: str) -> Callable[[Any], Any]:
+        recipe, path = self._recipe, os.path.join(folder, FILE)
+        arrays = recipe.extract(self._arrays, choices) if recipe.extract else self._arrays
         if not isinstance(arrays, dict):
             raise TypeError(f"extract returned {arrays!r:.80}. It must return a dict of arrays.")
         write_weights(path, arrays, _bytes_of)
+        read = {
+            name: np.frombuffer(data, arrays[name].dtype).reshape(shape) for name, shape, data in read_weights(path)
+        }
+        saved = {name: read[name] for name in arrays}
+
+        def evaluate(batch: Any) -> Any:
+            if recipe.evaluate_saved:
+                return recipe.evaluate_saved(saved, batch)
+            try:
+                return recipe.evaluate(saved, choices, batch)
+            except Exception as error:
+                raise UnmeasurableError(f"evaluate fails on it with {error!r:.200}") from error
+
+        return evaluate
 
     def _round(self) -> None:
         """Drops the bits that the store lacks, so that a restart changes nothing."""

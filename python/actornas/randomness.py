@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 import hashlib
 import math
+import os
 import random
 import sys
 
@@ -20,6 +21,8 @@ def seed_all(seed: int, step: int | None = None) -> None:
         torch.default_generator.manual_seed(number)
         if step is None or torch.cuda.is_initialized():
             torch.cuda.manual_seed_all(number)
+        if os.environ.get("NAS_DEVICE") == "mps" and torch.backends.mps.is_available():
+            torch.mps.manual_seed(number)
 
 
 def rows(seed: int, step: int, size: int, batch_size: int) -> list[int]:

@@ -23,6 +23,11 @@ class Recipe:
     eval_batch_size: int
     calibration_batches: int
     max_gradient_norm: float | None
+    evaluate_saved: Callable[[Any, Any], Mapping[str, Any]] | None = None
+    save: Callable[[Any, Choices, str], Any] | None = None
+    """Replaces the usual export: writes a model into a folder, and returns the module that it has read back."""
+    device: Any = None
+    """Replaces the worker's device."""
 
     def __post_init__(self) -> None:
         for name, example in {
@@ -32,6 +37,7 @@ class Recipe:
             "step": "lambda model, choices, batch, optimizer: ...",
             "evaluate": "lambda model, choices, batch: {'accuracy': ...}",
             "extract": "lambda model, choices: ...",
+            "evaluate_saved": "lambda saved, batch: {'accuracy': ...}",
         }.items():
             value = getattr(self, name)
             if value is None and name not in ("model", "evaluate"):

@@ -2,23 +2,30 @@
 
 from __future__ import annotations
 
+import functools
 import gc
 import hashlib
 import math
 import os
 import sys
+import tempfile
 import time
 import weakref
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
+from . import overlap
 from .channel import Channel
-from .learner import Learner
+from .learner import Learner, UnmeasurableError
 from .randomness import seed_all
 from .recipe import Choices, Recipe, as_numbers
-from .split import Split
+from .split import Split, split_of
 
 _PROGRESS_SECONDS = 0.2
+# A saved model may differ from the supernet by this share, because its sums have another order.
+_ROUNDING = 0.01
+
+Numbers = dict[str, "float | None"]
 
 
 def supernet(
@@ -37,25 +44,27 @@ def supernet(
     max_gradient_norm: float | None = None,
     calibration_batches: int = 4,
     extract: Callable[[Any, Choices], Any] | None = None,
+    evaluate_saved: Callable[[Any, Any], Mapping[str, Any]] | None = None,
 ) -> None:
     """Trains and evaluates a model with shared weights for the worker that started this program.
 
     Args:
         model: builds a new torch.nn.Module, or a dict of NumPy arrays, with the weights of all architectures.
         evaluate: (model, choices, batch) -> named numbers, each a mean over the batch.
-        train: a Dataset, a tensor or a tuple of tensors.
+        train: a DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
         valid: the data that ranks architectures.
         test: the data for the winner's test_* numbers.
-        optimizer: (parameters) -> a torch.optim.Optimizer. `parameters.named` is a dict of them.
+        optimizer: (parameters) -> a torch.optim.Optimizer, or a list of them. `parameters.named` is a dict of them.
         loss: (model, choices, batch) -> the tensor to minimize.
         step: (model, choices, batch, optimizer) -> the loss; a whole training step instead of `loss`.
             With NumPy, the last argument is the factor of the learning rate.
-        batch_size: the rows of a training minibatch.
+        batch_size: the rows of a training minibatch. A DataLoader has its own, and its own collate function.
         eval_batch_size: the rows of a validation or test minibatch. The default is `batch_size`.
         collate: turns a list of rows into a batch.
         max_gradient_norm: scales larger gradients down to this norm.
         calibration_batches: the training minibatches that give an architecture its batch-norm statistics.
         extract: (model, choices) -> the stand-alone model that is saved instead of the whole supernet.
+        evaluate_saved: (saved, batch) -> named numbers of that model, if `evaluate` cannot measure it.
     """
     if not os.environ.get("NAS_CHANNEL"):
         raise SystemExit(
@@ -74,9 +83,10 @@ def supernet(
             batch_size if eval_batch_size is None else eval_batch_size,
             calibration_batches,
             max_gradient_norm,
+            evaluate_saved,
         )
         data = {"train": train, "valid": valid, **({} if test is None else {"test": test})}
-        server = Server(channel, recipe, {name: Split(name, rows, collate) for name, rows in data.items()})
+        server = Server(channel, recipe, {name: split_of(name, rows, collate) for name, rows in data.items()})
         try:
             for message in channel:
                 server.handle(message)
@@ -95,8 +105,11 @@ class Server:
         self._recipe = recipe
         self._splits = splits
         self._facts = {f"{name} data": split.fingerprint() for name, split in splits.items()}
+        self._doubts = dict.fromkeys(overlap.doubts(splits))
+        self._is_export_tried = recipe.extract is None
         self._last_progress = time.monotonic()
         self._seed = 0
+        self._calibration_batches = recipe.calibration_batches
         self._layout: dict[str, str] = {}
         self._digests: dict[str, bytes] = {}
         self._learner = self._build()
@@ -111,6 +124,9 @@ class Server:
         if kind == "block":
             self._receive(message["name"], message["bytes"])
             return
+        if kind in ("train", "evaluate") and not self._is_export_tried:
+            self.choices = (message["steps"][0] if kind == "train" else message)["choices"]
+            self._try_export(self.choices)
         if kind == "reset":
             answer = self._reset(message["seed"])
         elif kind == "dump":
@@ -124,6 +140,8 @@ class Server:
             answer = self._export(message["choices"], message["folder"])
         else:
             raise ValueError(f"The request {kind!r} is unknown. Use the package actornas that came with this nas.")
+        if self._doubts and kind not in ("reset", "dump"):
+            answer["doubts"] = list(self._doubts)
         self._channel.send("done", **answer)
 
     def _build(self) -> Learner:
@@ -136,7 +154,7 @@ class Server:
         if "torch" in sys.modules and isinstance(model, sys.modules["torch"].nn.Module):
             from .torch_learner import TorchLearner
 
-            return TorchLearner(self._recipe, model)
+            return TorchLearner(self._recipe, model, self._doubts.setdefault)
         raise TypeError(f"model returned {model!r:.80}. It must return a torch.nn.Module or a dict of NumPy arrays.")
 
     def _reset(self, seed: int) -> dict[str, Any]:
@@ -186,9 +204,9 @@ class Server:
 
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
         losses = []
-        for step in steps:
+        batches = self._splits["train"].minibatches(self._seed, [one["step"] for one in steps], self._recipe.batch_size)
+        for step, batch in zip(steps, batches):
             self.choices = step["choices"]
-            batch = self._splits["train"].minibatch(self._seed, step["step"], self._recipe.batch_size)
             loss = self._learner.train(step["choices"], batch, step["rate"])
             if math.isfinite(loss):
                 losses.append(loss)
@@ -198,28 +216,60 @@ class Server:
         return {"loss": _mean(losses, [1] * len(losses)), "dropped": len(steps) - len(losses)}
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
-        with self._learner.evaluating(choices, self._calibration()):
-            numbers = self._measure(choices, self._splits["valid"], batch)
+        with self._learner.evaluating(choices, self._calibration):
+            numbers = self._measure(functools.partial(self._learner.evaluate, choices), "valid", batch)
         return {"numbers": numbers}
 
+    def _try_export(self, choices: Choices) -> None:
+        """Finds a faulty `extract` before the search has spent any time."""
+        self._is_export_tried = True
+        with tempfile.TemporaryDirectory() as folder, self._learner.evaluating(choices, self._calibration):
+            self._saved(choices, folder, 0)
+
     def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
-        with self._learner.evaluating(choices, self._calibration()):
-            numbers = self._measure(choices, self._splits["test"], None) if "test" in self._splits else {}
-            self._learner.export(choices, os.path.join(folder, "weights.safetensors"))
+        with self._learner.evaluating(choices, self._calibration):
+            evaluate, saved = self._saved(choices, folder, None)
+            numbers = self._measure(evaluate, "test", None) if "test" in self._splits else {}
         self._check_layout()
-        return {"numbers": {f"test_{name}": value for name, value in numbers.items()}}
+        return {"numbers": {f"test_{name}": value for name, value in numbers.items()}, "saved": saved}
+
+    def _saved(self, choices: Choices, folder: str, batch: int | None) -> tuple[Callable[[Any], Any], Numbers]:
+        """Exports a model. Returns the function that measures it, and its validation numbers if it has any."""
+        shared = functools.partial(self._learner.evaluate, choices)
+        seed_all(self._seed)
+        evaluate = self._learner.export(choices, folder)
+        try:
+            expected, again, found = (self._measure(one, "valid", 0) for one in (shared, shared, evaluate))
+        except UnmeasurableError as error:
+            self._doubts[
+                f"The result of extract cannot be measured, because {error}. So all numbers are those of the supernet, "
+                "and the saved model is unchecked. Pass evaluate_saved=lambda saved, batch: {...}"
+            ] = None
+            return shared, {}
+        for name in expected.keys() & found.keys():
+            # A time differs between two calls of the same model, and so it proves nothing.
+            if expected[name] == again[name] and _differ(expected[name], found[name]):
+                cause = "Check extract" if self._recipe.extract else "Keep all state in parameters and buffers"
+                self._doubts[
+                    f"The saved model differs from the supernet in {name}. "
+                    f"The results of the finals are those of the saved model. {cause}"
+                ] = None
+        return evaluate, found if batch == 0 else self._measure(evaluate, "valid", None)
 
     def _calibration(self) -> Iterator[Any]:
-        for step in range(self._recipe.calibration_batches):
-            yield self._splits["train"].minibatch(self._seed, step, self._recipe.batch_size)
+        steps = range(self._calibration_batches)
+        for batch in self._splits["train"].minibatches(self._seed, steps, self._recipe.batch_size):
+            yield batch
             self._progress()
 
-    def _measure(self, choices: Choices, split: Split, batch: int | None) -> dict[str, float | None]:
-        size = self._recipe.eval_batch_size
-        batches = split.whole(self._seed, size) if batch is None else [(split.minibatch(self._seed, batch, size), 1)]
+    def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
+        split, size = self._splits[data], self._recipe.eval_batch_size
+        batches = (
+            split.whole(self._seed, size) if batch is None else zip(split.minibatches(self._seed, [batch], size), [1])
+        )
         results, counts = [], []
         for rows, count in batches:
-            results.append(as_numbers(self._learner.evaluate(choices, rows)))
+            results.append(as_numbers(evaluate(rows)))
             counts.append(count)
             if results[-1].keys() != results[0].keys():
                 raise ValueError(
@@ -251,6 +301,12 @@ def _common_blocks(first: Learner, second: Learner) -> dict[str, bytearray]:
         if first.weights.get(name) is weight:
             raise ValueError(f"model returned the same {name} twice. It must build new weights at each call.")
     return {name: bytearray(second.read(name)) for name, _ in first.addresses().items() & second.addresses().items()}
+
+
+def _differ(one: float | None, other: float | None) -> bool:
+    return one != other and (
+        one is None or other is None or not math.isclose(one, other, rel_tol=_ROUNDING, abs_tol=1e-6)
+    )
 
 
 def _digest(data: bytes | bytearray | memoryview) -> bytes:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import copy
+import dataclasses
 import hashlib
 import importlib
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from .randomness import rows, seed_all
@@ -14,71 +16,76 @@ _READINGS = 8
 _SAMPLED_ROWS = 32
 _SAMPLED_NUMBERS = 20_000
 
+Job = tuple[int, int, list[Any]]
+"""The seed, the number and the rows of a batch."""
+
 
 class Split:
-    """A Dataset, an array, or a tuple of arrays with one row per example."""
+    """A Dataset, an array, or a tuple, dict or dataclass of arrays with one row per example."""
 
     def __init__(self, name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> None:
-        kinds = {kind.__name__ for kind in type(data).__mro__}
-        if "DataLoader" in kinds:
-            raise TypeError(f"{name} is a DataLoader. Pass its .dataset, because the search chooses the rows.")
         if type(data).__name__ == "TensorDataset" and collate is None:
             data = tuple(data.tensors)
-        if isinstance(data, tuple):
-            if not data or not all(map(_is_array, data)):
-                found = [type(part).__name__ for part in data]
-                raise TypeError(f"{name} is a tuple of {found}. Its parts must be tensors or NumPy arrays.")
-            sizes = [len(part) for part in data]
+        parts = parts_of(data)
+        if parts is not None:
+            if not parts or not all(map(is_array, parts)):
+                found = [type(part).__name__ for part in parts]
+                raise TypeError(
+                    f"{name} is a {type(data).__name__} of {found}. Its parts must be tensors or NumPy arrays."
+                )
+            sizes = [len(part) for part in parts]
             if len(set(sizes)) > 1:
                 raise ValueError(f"The parts of {name} have {sizes} rows. They must have the same number.")
-        elif (
-            isinstance(data, (str, Mapping))
-            or kinds & {"IterableDataset", "DataFrame"}
-            or not (hasattr(data, "__len__") and hasattr(data, "__getitem__"))
-        ):
-            raise TypeError(
-                f"{name} is a {type(data).__name__}. It must be a tuple of tensors, "
-                "or a Dataset with a length and numbered rows."
-            )
-        self.size = len(data[0] if isinstance(data, tuple) else data)
+        else:
+            require_rows(name, data)
+        self.size = len(parts[0] if parts else data)
         if self.size == 0:
             raise ValueError(f"{name} is empty. It needs at least one row.")
-        self._data: Any = data
+        self.data: Any = data
         self._collate = collate
+
+    def numbers(self) -> Sequence[Any]:
+        """Returns the numbers of the rows that belong to this split."""
+        return range(self.size)
 
     def take(self, chosen: list[int]) -> Any:
         """Returns a copy of these rows as one batch."""
-        data = self._data
-        if isinstance(data, tuple):
-            if self._collate:
-                return self._collate(list(zip(*(part[chosen] for part in data))))
-            return tuple(part[chosen] for part in data)
-        if _is_array(data):
+        data = self.data
+        if (parts := parts_of(data)) is not None:
+            columns = [part[chosen] for part in parts]
+            if isinstance(data, tuple):
+                return self._collate(list(zip(*columns))) if self._collate else tuple(columns)
+            return self._collate([like(data, row) for row in zip(*columns)]) if self._collate else like(data, columns)
+        if is_array(data):
             return self._collate(list(data[chosen])) if self._collate else data[chosen]
-        examples = [data[row] for row in chosen]
-        if self._collate:
-            return self._collate(examples)
-        if "torch" in sys.modules:
-            return importlib.import_module("torch.utils.data").default_collate(examples)
-        return examples
+        return (self._collate or _collated)([data[row] for row in chosen])
 
-    def minibatch(self, seed: int, step: int, batch_size: int) -> Any:
-        """Seeds all generators, which a Dataset may use too, and returns that minibatch."""
-        seed_all(seed, step)
-        return self.take(rows(seed, step, self.size, batch_size))
+    def minibatches(self, seed: int, steps: Iterable[int], batch_size: int) -> Iterator[Any]:
+        """Yields these minibatches. Before each, it seeds all generators, which a Dataset may use too."""
+        return self._read([(seed, step, self.rows_of(seed, step, batch_size)) for step in steps])
 
     def whole(self, seed: int, batch_size: int) -> Iterator[tuple[Any, int]]:
         """Yields all rows, as batches with their sizes."""
+        groups = self._all_rows(batch_size)
+        return zip(self._read([(seed, step, chosen) for step, chosen in enumerate(groups)]), map(len, groups))
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+        return rows(seed, step, self.size, batch_size)
+
+    def _all_rows(self, batch_size: int) -> list[list[Any]]:
         # Data is often sorted by class, and a batch of one class misleads whatever uses the batch's statistics.
-        order = rows(0, 0, self.size, self.size)
-        for step, start in enumerate(range(0, self.size, batch_size)):
+        numbers = self.numbers()
+        order = [numbers[row] for row in rows(0, 0, self.size, self.size)]
+        return [order[start : start + batch_size] for start in range(0, self.size, batch_size)]
+
+    def _read(self, jobs: list[Job]) -> Iterator[Any]:
+        for seed, step, chosen in jobs:
             seed_all(seed, step)
-            chosen = order[start : start + batch_size]
-            yield self.take(chosen), len(chosen)
+            yield self.take(chosen)
 
     def fingerprint(self) -> str:
         """Describes a sample of the rows. Columns that change between readings, like augmented images, are ignored."""
-        chosen = rows(0, 0, self.size, _SAMPLED_ROWS)
+        chosen = [self.numbers()[row] for row in rows(0, 0, self.size, _SAMPLED_ROWS)]
         readings = []
         for step in range(_READINGS):
             seed_all(0, step)
@@ -88,8 +95,62 @@ class Split:
         return f"{self.size} rows, sample {hashlib.sha256(repr(stable).encode()).hexdigest()[:12]}"
 
 
-def _is_array(value: Any) -> bool:
+def split_of(name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> Split:
+    """Returns the reader for any form of data."""
+    if "DataLoader" in {kind.__name__ for kind in type(data).__mro__}:
+        from .torch_loader import LoaderSplit
+
+        return LoaderSplit(name, data)
+    return Split(name, data, collate)
+
+
+def require_rows(name: str, data: Any) -> None:
+    """Rejects data whose rows cannot be chosen by number."""
+    kinds = {kind.__name__ for kind in type(data).__mro__}
+    if (
+        isinstance(data, str)
+        or kinds & {"IterableDataset", "DataFrame"}
+        or not (hasattr(data, "__len__") and hasattr(data, "__getitem__"))
+    ):
+        raise TypeError(
+            f"{name} is a {type(data).__name__}. It must be a tuple or a dict of tensors, "
+            "a Dataset with a length and numbered rows, or a DataLoader of one."
+        )
+
+
+def is_array(value: Any) -> bool:
     return hasattr(value, "dtype") and hasattr(value, "reshape")
+
+
+def parts_of(value: Any) -> list[Any] | None:
+    """Returns the values in a tuple, a mapping or a dataclass that is no Dataset, or else None."""
+    if isinstance(value, tuple):
+        return list(value)
+    if isinstance(value, Mapping):
+        return list(value.values())
+    if dataclasses.is_dataclass(value) and not hasattr(value, "__getitem__"):
+        return [getattr(value, field.name) for field in dataclasses.fields(value)]
+    return None
+
+
+def like(pattern: Any, parts: Iterable[Any]) -> Any:
+    """Returns a dict with the keys of a mapping, or a copy of a dataclass, that has other values."""
+    if isinstance(pattern, Mapping):
+        return dict(zip(pattern, parts))
+    made = copy.copy(pattern)
+    for field, part in zip(dataclasses.fields(pattern), parts):
+        object.__setattr__(made, field.name, part)  # it may be frozen
+    return made
+
+
+def _collated(examples: list[Any]) -> Any:
+    if "torch" not in sys.modules:
+        return examples
+    first = examples[0]
+    if dataclasses.is_dataclass(first) and not isinstance(first, Mapping):
+        columns = ([getattr(one, field.name) for one in examples] for field in dataclasses.fields(first))
+        return like(first, (None if column[0] is None else _collated(column) for column in columns))
+    return importlib.import_module("torch.utils.data").default_collate(examples)
 
 
 def _columns(batch: Any, count: int) -> list[Any]:
@@ -100,7 +161,7 @@ def _columns(batch: Any, count: int) -> list[Any]:
 
 
 def _summaries(batch: Any, most: int) -> Iterator[str]:
-    if _is_array(batch):
+    if is_array(batch):
         flat = batch.reshape(-1)
         numbers = flat[:: len(flat) // most + 1].tolist()
         # Processors differ in the last bits of computed data, so floats count only through a rounded sum.

@@ -2,46 +2,212 @@
 
 from __future__ import annotations
 
+import contextlib
+from collections.abc import Callable, Iterable
 from typing import Any
 
 import torch
 
+from .torch_tensors import eagerly, read_at_once
 
-class Calibration(torch.overrides.TorchFunctionMode):
-    """While this is active, F.batch_norm averages the statistics of its inputs into the given buffers.
+# The functions that copy chosen elements of a tensor.
+_COPYING = {"__getitem__", "index_select", "masked_select", "gather", "take", "clone", "contiguous", "to", "float"}
+# The functions that use no values of the statistics, or only pass them on.
+_HARMLESS = {
+    "__get__",
+    "__len__",
+    "size",
+    "dim",
+    "numel",
+    "detach",
+    "narrow",
+    "split",
+    "chunk",
+    "copy_",
+    "__deepcopy__",
+}
 
-    It intercepts the function and not the modules, because supernets call it on slices with their own flags.
+Rehearse = Callable[[Any, contextlib.AbstractContextManager[Any]], None]
+
+
+class Statistics:
+    """Knows which buffers of a model are statistics that training would change. The others are frozen."""
+
+    def __init__(self, model: Any, batch_size: int, doubt: Callable[[str], None]) -> None:
+        self._model = model
+        self._batch_size = batch_size
+        self._doubt = doubt
+        saved = model.state_dict(keep_vars=True)
+        self._initial = {name: buffer.clone() for name, buffer in self._buffers().items() if name in saved}
+        self._live: set[str] = set()
+        self._probed: set[str | None] = set()
+        self._scripted = [
+            name
+            for name, module in model.named_modules()
+            if isinstance(module, torch.jit.ScriptModule) and module.training and hasattr(module, "running_mean")
+        ]
+
+    def _buffers(self) -> dict[str, Any]:
+        named = self._model.named_buffers()
+        return {name: buffer for name, buffer in named if buffer.is_floating_point() and buffer.dim() in (1, 2)}
+
+    def calibrate(
+        self, batches: Callable[[], Iterable[Any]], evaluate: Callable[[Any], Any], rehearse: Rehearse
+    ) -> None:
+        """Overwrites the statistics that `evaluate` uses with those of some training batches.
+
+        Args:
+            rehearse: runs the model on a batch within a context, as a step of training would, and leaves it unchanged.
+        """
+        if not self._initial:
+            return
+        buffers = {name: buffer for name, buffer in self._buffers().items() if name in self._initial}
+        changes = read_at_once([(buffer != self._initial[name]).any() for name, buffer in buffers.items()])
+        moved = {name for name, has_moved in zip(buffers, changes) if has_moved}
+        calibration = self._run(buffers, moved | self._live, batches(), evaluate)
+        if calibration.others - self._probed:
+            # Statistics that have never moved may be frozen. They may also be pretrained, or used through a copy.
+            self._probed |= calibration.others
+            if self._rehearse(buffers, batches(), rehearse) - moved:
+                calibration = self._run(buffers, moved | self._live, batches(), evaluate)
+        if not calibration.calls:
+            calibration.reject_copies([buffers[name] for name in moved])
+        for name in [*self._scripted, *sorted(calibration.bypassed & moved)][:1]:
+            self._out_of_reach(f"in {name.removesuffix('.running_mean') or 'the model'} ")
+
+    def _run(
+        self, buffers: dict[str, Any], live: set[str], batches: Iterable[Any], evaluate: Callable[[Any], Any]
+    ) -> _Calibration:
+        calibration = _Calibration(buffers, live, self._batch_size)
+        for batch in batches:
+            with eagerly(), calibration:
+                evaluate(batch)
+            if not calibration.calls:
+                break
+        return calibration
+
+    def _rehearse(self, buffers: dict[str, Any], batches: Iterable[Any], rehearse: Rehearse) -> set[str]:
+        """Returns the buffers that have turned out to be live."""
+        rehearsal = _Rehearsal(buffers)
+        with eagerly():
+            rehearse(next(iter(batches)), rehearsal)
+        if None in rehearsal.trained:
+            self._out_of_reach("")
+        found = {name for name in rehearsal.trained if name is not None} - self._live
+        self._live |= found
+        return found
+
+    def _out_of_reach(self, place: str) -> None:
+        self._doubt(
+            f"The statistics of batch normalization {place}are out of reach, so they do not fit each architecture. "
+            "Outside TorchScript, pass buffers, slices of them or buffer[indices] to F.batch_norm"
+        )
+
+
+class _Tracking(torch.overrides.TorchFunctionMode):
+    """Follows buffers through views and copies to F.batch_norm.
+
+    It intercepts the function and not the modules, because supernets call it on parts with their own flags.
     """
 
-    def __init__(self, buffers: list[Any], batch_size: int) -> None:
+    def __init__(self, buffers: dict[str, Any]) -> None:
         super().__init__()
-        self._buffers = buffers
-        self._other_means: list[Any] = []
-        self._storages = {_storage(buffer) for buffer in buffers}
-        self._batch_size = batch_size
-        self.calls: dict[tuple[int, int], int] = {}
+        self._names = {_storage(buffer): name for name, buffer in buffers.items()}
+        self._copies: dict[int, tuple[Any, Any, Any]] = {}
+        self.bypassed: set[str] = set()
 
     def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
         kwargs = kwargs or {}
         if function is torch.nn.functional.batch_norm:
-            inputs, mean, variance = args
-            # A single row is a probe, for example to measure latency, and says nothing about the data.
-            probe = len(inputs) == 1 < self._batch_size
-            if mean is not None and not probe and _storage(mean) in self._storages:
-                key = mean.data_ptr(), mean.numel()
-                self.calls[key] = self.calls.get(key, 0) + 1
-                if self.calls[key] == 1:
-                    mean.zero_()
-                    variance.fill_(1)
-                kwargs = {**kwargs, "training": True, "momentum": 1 / self.calls[key]}
-            elif mean is not None and not probe:
-                self._other_means.append(mean)
-        return function(*args, **kwargs)
+            return function(*args, **kwargs) if args[1] is None else self._normalize(*args, **kwargs)
+        result = function(*args, **kwargs)
+        kind = getattr(function, "__name__", "")
+        for position, source in enumerate(args):
+            name = None if kind in _HARMLESS else self._name(source)
+            if name is None or not torch.is_tensor(result):
+                continue
+            if kind not in _COPYING or position > 0:
+                if name.endswith("running_mean") and kind not in _COPYING:
+                    self.bypassed.add(name)
+            elif _storage(result) != _storage(source):
+                places = torch.arange(source.numel(), device=source.device).view(source.shape)
+                if kind not in ("to", "float"):
+                    places = function(places, *args[1:], **kwargs)
+                self._copies[_storage(result)] = result, source, places
+                self._names[_storage(result)] = name
+        return result
 
-    def reject_copies(self) -> None:
-        """Raises an error if a call used a copy of the buffers, which calibration cannot reach."""
-        for mean in self._other_means:
-            if mean.any() and any(torch.equal(buffer[: len(mean)].to(mean), mean) for buffer in self._buffers):
+    def _normalize(self, inputs: Any, mean: Any, variance: Any, **options: Any) -> Any:
+        raise NotImplementedError
+
+    def _name(self, value: Any) -> str | None:
+        """Returns the name of the buffer that a tensor comes from."""
+        return (
+            self._names.get(_storage(value)) if type(value) is torch.Tensor and value.layout == torch.strided else None
+        )
+
+    def _write_back(self, tensor: Any) -> None:
+        while _storage(tensor) in self._copies:
+            copy, tensor, places = self._copies[_storage(tensor)]
+            tensor.put_(places, copy.to(tensor))
+
+
+class _Rehearsal(_Tracking):
+    """Notes the statistics that a step of training would update. None stands for those of unknown origin."""
+
+    def __init__(self, buffers: dict[str, Any]) -> None:
+        super().__init__(buffers)
+        self.trained: set[str | None] = set()
+
+    def _normalize(self, inputs: Any, mean: Any, variance: Any, **options: Any) -> Any:
+        if options["training"] and options["momentum"]:
+            self.trained.add(self._name(mean))
+        return torch.nn.functional.batch_norm(inputs, mean, variance, **options)
+
+
+class _Calibration(_Tracking):
+    """Lets F.batch_norm average the statistics of its inputs into the live buffers."""
+
+    def __init__(self, buffers: dict[str, Any], live: set[str], batch_size: int) -> None:
+        super().__init__(buffers)
+        self._live = live
+        self._batch_size = batch_size
+        self._other_means: list[Any] = []
+        self._in_batch: dict[str, int] = {}
+        self.calls: dict[tuple[Any, int], int] = {}
+        self.others: set[str | None] = set()
+
+    def __enter__(self) -> Any:
+        self._in_batch.clear()
+        return super().__enter__()  # type: ignore[no-untyped-call]
+
+    def _normalize(self, inputs: Any, mean: Any, variance: Any, **options: Any) -> Any:
+        name = self._name(mean)
+        # A single row is a probe, for example to measure latency, and says nothing about the data.
+        if len(inputs) == 1 < self._batch_size:
+            return torch.nn.functional.batch_norm(inputs, mean, variance, **options)
+        if name not in self._live:
+            self.others.add(name)
+            self._other_means.append(mean)
+            return torch.nn.functional.batch_norm(inputs, mean, variance, **options)
+        key: tuple[Any, int] = mean.data_ptr(), mean.numel()
+        if _storage(mean) in self._copies:  # a copy has a new address in each call
+            self._in_batch[name] = self._in_batch.get(name, 0) + 1
+            key = name, self._in_batch[name]
+        self.calls[key] = self.calls.get(key, 0) + 1
+        if self.calls[key] == 1:
+            mean.zero_()
+            variance.fill_(1)
+        options.update(training=True, momentum=1 / self.calls[key])
+        result = torch.nn.functional.batch_norm(inputs, mean, variance, **options)
+        self._write_back(mean)
+        self._write_back(variance)
+        return result
+
+    def reject_copies(self, moved: list[Any]) -> None:
+        """Raises an error if a call used a copy of the model, whose buffers calibration cannot reach."""
+        for mean in self._other_means if moved else []:
+            if mean.any() and any(torch.equal(buffer[: len(mean)].to(mean), mean) for buffer in moved):
                 raise RuntimeError(
                     "evaluate uses a copy of the statistics of batch normalization, so they cannot be computed again. "
                     "Call the model itself, or pass calibration_batches=0 to keep the shared statistics."

@@ -4,36 +4,38 @@ from __future__ import annotations
 
 import functools
 import math
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import AbstractContextManager, contextmanager
 from typing import Any
 
 import torch
 
 from .learner import signature
 from .recipe import Choices, Recipe, as_number
-from .torch_batch_norm import Calibration
-from .torch_optimizer import OptimizerState, Parameters
+from .torch_batch_norm import Statistics
+from .torch_optimizer import OptimizerState, Parameters, Several
+from .torch_saved import SavedModel, save
 from .torch_tensors import (
     assign,
     bytes_of,
     checksum,
     from_bytes,
+    read_at_once,
     to_device,
     worker_device,
 )
-from .weights_file import check_types, write_weights
+from .weights_file import check_types
 
 
 class TorchLearner:
     """A Learner whose trainable parameters are weights. The rest of the state_dict is state."""
 
-    def __init__(self, recipe: Recipe, model: Any) -> None:
+    def __init__(self, recipe: Recipe, model: Any, doubt: Callable[[str], None]) -> None:
         if recipe.optimizer is None:
             raise TypeError("optimizer is missing. Add optimizer=lambda parameters: torch.optim.Adam(parameters, 1e-3)")
         _check(model)
         self._recipe = recipe
-        self._device = worker_device()
+        self._device = recipe.device or worker_device()
         self._model = model.to(self._device)
         self._modules = list(model.modules())
         frozen = [m for m in self._modules if model.training and not m.training and hasattr(m, "running_mean")]
@@ -45,11 +47,7 @@ class TorchLearner:
         self.weights = {name: tensor for name, tensor in self._tensors.items() if tensor.requires_grad}
         self._doubles = [weight for weight in self.weights.values() if weight.dtype == torch.float64]
         self._round()
-        self._initial_statistics = {
-            name: buffer.clone()
-            for name, buffer in model.named_buffers()
-            if buffer.is_floating_point() and buffer.dim() in (1, 2) and name in self._tensors
-        }
+        self._statistics = Statistics(model, recipe.batch_size, doubt)
         # An embedding with max_norm changes its weights in the forward pass.
         self._renormed = [
             module
@@ -57,7 +55,8 @@ class TorchLearner:
             if isinstance(module, (torch.nn.Embedding, torch.nn.EmbeddingBag)) and module.max_norm is not None
         ]
         self._parameters = Parameters(model)
-        self._optimizer = recipe.optimizer(self._parameters)
+        made = recipe.optimizer(self._parameters)
+        self._optimizer = Several(made) if isinstance(made, (list, tuple)) else made
         self._state = OptimizerState(self._optimizer, self._parameters)
         # As a hook, the check also guards a step that the user wrote.
         self._optimizer.register_step_pre_hook(functools.partial(_check_and_clip, recipe.max_gradient_norm))
@@ -107,18 +106,19 @@ class TorchLearner:
         return loss
 
     @contextmanager
-    def evaluating(self, choices: Choices, calibration: Iterable[Any]) -> Iterator[None]:
+    def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> Iterator[None]:
         before = self._snapshot()
         modes = [module.training for module in self._modules]
         marks = self._marks()
         self._model.eval()
         with torch.no_grad():
-            self._calibrate(choices, calibration)
+            self._statistics.calibrate(
+                calibration,
+                functools.partial(self.evaluate, choices),
+                functools.partial(self._rehearse, choices, modes),
+            )
             yield
-        self._model.train()
-        for module, mode in zip(self._modules, modes):
-            if module.training != mode:
-                module.training = mode
+        self._train_in(modes)
         _restore(before)
         self._clear_gradients()
         for name, mark in self._marks().items():
@@ -128,11 +128,14 @@ class TorchLearner:
     def evaluate(self, choices: Choices, batch: Any) -> Any:
         return self._recipe.evaluate(self._model, choices, to_device(batch, self._device))
 
-    def export(self, choices: Choices, path: str) -> None:
-        module = self._recipe.extract(self._model, choices) if self._recipe.extract else self._model
-        if not isinstance(module, torch.nn.Module):
-            raise TypeError(f"extract returned {module!r:.80}. It must return a torch.nn.Module.")
-        write_weights(path, module.state_dict(), bytes_of)
+    def export(self, choices: Choices, folder: str) -> Callable[[Any], Any]:
+        recipe = self._recipe
+        if recipe.save:
+            saved = recipe.save(self._model, choices, folder)
+        else:
+            saved = save(recipe, self._model, choices, folder)
+        model = SavedModel(recipe, self._model, saved.to(self._device), choices)
+        return lambda batch: model.evaluate(to_device(batch, self._device))
 
     def _step(self, choices: Choices, batch: Any) -> float:
         if self._recipe.step:
@@ -147,27 +150,26 @@ class TorchLearner:
             self._optimizer.step()
         return number
 
-    def _calibrate(self, choices: Choices, batches: Iterable[Any]) -> None:
-        # Statistics that training has never moved are frozen, in whatever way the user froze them.
-        moved = [
-            self._tensors[name]
-            for name, initial in self._initial_statistics.items()
-            if not torch.equal(self._tensors[name], initial)
-        ]
-        if not moved:
-            return
-        calibration = Calibration(moved, self._recipe.batch_size)
-        for batch in batches:
-            with calibration:
-                self.evaluate(choices, batch)
-            if not calibration.calls:
-                calibration.reject_copies()
-                return
+    def _train_in(self, modes: list[bool]) -> None:
+        self._model.train()
+        for module, mode in zip(self._modules, modes):
+            if module.training != mode:
+                module.training = mode
+
+    def _rehearse(self, choices: Choices, modes: list[bool], batch: Any, context: AbstractContextManager[Any]) -> None:
+        before = self._snapshot()
+        self._train_in(modes)
+        with context:
+            (self._recipe.loss or self._recipe.evaluate)(self._model, choices, to_device(batch, self._device))
+        self._model.eval()
+        _restore(before)
 
     def _marks(self) -> dict[str, tuple[int, int]]:
         """Returns numbers that change with each parameter. Its version alone misses edits through .data."""
         restored = {module.weight for module in self._renormed}
-        return {name: (p._version, checksum(p)) for name, p in self._parameters.named.items() if p not in restored}
+        named = {name: p for name, p in self._parameters.named.items() if p not in restored}
+        sums = read_at_once([checksum(p) for p in named.values()])
+        return {name: (p._version, total) for (name, p), total in zip(named.items(), sums)}
 
     def _snapshot(self) -> list[tuple[Any, str, Any, Any]]:
         """Copies the tensors of the state_dict that a forward pass may change."""
@@ -201,6 +203,11 @@ def _check_and_clip(max_norm: float | None, optimizer: Any, *_: Any) -> None:
         # A sum is finite only if all of its terms are, and it needs no copy.
         gradients = (p.grad._values() if p.grad.is_sparse else p.grad for p in used)
         total = torch.stack([gradient.sum(dtype=torch.float32) for gradient in gradients]).sum()
+    elif any(p.grad.is_sparse for p in used):
+        gradients = (p.grad.coalesce().values() if p.grad.is_sparse else p.grad for p in used)
+        total = torch.stack([gradient.float().norm() for gradient in gradients]).norm()
+        for parameter in used:
+            parameter.grad.mul_((max_norm / (total + 1e-6)).clamp(max=1))
     else:
         total = torch.nn.utils.clip_grad_norm_(used, max_norm)
     if not math.isfinite(total.item()):

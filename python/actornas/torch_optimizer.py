@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import copy
 import json
+from collections.abc import Sequence
 from typing import Any
 
 import torch
@@ -24,6 +25,26 @@ class Parameters(list[Any]):
     def __init__(self, model: Any) -> None:
         self.named = dict(model.named_parameters())
         super().__init__(self.named.values())
+
+
+class Several(torch.optim.Optimizer):
+    """Optimizers for different parameters, such as SparseAdam beside Adam, as one."""
+
+    def __init__(self, optimizers: Sequence[Any]) -> None:
+        if not optimizers or not all(isinstance(one, torch.optim.Optimizer) for one in optimizers):
+            raise TypeError(f"optimizer returned {optimizers!r:.80}. It must return a torch.optim.Optimizer or a list.")
+        super().__init__([{"params": group["params"]} for one in optimizers for group in one.param_groups], {})
+        self._optimizers = optimizers
+        self.param_groups = [group for one in optimizers for group in one.param_groups]
+        for one in optimizers:
+            self.state.update(one.state)
+            one.state = self.state
+
+    def step(self, closure: Any = None) -> Any:
+        loss = closure() if closure else None
+        for one in self._optimizers:
+            one.step()
+        return loss
 
 
 class OptimizerState:
@@ -88,7 +109,7 @@ class OptimizerState:
         self._optimizer.state.pop(parameter, None)  # frees the old moments first
         state = self._optimizer.state[parameter] = _decode(tree, payload, parameter.device)
         for key, value in state.items():
-            if not torch.is_tensor(value):
+            if not torch.is_tensor(value) or value.is_sparse:
                 continue
             if key in ("step", "mu_product") and not (group.get("capturable") or group.get("fused")):
                 state[key] = value.cpu()  # where PyTorch's optimizers expect their counters
@@ -119,14 +140,17 @@ def _encode(value: Any, parts: list[memoryview]) -> Any:
         start = sum(map(len, parts))
         parts.append(bytes_of(value))
         return {"tensor": [type_name(value), list(value.shape), start, start + len(parts[-1])]}
+    if torch.is_tensor(value) and value.is_sparse:
+        # Not coalesced, because the order of a sum changes its last bits.
+        return {"sparse": _encode([value._indices(), value._values(), list(value.shape), value.is_coalesced()], parts)}
     if isinstance(value, list):
         return [_encode(item, parts) for item in value]
     if isinstance(value, tuple):
         return {"tuple": _encode(list(value), parts)}
     if isinstance(value, dict):
         return {"dict": [[_encode(key, parts), _encode(item, parts)] for key, item in value.items()]}
-    found = "sparse tensor" if torch.is_tensor(value) else type(value).__name__
-    raise TypeError(f"The optimizer's state has a {found}. It may have dense tensors, numbers, texts, lists and dicts.")
+    found = f"{value.layout} tensor" if torch.is_tensor(value) else type(value).__name__
+    raise TypeError(f"The optimizer's state has a {found}. It may have tensors, numbers, texts, lists and dicts.")
 
 
 def _decode(tree: Any, payload: memoryview, device: Any) -> Any:
@@ -138,6 +162,9 @@ def _decode(tree: Any, payload: memoryview, device: Any) -> Any:
         return tuple(_decode(tree["tuple"], payload, device))
     if "dict" in tree:
         return dict(_decode(tree["dict"], payload, device))
+    if "sparse" in tree:
+        indices, values, size, coalesced = _decode(tree["sparse"], payload, device)
+        return torch.sparse_coo_tensor(indices, values, size, is_coalesced=coalesced, check_invariants=True)
     name, shape, start, end = tree["tensor"]
     dtype = vars(torch).get(name)
     if not isinstance(dtype, torch.dtype):

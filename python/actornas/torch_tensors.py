@@ -2,17 +2,28 @@
 
 from __future__ import annotations
 
+import contextlib
 import ctypes
+import dataclasses
 import os
-from collections.abc import Mapping
+import sys
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import torch
+
+from .split import like
 
 
 def worker_device() -> Any:
     """Returns the device that the worker was given."""
     name = os.environ.get("NAS_DEVICE", "cpu")
+    if name == "mps":
+        if not torch.backends.mps.is_available():
+            raise RuntimeError(
+                f"The worker has mps, but PyTorch {torch.__version__} finds no Apple GPU. Set workers.devices = cpu."
+            )
+        return torch.device("mps")
     if not name.startswith("gpu"):
         return torch.device("cpu")
     if not torch.cuda.is_available():
@@ -33,6 +44,8 @@ def to_device(batch: Any, device: Any) -> Any:
         return {key: to_device(part, device) for key, part in batch.items()}
     if isinstance(batch, (tuple, list)):
         return getattr(batch, "_make", type(batch))([to_device(part, device) for part in batch])
+    if dataclasses.is_dataclass(batch) and not isinstance(batch, type):
+        return like(batch, (to_device(getattr(batch, field.name), device) for field in dataclasses.fields(batch)))
     return batch
 
 
@@ -46,10 +59,15 @@ def bytes_of(tensor: Any) -> memoryview:
     return memoryview(memory).cast("B")
 
 
-def checksum(tensor: Any) -> int:
+def checksum(tensor: Any) -> Any:
     """Adds the elements' bits as integers, which needs no copy and gives the same sum in any order."""
     bits = {1: torch.int8, 2: torch.int16, 4: torch.int32, 8: torch.int64}[tensor.element_size()]
-    return int(tensor.detach().view(bits).sum(dtype=bits))
+    return tensor.detach().view(bits).sum(dtype=bits).long()
+
+
+def read_at_once(scalars: list[Any]) -> list[Any]:
+    """Returns the values of scalar tensors. The caller waits once for the device, and not once for each."""
+    return list(torch.stack([one.to(scalars[0].device) for one in scalars]).tolist()) if scalars else []
 
 
 def from_bytes(data: bytearray | memoryview, dtype: Any, shape: Any) -> Any:
@@ -64,3 +82,11 @@ def assign(tensor: Any, values: Any) -> None:
         if stride == 0 and target.numel():
             target, values = target.narrow(dimension, 0, 1), values.narrow(dimension, 0, 1)
     target.copy_(values)
+
+
+@contextlib.contextmanager
+def eagerly() -> Iterator[None]:
+    """Turns torch.compile off, because compiled code hides its operations."""
+    stance = getattr(getattr(torch, "compiler", None), "set_stance", None)
+    with stance("force_eager") if stance and "torch._dynamo" in sys.modules else contextlib.nullcontext():
+        yield

@@ -1,13 +1,15 @@
-"""Writes the safetensors format."""
+"""Writes and reads the safetensors format."""
 
 from __future__ import annotations
 
 import json
 import math
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from .learner import type_name
+
+FILE = "weights.safetensors"
 
 # The format's name and the size in bytes of each element type.
 _TYPES = {
@@ -44,3 +46,11 @@ def write_weights(path: str, tensors: Mapping[str, Any], bytes_of: Callable[[Any
     with open(path, "wb") as file:
         file.write(len(text).to_bytes(8, "little") + text)
         file.writelines(bytes_of(tensors[name]) for name in header)
+
+
+def read_weights(path: str) -> Iterator[tuple[str, list[int], bytearray]]:
+    """Yields the name, the shape and the bytes of each tensor in a file of `write_weights`."""
+    with open(path, "rb") as file:
+        for name, entry in json.loads(file.read(int.from_bytes(file.read(8), "little"))).items():
+            start, end = entry["data_offsets"]
+            yield name, entry["shape"], bytearray(file.read(end - start))

@@ -83,7 +83,8 @@ class SupernetTest(unittest.TestCase):
 
     def test_a_step_that_overflows_is_undone(self):
         program = worker()
-        self.assertEqual(program.train(0, use="a", scale=np.inf), {"type": "done", "loss": None, "dropped": 1})
+        answer = program.train(0, use="a", scale=np.inf)
+        self.assertEqual((answer["loss"], answer["dropped"]), (None, 1))
         self.assertEqual(program.sent, [])
 
     def test_batches_count_by_their_rows(self):

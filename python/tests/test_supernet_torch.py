@@ -238,7 +238,7 @@ class TrainingTest(unittest.TestCase):
             source = random.Random(1)
 
             def __getitem__(self, row):
-                return X[row].flip(0) if self.source.random() < 0.03 else X[row], row
+                return -X[row] if self.source.random() < 0.03 else X[row], row
 
         for collate in None, list, lambda rows: tuple(zip(*rows)):
             with self.subTest(collate):
@@ -278,7 +278,7 @@ class TrainingTest(unittest.TestCase):
             "optimizer is an instance": {"optimizer": optim.SGD(net.parameters())},
             "outside the model": {"optimizer": lambda _: optim.SGD(net.parameters())},
             "loss is an instance": {"loss": nn.MSELoss()},
-            "train is a DataLoader": {"train": DataLoader(X)},
+            "yields no batch": {"train": DataLoader(X, 33, drop_last=True)},
             "return statement missing": {"loss": lambda *_: None},
             "has no gradient": {"loss": lambda *arguments: loss(*arguments).item()},
             "changed the weight scalar": {"evaluate": lambda model, *_: {"x": model.scalar.add_(1)}},

@@ -1,0 +1,48 @@
+"""Counts the floating-point operations of a PyTorch model."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+from collections.abc import Callable, Iterator
+from typing import Any
+
+
+def flops(model: Callable[..., Any], /, *args: Any, **kwargs: Any) -> int:
+    """Returns the FLOPs of the call `model(*args, **kwargs)`.
+
+    It counts matrix products, convolutions, attention and recurrent layers. A multiplication with its addition is two.
+    """
+    with counted() as total:
+        model(*args, **kwargs)
+        return total()
+
+
+@contextlib.contextmanager
+def counted() -> Iterator[Callable[[], int]]:
+    """Counts all operations within the context, and yields a function that returns their number so far."""
+    import torch
+    from torch.utils.flop_counter import FlopCounterMode
+
+    from .torch_tensors import eagerly
+
+    names = ("_scaled_dot_product_flash_attention_for_cpu", "_scaled_dot_product_attention_math_for_mps")
+    missing: dict[Any, Any] = {getattr(torch.ops.aten, name): _attention for name in names if hasattr(torch.ops.aten, name)}
+    missing[torch.ops.aten.mkldnn_rnn_layer] = _recurrent
+    counter = FlopCounterMode(display=False, custom_mapping=missing)
+    # The fused layers of a transformer hide their products.
+    fused = torch.backends.mha.get_fastpath_enabled()
+    torch.backends.mha.set_fastpath_enabled(False)
+    try:
+        with torch.no_grad(), eagerly(), counter:
+            yield counter.get_total_flops
+    finally:
+        torch.backends.mha.set_fastpath_enabled(fused)
+
+
+def _attention(query: list[int], key: list[int], value: list[int], *_: Any, **__: Any) -> int:
+    return 2 * math.prod(query[:-1]) * key[-2] * (query[-1] + value[-1])
+
+
+def _recurrent(inputs: list[int], of_input: list[int], of_state: list[int], *_: Any, **__: Any) -> int:
+    return 2 * math.prod(inputs[:-1]) * (math.prod(of_input) + math.prod(of_state))

@@ -1,0 +1,79 @@
+"""Finds validation rows that are also training rows."""
+
+from __future__ import annotations
+
+import ctypes
+import hashlib
+import time
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from .split import Split, is_array, parts_of
+
+# Reading the rows of each split stops after this time.
+_SECONDS = 0.5
+# Real data has a few duplicates.
+_USUAL_SHARE = 0.02
+
+
+def doubts(splits: dict[str, Split]) -> Iterator[str]:
+    """Yields a sentence for each held-out split that shares rows with the training data."""
+    train = splits["train"]
+    known = set(_digests(train))
+    for name, split in splits.items():
+        if split is train:
+            continue
+        seen = list(_digests(split))
+        found, among = sum(digest in known for digest in seen), len(seen)
+        # Augmentation changes the content of a row, but not its number.
+        (source, numbers), (other, trained) = _origin(split), _origin(train)
+        if source is other and (common := len(set(numbers) & set(trained))) * among >= found * len(numbers):
+            found, among = common, len(set(numbers))
+        if found > _USUAL_SHARE * among:
+            yield (
+                f"Rows of {name} are also in train, so its numbers are too good. "
+                "Pass data without the same rows. If samplers split your data, pass the DataLoaders themselves"
+            )
+
+
+def _origin(split: Split) -> tuple[Any, Sequence[Any]]:
+    """Returns the data below any Subsets, and the numbers of the split's rows in it."""
+    data, numbers = split.data, [_plain(number) for number in split.numbers()] if split.size < 1e7 else []
+    while type(data).__name__ == "Subset":
+        data, numbers = data.dataset, [_plain(data.indices[number]) for number in numbers]
+    return data, numbers
+
+
+def _plain(number: Any) -> Any:
+    return int(number) if hasattr(number, "__index__") else repr(number)
+
+
+def _digests(split: Split) -> Iterator[bytes]:
+    """Yields a hash of each row. It reads from both ends, where people cut their data."""
+    numbers, data = split.numbers(), split.data
+    columns = parts_of(data)
+    deadline = time.monotonic() + _SECONDS
+    for count in range(split.size):
+        row = numbers[count // 2 if count % 2 == 0 else -1 - count // 2]
+        parts = list(_bytes(data[row] if columns is None else [column[row] for column in columns]))
+        if None in parts:
+            return
+        yield hashlib.sha1(b"|".join(filter(None, parts)), usedforsecurity=False).digest()
+        if time.monotonic() > deadline:
+            return
+
+
+def _bytes(value: Any) -> Iterable[bytes | None]:
+    """Yields the content of a row, and None for a part that cannot be compared."""
+    if hasattr(value, "tobytes"):
+        yield value.tobytes()
+    elif is_array(value) and hasattr(value, "data_ptr") and not value.is_sparse:
+        dense = value.detach().cpu().contiguous()
+        yield ctypes.string_at(dense.data_ptr(), dense.numel() * dense.element_size())
+    elif value is None or isinstance(value, (str, bytes, int, float)):
+        yield repr(value).encode()
+    elif (parts := value if isinstance(value, list) else parts_of(value)) is not None:
+        for part in parts:
+            yield from _bytes(part)
+    else:
+        yield None
