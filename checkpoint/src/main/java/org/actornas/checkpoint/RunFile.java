@@ -77,6 +77,11 @@ public enum RunFile {
     return EVALUATIONS.in(run).resolve("copies");
   }
 
+  /** The folder of a further model along the front. The one in {@link #BEST} is number 1. */
+  public static String frontModel(int number) {
+    return BEST + "/front-" + number;
+  }
+
   /** Returns whether a run has a checkpoint folder. Without one, the search cannot be resumed. */
   public static boolean hasCheckpoints(Path run) {
     return Files.isDirectory(CHECKPOINTS.in(run));

@@ -120,6 +120,7 @@ class SupernetResultsTest {
     assertThat(summary)
         .contains("winner 13 trained from scratch best candidate 3 with shared weights", WINNER)
         .contains("reward size width 3 300 3 2 200 2 1 100 1")
+        .contains("winner 13 300 12.50 28 best/ front 2 12 200 12.50 28 best/front-2/")
         .contains("of the controller's 20 evaluations failed", "of 30 final candidates")
         .contains(path("won/best/weights.safetensors"), "nas report " + path("won"))
         .doesNotContain("counts once")

@@ -59,12 +59,12 @@ final class LanguageModelPresentation extends CellPresentation {
         finals.map(
             result ->
                 new LanguageModelReport.Comparison(
-                    new LstmComparison(result).sentence(), finalsTable(result))));
+                    new LstmComparison(result).sentence(), FinalsModels.table(result))));
   }
 
   @Override
-  public Optional<FinalsTable> finalsTable(FinalsResult finals) {
-    return FinalsModels.table(finals);
+  public Optional<FinalsTable> finalsTable(RunSnapshot run) {
+    return run.finals().flatMap(FinalsModels::table);
   }
 
   @Override

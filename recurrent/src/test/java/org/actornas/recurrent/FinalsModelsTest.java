@@ -43,7 +43,8 @@ class FinalsModelsTest {
         4000,
         cell.numbers(),
         lstm.numbers(),
-        List.of(failed, cell, model("1", 500, 0.005f, 30), lstm));
+        List.of(failed, cell, model("1", 500, 0.005f, 30), lstm),
+        List.of());
   }
 
   private final FinalsTable table = FinalsModels.table(finals(25)).orElseThrow();
@@ -96,7 +97,8 @@ class FinalsModelsTest {
   @Test
   void finals_with_fixed_settings_have_no_table_and_name_no_folder() {
     FinalsResult fixed =
-        new FinalsResult(3, 4000, finals(23).winner(), finals(23).yardstick(), List.of());
+        new FinalsResult(
+            3, 4000, finals(23).winner(), finals(23).yardstick(), List.of(), List.of());
 
     assertThat(FinalsModels.table(fixed)).isEmpty();
     assertThat(new LstmComparison(fixed).sentence())

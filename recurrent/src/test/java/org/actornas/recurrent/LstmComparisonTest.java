@@ -34,7 +34,7 @@ class LstmComparisonTest {
   void only_a_cell_that_beats_the_noise_and_word_frequencies_is_good(
       double cell, double frequencies, String kind, String verdict, String difference) {
     Note note =
-        new LstmComparison(new FinalsResult(8, 500, model(cell), model(100), List.of()))
+        new LstmComparison(new FinalsResult(8, 500, model(cell), model(100), List.of(), List.of()))
             .note(frequencies);
 
     assertThat(note.kind()).isEqualTo(kind);
@@ -44,7 +44,8 @@ class LstmComparisonTest {
   @Test
   void a_cell_does_not_win_against_an_lstm_that_diverged() {
     Note note =
-        new LstmComparison(new FinalsResult(8, 500, model(50), Map.of(), List.of())).note(200);
+        new LstmComparison(new FinalsResult(8, 500, model(50), Map.of(), List.of(), List.of()))
+            .note(200);
 
     assertThat(note.kind()).isEqualTo("info");
     assertThat(note.text()).endsWith("so there is no comparison.");
@@ -67,6 +68,7 @@ class LstmComparisonTest {
                 5400,
                 Map.of("perplexity", 26.0, "test_perplexity", 26.2, "parameters", 236_624.0),
                 Map.of("test_perplexity", test, "parameters", parameters),
+                List.of(),
                 List.of()));
 
     assertThat(comparison.sentence()).contains(verdict);

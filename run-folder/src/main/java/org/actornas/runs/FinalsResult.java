@@ -18,13 +18,34 @@ import org.actornas.runs.json.JsonText;
  * @param yardstick empty if it diverged each time
  * @param models the finalists and then the yardsticks, each best first; empty unless the finals
  *     have tried several settings
+ * @param entrants the finalists of any other finals
  */
 public record FinalsResult(
     int finalists,
     long minibatches,
     Map<String, Double> winner,
     Map<String, Double> yardstick,
-    List<Model> models) {
+    List<Model> models,
+    List<Entrant> entrants) {
+  /**
+   * A finalist as it left the finals.
+   *
+   * @param name the name of its starting point; may be empty
+   * @param bracket its place along the front, from 0
+   * @param folder where its model is within the run; empty if it was dropped
+   * @param minibatches 0 if it has diverged
+   * @param leader the best value in its bracket after the last round that dropped any; NaN if there
+   *     was none
+   */
+  public record Entrant(
+      String architecture,
+      String name,
+      int bracket,
+      String folder,
+      long minibatches,
+      Map<String, Double> numbers,
+      double leader) {}
+
   /**
    * A model as it left the finals.
    *

@@ -62,6 +62,7 @@ public record Note(String kind, String text) {
         .feasibility()
         .ifPresent(text -> notes.add(new Note(record.missesConstraints() ? "bad" : "info", text)));
     if (record.plan().strategy().hasPolicy()
+        && hasChoice(record)
         && measured(record).size() > 1
         && EpochStatistics.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
       notes.add(bad("The policy has collapsed: it samples almost only one architecture."));
@@ -69,13 +70,17 @@ public record Note(String kind, String text) {
       trend.ifPresent(notes::add);
     }
     record.problem().code().doubt(all).ifPresent(text -> notes.add(bad(text)));
+    raised(all).forEach(text -> notes.add(new Note("bad", text)));
     notes.addAll(record.ranksAllTrials() ? aboutTrials(record) : aboutCandidates(record));
     return record.presentation().notes(record, notes);
   }
 
+  private static boolean hasChoice(RunSnapshot record) {
+    return record.problem().space().maxEntropy() > 0;
+  }
+
   private static List<Note> aboutTrials(RunSnapshot record) {
     List<Note> notes = new ArrayList<>();
-    raised(record.history()).forEach(text -> notes.add(new Note("bad", text)));
     failures(record.history(), Report::hasMalfunctioned, "evaluations")
         .ifPresent(text -> notes.add(bad(text)));
     invalid(record).ifPresent(text -> notes.add(new Note("info", text)));
@@ -135,6 +140,7 @@ public record Note(String kind, String text) {
     // a user's space is often so small that candidates repeat
     boolean isUsual = record.presentation().program().isPresent() && samples.distinct() > 1;
     Doubts.repetition(samples.scored(), samples.distinct(), noun)
+        .filter(any -> hasChoice(record))
         .ifPresent(text -> notes.add(new Note(isUsual ? "info" : "bad", sentence(text))));
     Optional<String> failures =
         failures(record.candidates().toList(), Report::hasFailed, "final candidates");

@@ -94,9 +94,14 @@ public interface Presentation {
     return ValueTable.of(summary);
   }
 
-  /** Describes the models of finals; empty unless they have tried several settings. */
-  default Optional<FinalsTable> finalsTable(FinalsResult finals) {
+  /** Describes the models of a run's finals; empty if they have nothing to compare. */
+  default Optional<FinalsTable> finalsTable(RunSnapshot run) {
     return Optional.empty();
+  }
+
+  /** The words for what the finals do. */
+  default String training() {
+    return "training from scratch";
   }
 
   /** The paragraphs that end a summary, by their titles. */

@@ -64,7 +64,7 @@ public record RunSnapshot(
   }
 
   public Optional<FinalsTable> finalsTable() {
-    return finals().flatMap(presentation()::finalsTable);
+    return presentation().finalsTable(this);
   }
 
   /** Adds the result of the finals, unless later epochs have outdated it. */
@@ -114,7 +114,7 @@ public record RunSnapshot(
 
   /**
    * The Pareto front; empty with one objective. With shared weights, it is the front of the final
-   * candidates, because only one finalist is trained to its end.
+   * candidates, because only a few finalists are trained to their end.
    */
   public List<Ranking.Entry> front() {
     return objectives().others().isEmpty() ? List.of() : compared().front();

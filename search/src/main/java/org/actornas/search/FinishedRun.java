@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
+import org.actornas.controller.search.Finalist;
 import org.actornas.controller.search.Finals;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.protocol.architecture.Architecture;
@@ -136,7 +137,9 @@ public final class FinishedRun {
     SearchEnd.Completed completed = (SearchEnd.Completed) end;
     return Stream.concat(
             completed.candidates().stream(),
-            completed.finals().map(finals -> finals.winner().trial()).stream())
+            completed.finals().stream()
+                .flatMap(finals -> finals.winners().stream())
+                .map(Finalist::trial))
         .toList();
   }
 
@@ -155,15 +158,20 @@ public final class FinishedRun {
     if (!(end instanceof SearchEnd.Completed completed) || completed.finals().isEmpty()) {
       return Optional.empty();
     }
+    FinalsResult numbers =
+        completed
+            .finals()
+            .get()
+            .numbers(problem.objectives().main(), parts.config().startingPoints());
     try {
-      if (!new WinnerFiles(fence).install(completed.finals().get())) {
+      if (!new WinnerFiles(fence).install(completed.finals().get(), numbers, problem)) {
         doubts.add(
             "The winner's weights in %s are lost.%s"
                 .formatted(
                     RunFile.copies(fence.run()),
                     presentation.program().isEmpty() ? " nas train trains it again." : ""));
       }
-      return completed.finals().map(Finals.Result::numbers);
+      return Optional.of(numbers);
     } catch (IOException e) {
       throw new SearchFailedException(
           Reason.SEARCH,

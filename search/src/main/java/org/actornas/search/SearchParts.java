@@ -16,6 +16,7 @@ import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.OpenSupernet;
@@ -208,7 +209,9 @@ public final class SearchParts {
             config.startingPoints(),
             problem.hasUsersModel(),
             new ControllerSettings.FinalsRules(
-                config.finals(), corpusFacts().map(problem::variants).orElse(Variants.NONE))),
+                config.finals(),
+                corpusFacts().map(problem::variants).orElse(Variants.NONE),
+                config.yardstickPoint())),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
@@ -262,7 +265,7 @@ public final class SearchParts {
                         config.run().strategy(),
                         config.policy(),
                         problem.space(),
-                        problem.objectives(),
+                        objectivesOfStrategy(),
                         random(),
                         config.session(Device.CPU)));
     try {
@@ -272,6 +275,14 @@ public final class SearchParts {
       strategy.close();
       throw e;
     }
+  }
+
+  /** With fixed weights, a strategy can compare all its results, as it does for a program. */
+  private Objectives objectivesOfStrategy() {
+    Objectives all = problem.objectives();
+    return problem.schedule().hasFixedWeights()
+        ? new Objectives(all.main(), Objectives.Span.SEARCH, all.others(), all.constraints())
+        : all;
   }
 
   /**

@@ -1,13 +1,17 @@
 package org.actornas.search;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.search.StartingPoint;
 import org.actornas.programs.SupernetChannel;
 import org.actornas.programs.TrialFiles;
 import org.actornas.programs.supernet.SupernetEngine;
+import org.actornas.programs.supernet.SupernetModels;
 import org.actornas.programs.supernet.SupernetPresentation;
+import org.actornas.programs.supernet.SupernetWords;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -33,6 +37,9 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
 
   /** A guess at the minibatches of the validation data, which only the program knows. */
   private static final int VALIDATION = 50;
+
+  /** The minibatches of {@code finals.budget = 1} in a search without shared training. */
+  private static final int UNIT_OF_BUDGET = 1000;
 
   @Override
   public SearchSpace space() {
@@ -107,13 +114,25 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
   @Override
   public Optional<FinalsPlan> finals() {
     SearchSettings search = config.search();
+    boolean trains = !search.hasFixedWeights();
+    int models = objectives().others().isEmpty() ? 1 : config.finals().front().size();
     return FinalsPlan.withoutYardstick(
-        config.finals(), (double) search.epochs() * search.shared().minibatches());
+            config.finals(),
+            trains ? (double) search.epochs() * search.shared().minibatches() : UNIT_OF_BUDGET)
+        // without shared training, the yardstick is the trained model as it is
+        .map(plan -> plan.withYardstick(trains && config.ownYardstick().isPresent()))
+        .map(plan -> plan.withBrackets(Collections.nCopies(models, Integer.MAX_VALUE)));
   }
 
   @Override
   public Presentation presentation() {
-    return new SupernetPresentation(String.join(" ", config.evaluation().program().command()));
+    SearchSettings.SharedPhase shared = config.search().shared();
+    return new SupernetPresentation(
+        String.join(" ", config.evaluation().program().command()),
+        SupernetWords.of(shared.pretrained(), shared.minibatches() > 0),
+        new SupernetModels.Wishes(
+            config.yardstickPoint().map(StartingPoint::architecture),
+            config.finals().front().bounds()));
   }
 
   @Override

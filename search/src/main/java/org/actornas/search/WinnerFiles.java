@@ -13,9 +13,12 @@ import java.util.zip.ZipException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.search.Finalist;
 import org.actornas.controller.search.Finals;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.ProblemDefinition;
 import org.actornas.runs.json.JsonText;
 
 /** The files that the finals leave in the folder of a run. */
@@ -35,11 +38,12 @@ final class WinnerFiles {
    *
    * @return false if the winner's saved state is lost, so that the run has no model
    */
-  boolean install(Finals.Result result) throws IOException {
+  boolean install(Finals.Result result, FinalsResult numbers, ProblemDefinition problem)
+      throws IOException {
     Files.createDirectories(RunFile.BEST.in(run));
     fence.write(
         RunFile.FINALS_RESULT.in(run),
-        (JsonText.write(result.numbers()) + "\n").getBytes(StandardCharsets.UTF_8));
+        (JsonText.write(numbers) + "\n").getBytes(StandardCharsets.UTF_8));
     if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       return true;
     }
@@ -47,9 +51,24 @@ final class WinnerFiles {
       Path unpacked = unpack(result.yardstick().get().state());
       if (Files.exists(RunFile.YARDSTICK.in(unpacked))) {
         copy(unpacked, RunFile.YARDSTICK);
+      } else {
+        install(unpacked, result.yardstick().get(), RunFile.YARDSTICK.toString(), problem);
       }
     }
+    for (Finalist one : result.winners().subList(1, result.winners().size())) {
+      install(unpack(one.state()), one, result.folder(one), problem);
+    }
     return install(result.winner().state());
+  }
+
+  /** Puts a model that was exported like a winner into another folder, unless its state is lost. */
+  private void install(Path unpacked, Finalist one, String folder, ProblemDefinition problem)
+      throws IOException {
+    if (Files.exists(RunFile.TRAINING_RESULT.in(unpacked))) {
+      Files.writeString(
+          RunFile.BEST_ARCHITECTURE.in(unpacked), problem.json(one.trial().architecture()) + "\n");
+      copy(RunFile.BEST.in(unpacked), run.resolve(folder));
+    }
   }
 
   /** Returns a folder with the files of a state. It has none if the state is lost. */
@@ -81,18 +100,22 @@ final class WinnerFiles {
     return true;
   }
 
-  /** Copies a folder. Its result.json comes last, because it marks the model as complete. */
   private void copy(Path unpacked, RunFile folder) throws IOException {
+    copy(folder.in(unpacked), folder.in(run));
+  }
+
+  /** Copies a folder. Its result.json comes last, because it marks the model as complete. */
+  private void copy(Path from, Path to) throws IOException {
     List<Path> files;
-    try (Stream<Path> all = Files.walk(folder.in(unpacked))) {
+    try (Stream<Path> all = Files.walk(from)) {
       files =
           all.filter(Files::isRegularFile)
-              .sorted(Comparator.comparing(RunFile.TRAINING_RESULT.in(unpacked)::equals))
+              .sorted(
+                  Comparator.comparing(from.resolve(RunFile.TRAINING_RESULT.fileName())::equals))
               .toList();
     }
     for (Path file : files) {
-      Path parent =
-          Files.createDirectories(run.resolve(unpacked.relativize(file)).resolveSibling(""));
+      Path parent = Files.createDirectories(to.resolve(from.relativize(file)).resolveSibling(""));
       fence.create(parent, () -> file.getFileName().toString(), out -> stream(file, out)).close();
       fence.forceNames(parent);
     }

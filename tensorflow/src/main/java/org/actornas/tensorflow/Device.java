@@ -4,14 +4,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A device on which graphs run: the CPU, or a GPU with a given index.
+ * A device on which graphs run: the CPU, or a GPU with a given index. Only a user's program can use
+ * Apple's {@code mps}.
  *
- * @param text {@code cpu} or {@code gpu:N}
+ * @param text {@code cpu}, {@code gpu:N} or {@code mps}
  */
 public record Device(String text) {
-  private static final Pattern VALID = Pattern.compile("cpu|gpu:(\\d{1,3})");
+  private static final Pattern VALID = Pattern.compile("cpu|mps|gpu:(\\d{1,3})");
 
   public static final Device CPU = new Device("cpu");
+  public static final Device MPS = new Device("mps");
 
   public Device {
     if (!VALID.matcher(text).matches()) {
@@ -24,8 +26,9 @@ public record Device(String text) {
     return new Device("gpu:" + index);
   }
 
+  /** Whether this is a GPU of CUDA. */
   public boolean isGpu() {
-    return !text.equals("cpu");
+    return text.startsWith("gpu:");
   }
 
   /** The index of a GPU. */

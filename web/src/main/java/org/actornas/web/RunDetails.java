@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param numbers the names of the numbers that trials have besides the reward and the objective
  * @param best the best architecture; null before the first evaluation
  * @param trained its result after training from scratch; null if it has not been trained
- * @param finals the models of the finals; null unless they have tried several settings
+ * @param finals the models of the finals; null unless they have more to show than a winner
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
  * @param epochFacts the names of the facts that describe an epoch

@@ -4,7 +4,7 @@ import { url, useAnswer, useConnected } from './server.js';
 import { address, route } from './route.js';
 import { State, Waiting } from './parts.js';
 import { Runs } from './runs.js';
-import { Overview } from './overview.js';
+import { isSupernet, Overview } from './overview.js';
 import { Architectures } from './architectures.js';
 import { ArchitectureDialog } from './architecture-dialog.js';
 import { asShown } from './objective.js';
@@ -79,7 +79,7 @@ function Run({ run, tab, query, place }) {
   const { answer, error } = useAnswer(url('api/run', { run }), { run });
   const detail = answer && asShown(answer);
   const optional = { controller: detail?.has_controller,
-    output: detail && !detail.by_program && detail.facts.some(([name]) => name === 'program') };
+    output: detail && isSupernet(detail) };
   const tabs = Object.keys(RUN_VIEWS).filter(name => !(name in optional) || name === tab || optional[name]);
   const [line, decisions] = [query.get('line'), query.get('architecture')];
   return html`

@@ -83,6 +83,7 @@ export function words(run) {
   return {
     title,
     best: `best ${label}`,
+    trained: 'trained from scratch',
     list_note: `mean ${label}: of the last epoch's architectures. best ${label}: of the run's best architecture.`,
     curves_note: `${title} of the ${noun}s of each epoch. ${better(run.objective)}`,
     mean_note: `Of the architectures of each epoch. ${better(run.objective)}`,

@@ -27,7 +27,8 @@ export function Overview({ detail, query }) {
             ${detail.by_program && detail.best && html`
               <${LearningCurves} detail=${detail} line=${detail.best.line} name="best trial" scale=${query.get('scale')} />`}
           </div>`}
-        ${(!detail.by_program || detail.has_controller) && html`<${Curves} run=${detail} />`}
+        ${(!detail.by_program || detail.has_controller) && html`
+          <${Curves} run=${detail} ofWeights ofController=${!isSupernet(detail)} />`}
       </div>
       <div>
         <${Best} run=${detail} />
@@ -37,6 +38,11 @@ export function Overview({ detail, query }) {
         </section>
       </div>
     </div>`;
+}
+
+/* Whether the run searches a user's supernet. Its overview leaves the controller to its own tab. */
+export function isSupernet(run) {
+  return !run.by_program && run.facts.some(([name]) => name === 'program');
 }
 
 /* A program has epochs of its own, so with a budget the page does not speak of the search's. */
@@ -73,7 +79,7 @@ function Progress({ run }) {
     ...(run.by_program ? [[run.has_repeats ? 'evaluations' : 'trials', count(run.trials)]] : []),
     ...(run.by_program && run.epochs === 0 ? [] : ofEpochs),
     [words(run).best + (words(run)['best_in_' + run.best?.stage] ?? ''), valueText(run.objective, run.best_value)],
-    ...[...testResults(run)].map(([name, value]) => [`${name}, trained from scratch`, value])
+    ...[...testResults(run)].map(([name, value]) => [`${name}, ${words(run).trained}`, value])
   ];
   return html`
     ${run.state === 'running' && html`
@@ -82,7 +88,7 @@ function Progress({ run }) {
     <dl class="figures">${values.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
 }
 
-function Curves({ run }) {
+export function Curves({ run, ofWeights, ofController }) {
   const { columns } = run;
   if (!columns.epoch?.length) {
     return html`<${Empty}>Curves appear when the first epoch has ended.<//>`;
@@ -98,14 +104,14 @@ function Curves({ run }) {
   const { objective: { name }, yardstick } = run;
   const said = words(run);
   const training = trainingNumber(run);
-  const ofWeights = run.by_program ? [] : [
+  const weights = run.by_program || !ofWeights ? [] : [
     [said.curves_title, said.curves_note, line(valueColumn(run, 'mean'), 'mean', own),
       line(valueColumn(run, 'best'), said.best_curve, 'green', { symbol: said.best_symbol }),
       ...(yardstick ? [level(yardstick.value, yardstick.name + ' only')] : [])],
     ['Shared training', `Training ${training} of the weights that all ${run.noun}s share. It should fall.`,
       line('train_' + training, 'training', own)]
   ];
-  const ofController = !run.has_controller ? [] : [
+  const controller = !run.has_controller || !ofController ? [] : [
     ...(name === 'reward' || run.by_program || !said.reward_note ? [] : [['Reward', said.reward_note + ' The baseline is its moving average.',
       line('mean_reward', 'mean', own), line('baseline', 'baseline', 'soft', { symbol: 'rect' })]]),
     ['Entropy', 'How undecided the controller is, in nats. It falls as the controller forms preferences.',
@@ -115,7 +121,7 @@ function Curves({ run }) {
       line('reconstruction_loss', 'loss', own)],
     ['Memory buffer', 'Architectures that the controller rehearses.', line('buffer_size', 'architectures', own)]
   ];
-  const charts = [...ofWeights, ...ofController]
+  const charts = [...weights, ...controller]
     .filter(([, , first]) => first.points.some(([, value]) => value)); // leaves out charts without values
   return html`<section class="charts" aria-label="Learning curves">
     ${charts.map(([title, note, ...series]) => html`

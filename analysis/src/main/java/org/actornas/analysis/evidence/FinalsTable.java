@@ -3,8 +3,8 @@ package org.actornas.analysis.evidence;
 import java.util.List;
 
 /**
- * The models of finals that have tried several settings, as the summary, the page and the report
- * show them.
+ * The models of finals that have more to show than a winner, as the summary, the page and the
+ * report show them.
  *
  * @param chosen sentences that say what the finals chose
  * @param caption explains the columns

@@ -158,8 +158,7 @@ public record RunEvidence(
    * has a finite value.
    */
   public Optional<Trial> bestCandidate() {
-    return trials.stream()
-        .filter(terms.objectives()::isWinner)
+    return wonFinals().stream()
         .flatMap(
             winner -> trials(Phase.DERIVATION).stream().filter(one -> one.step() == winner.step()))
         .findFirst()
@@ -170,10 +169,12 @@ public record RunEvidence(
    * The architecture that won the finals. It may have only the first decisions of its candidate.
    */
   public Optional<Architecture> winner() {
-    return trials.stream()
-        .filter(terms.objectives()::isWinner)
-        .findFirst()
-        .map(Trial::architecture);
+    return wonFinals().map(Trial::architecture);
+  }
+
+  /** Of several models along a front, the one that is best in the first objective. */
+  private Optional<Trial> wonFinals() {
+    return trials.stream().filter(terms.objectives()::isWinner).min(terms.objectives().bestFirst());
   }
 
   /** The value of the best candidate after its retraining; NaN if it was not retrained. */

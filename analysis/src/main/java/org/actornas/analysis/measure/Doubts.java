@@ -40,7 +40,10 @@ public final class Doubts {
       Stream.of(
               quality(run),
               repetition(
-                  run.trials(Phase.DERIVATION).size(), run.candidates().size(), run.terms().noun()),
+                      run.trials(Phase.DERIVATION).size(),
+                      run.candidates().size(),
+                      run.terms().noun())
+                  .filter(any -> run.terms().space().maxEntropy() > 0),
               training(run))
           .flatMap(Optional::stream)
           .map(doubt -> "%s, seed %s: %s".formatted(run.label(), run.seed(), doubt))

@@ -26,10 +26,18 @@ final class FinalsSection {
             new Section.Table("finals", finals.caption(), finals.head(), finals.rows()),
             Section.Gallery.of(
                 "",
-                "Each point is a model in the finals of run %s, after the same short training."
-                    .formatted(run),
+                "Each point is a model in the finals of run %s%s."
+                    .formatted(
+                        run,
+                        finals.charts().stream().allMatch(FinalsSection::areAllTrained)
+                            ? ""
+                            : ", after the same short training"),
                 figures,
                 "No model of the finals has an early result.")));
+  }
+
+  private static boolean areAllTrained(FinalsTable.Chart chart) {
+    return chart.groups().stream().allMatch(FinalsTable.Group::chosen);
   }
 
   private static Figure figure(String name, FinalsTable.Chart chart) {
@@ -38,7 +46,7 @@ final class FinalsSection {
         chart.title(),
         "Scatter plot of %s against %s, a point for each model.".formatted(chart.y(), chart.x()),
         Axis.linear(chart.x()),
-        Axis.logarithmic(chart.y()),
+        areAllTrained(chart) ? Axis.linear(chart.y()) : Axis.logarithmic(chart.y()),
         chart.groups().stream().map(FinalsSection::series).toList());
   }
 

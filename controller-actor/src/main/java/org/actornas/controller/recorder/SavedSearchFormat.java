@@ -47,10 +47,11 @@ import org.actornas.protocol.work.Outcome;
  */
 final class SavedSearchFormat {
   /**
-   * The version of the format. 13, whose finalists have no variants, 12, whose finals list no
-   * rounds, 11, which lacks the finals, and {@link Format10} are read too.
+   * The version of the format. 14, whose finalists have no brackets, 13, where they have no
+   * variants, 12, whose finals list no rounds, 11, which lacks the finals, and {@link Format10} are
+   * read too.
    */
-  private static final int VERSION = 14;
+  private static final int VERSION = 15;
 
   static final String POLICY = "policy";
   private static final String STATE = "state";
@@ -212,7 +213,7 @@ final class SavedSearchFormat {
 
   /** Returns the reader of a format's state. */
   static JsonMapper reader(int format, Map<String, String> settings) {
-    if (format >= 14) {
+    if (format >= 15) {
       return JSON;
     }
     JsonMapper reader = format == Format10.VERSION ? Format10.reader(JSON, settings) : JSON.copy();

@@ -65,8 +65,14 @@ public record ControllerSettings(
    * How the finals are held.
    *
    * @param limits shape the finals if a budget of time replaces their plan
+   * @param yardstick the user's own architecture, if the problem has no standard model
    */
-  public record FinalsRules(FinalsPlan.Limits limits, Variants variants) {}
+  public record FinalsRules(
+      FinalsPlan.Limits limits, Variants variants, Optional<StartingPoint> yardstick) {
+    public FinalsRules(FinalsPlan.Limits limits, Variants variants) {
+      this(limits, variants, Optional.empty());
+    }
+  }
 
   /**
    * When a search is saved.

@@ -9,6 +9,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.SearchSettings;
 
 /**
  * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
@@ -24,11 +25,15 @@ final class Coverage {
   /** Shared weights say nothing at first, so their starting points are final candidates. */
   private final Next.Purpose startsAt;
 
+  /** Whether they are also the first trials, because the shared weights are trained and fixed. */
+  private final boolean leadsTrials;
+
   Coverage(
       Optional<ControllerSettings.Distinct> settings,
       List<StartingPoint> startWith,
-      boolean sharesWeights) {
-    this.startsAt = sharesWeights ? Next.Purpose.CANDIDATES : Next.Purpose.STEP;
+      SearchSettings search) {
+    this.leadsTrials = search.hasFixedWeights();
+    this.startsAt = search.usesSharedWeights() ? Next.Purpose.CANDIDATES : Next.Purpose.STEP;
     this.startWith = startWith;
     this.waiting = new ArrayList<>(startWith);
     this.settings = settings;
@@ -42,6 +47,13 @@ final class Coverage {
 
   /** The architectures of the starting points with which a sample begins. */
   List<Architecture> first(Next.Sample sample) {
+    if (leadsTrials && sample.purpose() == Next.Purpose.STEP) {
+      return startWith.stream()
+          .skip(sample.firstCounter())
+          .limit(sample.count())
+          .map(StartingPoint::architecture)
+          .toList();
+    }
     return (startsAt == Next.Purpose.STEP ? waiting : startWith)
         .stream()
             .map(StartingPoint::architecture)

@@ -1,8 +1,11 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.SearchSettings;
@@ -14,17 +17,18 @@ import org.actornas.runs.plan.SearchSettings;
  */
 final class FinalStages {
   private final SearchSettings.Candidates settings;
+  private final boolean hasFixedWeights;
   private final Derivation derivation;
   private final FinalsPace pace;
   private final Retraining retraining;
   private final ControllerSettings.Subject subject;
   private Optional<Finals> finals = Optional.empty();
 
-  FinalStages(
-      SearchSettings.Candidates settings, ControllerSettings.Subject subject, FinalsPace pace) {
+  FinalStages(SearchSettings search, ControllerSettings.Subject subject, FinalsPace pace) {
     this.pace = pace;
     this.subject = subject;
-    this.settings = settings;
+    this.settings = search.candidates();
+    this.hasFixedWeights = search.hasFixedWeights();
     this.derivation = new Derivation(settings.raceSize());
     this.retraining = new Retraining(subject.objectives(), settings.retrained());
   }
@@ -65,8 +69,9 @@ final class FinalStages {
                 .flatMap(
                     plan ->
                         Finals.among(
-                            scored(),
+                            different(),
                             subject.startWith().stream().map(StartingPoint::trained).toList(),
+                            subject.finalsRules().yardstick().map(StartingPoint::architecture),
                             subject.objectives(),
                             plan,
                             pace));
@@ -82,6 +87,17 @@ final class FinalStages {
           .map(begun -> begun.finish(trained, nextTask, subject.hasUsersModel()));
     }
     return Optional.empty();
+  }
+
+  /** With fixed weights, candidates with equal results are one model, of which the first enters. */
+  private List<Trial> different() {
+    Set<Object> seen = new HashSet<>();
+    return hasFixedWeights
+        ? scored().stream()
+            .sorted(Comparator.comparingLong(Trial::step))
+            .filter(one -> seen.add(List.of(one.reward(), one.result().numbers())))
+            .toList()
+        : scored();
   }
 
   Optional<Finals.Position> position() {
@@ -108,7 +124,7 @@ final class FinalStages {
     return scored().stream().map(Trial::result).anyMatch(subject.objectives()::accepts)
         ? Optional.empty()
         : Optional.of(
-            "no final candidate meets the constraints, so none is trained from scratch. Search with wider bounds or more epochs");
+            "no final candidate meets the constraints, so none is trained. Search with wider bounds or more epochs");
   }
 
   List<Task> openTasks() {

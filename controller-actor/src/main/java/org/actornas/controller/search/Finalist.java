@@ -2,6 +2,7 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -11,29 +12,48 @@ import org.actornas.runs.plan.Variant;
  * A model in the finals, or a candidate before its retraining.
  *
  * @param trial its latest result; at first, that of the candidate under the shared weights
- * @param yardstick whether this is the problem's standard model. Then only the trial's epoch and
- *     result apply
+ * @param yardstick whether the result is compared with it. The problem's standard model ignores the
+ *     trial's architecture
  * @param restarts how often it has diverged
  * @param done the minibatches since its last start
  * @param variant empty if it has the settings of the configuration
+ * @param bracket its place along the front, from 0. It competes only there
+ * @param leader the best value in its bracket after the last round in which it took part
  */
 public record Finalist(
-    Trial trial, boolean yardstick, int restarts, long done, Optional<Variant> variant) {
+    Trial trial,
+    boolean yardstick,
+    int restarts,
+    long done,
+    Optional<Variant> variant,
+    int bracket,
+    OptionalDouble leader) {
   static Finalist entering(Trial candidate, boolean yardstick, Optional<Variant> variant) {
     return new Finalist(
         variant.map(one -> candidate.shortened(one.decisions())).orElse(candidate),
         yardstick,
         0,
         0,
-        variant);
+        variant,
+        0,
+        OptionalDouble.empty());
+  }
+
+  Finalist in(int place) {
+    return new Finalist(trial, yardstick, restarts, done, variant, place, leader);
+  }
+
+  Finalist ledBy(double value) {
+    return new Finalist(
+        trial, yardstick, restarts, done, variant, bracket, OptionalDouble.of(value));
   }
 
   Finalist trained(Trial result, long minibatches) {
-    return new Finalist(result, yardstick, restarts, minibatches, variant);
+    return new Finalist(result, yardstick, restarts, minibatches, variant, bracket, leader);
   }
 
   Finalist restarted(Trial result) {
-    return new Finalist(result, yardstick, restarts + 1, 0, variant);
+    return new Finalist(result, yardstick, restarts + 1, 0, variant, bracket, leader);
   }
 
   /** Whether both are the same model, at any point of its training. */

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -10,8 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -22,7 +27,7 @@ import org.actornas.runs.plan.FinalsPlan;
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says. A
  * round ends when all its finalists have reached its goal, so the order of their results does not
- * matter.
+ * matter. Along a front, each of the {@link Brackets} has a winner.
  *
  * <p>A finalist that diverges starts again. If it has to give up, the best one that was dropped
  * takes its place. A lower learning rate costs more than the winner leads by, so in the last round
@@ -46,18 +51,52 @@ public final class Finals {
   /**
    * The end of finals that have a winner.
    *
+   * @param winners the winner of each bracket, the best first
    * @param yardstick empty if there is none, or if it diverged each time
    * @param plan the rounds as they took place
    * @param all every model that took part
    */
   public record Result(
-      Finalist winner, Optional<Finalist> yardstick, FinalsPlan plan, List<Finalist> all) {
-    public FinalsResult numbers() {
+      List<Finalist> winners, Optional<Finalist> yardstick, FinalsPlan plan, List<Finalist> all) {
+    public Finalist winner() {
+      return winners.get(0);
+    }
+
+    /** The folder of a finalist's model within the run; empty if it is not trained to the end. */
+    public String folder(Finalist one) {
+      int place = winners.indexOf(one);
+      return place < 0 ? "" : place == 0 ? RunFile.BEST.toString() : RunFile.frontModel(place + 1);
+    }
+
+    private FinalsResult.Entrant entrant(Finalist one, Objective main, List<StartingPoint> starts) {
+      return new FinalsResult.Entrant(
+          one.trial().architecture().text(),
+          starts.stream()
+              .filter(start -> start.architecture().equals(one.trial().architecture()))
+              .map(StartingPoint::name)
+              .findFirst()
+              .orElse(""),
+          one.bracket(),
+          folder(one),
+          one.done(),
+          withMain(one, main),
+          one.leader().orElse(Double.NaN));
+    }
+
+    /** A reward is not among the numbers of its report. */
+    private static Map<String, Double> withMain(Finalist one, Objective main) {
+      Map<String, Double> numbers = one.trial().result().numbersByName();
+      numbers.putIfAbsent(main.name(), main.of(one.trial().result()));
+      return numbers;
+    }
+
+    public FinalsResult numbers(Objective main, List<StartingPoint> starts) {
+      Finalist winner = winner();
       return new FinalsResult(
-          plan.finalists(),
+          plan.contenders(0),
           winner.done(),
           winner.trial().result().numbersByName(),
-          yardstick.map(one -> one.trial().result().numbersByName()).orElse(Map.of()),
+          yardstick.map(one -> withMain(one, main)).orElse(Map.of()),
           all.stream()
               .filter(one -> one.variant().isPresent())
               .map(
@@ -67,6 +106,10 @@ public final class Finals {
                           one.yardstick(),
                           one.done(),
                           one.trial().result().numbersByName()))
+              .toList(),
+          all.stream()
+              .filter(one -> one.variant().isEmpty() && !one.yardstick())
+              .map(one -> entrant(one, main, starts))
               .toList());
     }
   }
@@ -82,7 +125,12 @@ public final class Finals {
   /** The state for a checkpoint. */
   record Snapshot(FinalsPlan plan, List<Finalist> all, List<Task.ScratchTraining> open, int round) {
     Snapshot {
-      plan = plan.withYardsticks((int) all.stream().filter(Finalist::yardstick).count());
+      plan =
+          plan.withYardsticks((int) all.stream().filter(Finalist::yardstick).count())
+              .withBrackets(
+                  byBracket(all.stream().filter(one -> !one.yardstick())).stream()
+                      .map(List::size)
+                      .toList());
     }
 
     /** Whether a saved state is older than the latest one of its finalist. */
@@ -111,10 +159,12 @@ public final class Finals {
    *
    * @param starts the architectures that enter whatever their rank is. Each is a candidate or its
    *     beginning
+   * @param yardstick the candidate with which the user wants the result compared
    */
   static Optional<Finals> among(
       List<Trial> scored,
       List<Architecture> starts,
+      Optional<Architecture> yardstick,
       Objectives objectives,
       FinalsPlan usual,
       FinalsPace pace) {
@@ -137,7 +187,21 @@ public final class Finals {
             .toList();
     List<Trial> found =
         ranked.stream().filter(trial -> !starts.contains(trial.architecture())).toList();
-    return Optional.of(new Finals(objectives, pace, FinalsField.of(given, found, usual, pace)));
+    Optional<Trial> own =
+        scored.stream()
+            .filter(trial -> yardstick.equals(Optional.of(trial.architecture())))
+            .findFirst();
+    // a resume may name a yardstick after the candidates were sampled
+    FinalsPlan plan = yardstick.isPresent() && own.isEmpty() ? usual.withYardstick(false) : usual;
+    Brackets brackets = Brackets.of(pace.front(), ranked, objectives);
+    return Optional.of(
+        new Finals(objectives, pace, FinalsField.of(given, found, own, brackets, plan, pace)));
+  }
+
+  private static Collection<List<Finalist>> byBracket(Stream<Finalist> finalists) {
+    return finalists
+        .collect(Collectors.groupingBy(Finalist::bracket, TreeMap::new, Collectors.toList()))
+        .values();
   }
 
   /**
@@ -151,6 +215,10 @@ public final class Finals {
           Comparator.comparing(Finalist::yardstick)
               .thenComparingLong(one -> -one.done())
               .thenComparing(Finalist::trial, objectives.bestFirst()));
+      for (List<Finalist> rivals : byBracket(field().stream())) {
+        double best = objectives.of(rivals.get(0).trial());
+        all.replaceAll(one -> rivals.contains(one) ? one.ledBy(best) : one);
+      }
       round++;
       if (round == plan.rounds().size()) {
         plan = pace.extend(plan);
@@ -171,7 +239,9 @@ public final class Finals {
 
   /** The candidates that take part in this round. */
   private List<Finalist> field() {
-    return contenders().limit(plan.field(round)).toList();
+    return byBracket(contenders()).stream()
+        .flatMap(rivals -> rivals.stream().limit(plan.field(round)))
+        .toList();
   }
 
   private Stream<Finalist> contenders() {
@@ -192,7 +262,7 @@ public final class Finals {
 
   /** The number of models in this round, whether or not they have reached its goal. */
   int models() {
-    return plan.field(round) + plan.yardsticksIn(round);
+    return plan.contenders(round) + plan.yardsticksIn(round);
   }
 
   boolean isOpen(long taskId) {
@@ -200,7 +270,7 @@ public final class Finals {
   }
 
   /**
-   * Ends a task. The winner's last trial enters the history only when the finals are over.
+   * Ends a task. The winners' last trials enter the history only when the finals are over.
    *
    * @param nextTask the number of the first task that follows
    */
@@ -225,6 +295,7 @@ public final class Finals {
     all.replaceAll(one -> one.is(after) ? after : one);
     if (round >= plan.halvings() && after.done() == 0) {
       (after.yardstick() ? yardsticks() : contenders())
+          .filter(one -> one.bracket() == after.bracket())
           .limit(2)
           .filter(second -> second.restarts() < after.restarts())
           .findFirst()
@@ -236,7 +307,7 @@ public final class Finals {
       lines.add(trial.with(line(trial).result().asLast()));
     }
     List<Task> tasks = plan(nextTask);
-    result().ifPresent(result -> lines.add(line(result.winner().trial())));
+    result().ifPresent(result -> result.winners().forEach(one -> lines.add(line(one.trial()))));
     return new Effects(tasks, lines, List.of());
   }
 
@@ -273,16 +344,20 @@ public final class Finals {
         objectives.main().ofPaper()
             ? Stream.concat(only.numbers().stream(), tradeOffs(all)).toList()
             : all.numbers();
-    return trial.with(
-        new Report(all.reward(), numbers, all.failure(), false, Math.min(round, plan.halvings())));
+    Report line =
+        new Report(all.reward(), numbers, all.failure(), false, Math.min(round, plan.halvings()));
+    return trial.with(all.course().map(line::with).orElse(line));
   }
 
   /** Empty until the finals are over, and if all candidates have given up. */
   Optional<Result> result() {
-    return field().stream()
-        .findFirst()
-        .filter(any -> open.isEmpty())
-        .map(winner -> new Result(winner, yardsticks().findFirst(), plan, List.copyOf(all)));
+    List<Finalist> winners =
+        field().stream()
+            .sorted(Comparator.comparing(Finalist::trial, objectives.bestFirst()))
+            .toList();
+    return open.isEmpty() && !winners.isEmpty()
+        ? Optional.of(new Result(winners, yardsticks().findFirst(), plan, List.copyOf(all)))
+        : Optional.empty();
   }
 
   List<Task.ScratchTraining> openTasks() {

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,20 +30,52 @@ final class FinalsField {
    *
    * @param given the candidates that enter as they are, whatever their rank is
    * @param found the other candidates, best first
+   * @param yardstick the candidate that is the user's yardstick
    */
   static Finals.Snapshot of(
+      List<Trial> given,
+      List<Trial> found,
+      Optional<Trial> yardstick,
+      Brackets brackets,
+      FinalsPlan usual,
+      FinalsPace pace) {
+    return pace.variants().all().isEmpty()
+        ? alongFront(brackets.divide(given), brackets.divide(found), yardstick, usual, pace)
+        : withVariants(given, found, usual, pace);
+  }
+
+  private static Finals.Snapshot alongFront(
+      List<List<Trial>> given,
+      List<List<Trial>> found,
+      Optional<Trial> yardstick,
+      FinalsPlan usual,
+      FinalsPace pace) {
+    List<Integer> sizes = new ArrayList<>();
+    int least = 1;
+    for (int i = 0; i < given.size(); i++) {
+      sizes.add(given.get(i).size() + found.get(i).size());
+      least = Math.max(least, given.get(i).size() + Math.min(1, found.get(i).size()));
+    }
+    FinalsPlan plan =
+        pace.begin(usual.withBrackets(sizes), least, Collections.max(sizes), Variants.NONE);
+    List<Finalist> all = new ArrayList<>();
+    for (int i = 0; i < given.size(); i++) {
+      List<Trial> field = new ArrayList<>(given.get(i));
+      field.addAll(diverse(found.get(i), plan.finalists() - field.size()));
+      for (Trial trial : field) {
+        all.add(Finalist.entering(trial, false, Optional.empty()).in(i));
+      }
+    }
+    if (plan.yardsticks() > 0) {
+      all.add(Finalist.entering(yardstick.orElse(all.get(0).trial()), true, Optional.empty()));
+    }
+    return new Finals.Snapshot(plan, all, List.of(), 0);
+  }
+
+  private static Finals.Snapshot withVariants(
       List<Trial> given, List<Trial> found, FinalsPlan usual, FinalsPace pace) {
     int least = given.size() + Math.min(1, found.size());
     List<Finalist> all = new ArrayList<>();
-    if (pace.variants().all().isEmpty()) {
-      FinalsPlan plan = pace.begin(usual, least, given.size() + found.size(), Variants.NONE);
-      Stream.concat(given.stream(), diverse(found, plan.finalists() - given.size()).stream())
-          .forEach(trial -> all.add(Finalist.entering(trial, false, Optional.empty())));
-      if (plan.yardsticks() > 0) {
-        all.add(Finalist.entering(all.get(0).trial(), true, Optional.empty()));
-      }
-      return new Finals.Snapshot(plan, all, List.of(), 0);
-    }
     List<Finalist> models = models(given, found, pace.variants().all());
     Variants tried =
         new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1, 0);

@@ -21,11 +21,15 @@ final class FinalsPace {
   /** The time to start the program and to write the result, which no phase counts. */
   private static final double START_AND_END = 5;
 
+  /** A trial takes about as long as this many steps of training. */
+  private static final double STEPS_PER_TRIAL = 2;
+
   private final SearchSettings settings;
   private final FinalsPlan.Limits limits;
   private final Variants variants;
   private Effort effort = Effort.NONE;
   private int workers = 1;
+  private long architectures;
   private IntUnaryOperator workersPerModel = models -> 1;
 
   FinalsPace(SearchSettings settings, FinalsPlan.Limits limits, Variants variants) {
@@ -38,11 +42,19 @@ final class FinalsPace {
     return variants;
   }
 
+  FinalsPlan.Front front() {
+    return limits.front();
+  }
+
   void divideBy(IntUnaryOperator workersPerModel) {
     this.workersPerModel = workersPerModel;
   }
 
-  void review(Effort spent, int present) {
+  /**
+   * @param sampled the number of architectures that the search has sampled
+   */
+  void review(Effort spent, int present, long sampled) {
+    architectures = sampled;
     effort = spent;
     workers = Math.max(1, present);
   }
@@ -61,7 +73,9 @@ final class FinalsPace {
     for (int count = Math.max(least, Math.min(limits.finalists(), candidates)); ; count--) {
       FinalsPlan plan =
           extend(
-              new FinalsPlan(count, List.of(), usual.lease(), usual.yardsticks(), 0).trying(tried));
+              new FinalsPlan(
+                      count, List.of(), usual.lease(), usual.yardsticks(), 0, usual.brackets())
+                  .trying(tried));
       if (count == least || plan.goal(0) >= FinalsPlan.SHORTEST_ROUND) {
         return plan;
       }
@@ -74,7 +88,7 @@ final class FinalsPace {
     long done = plan.goal(round - 1);
     double pace = Math.max(1e-6, pace(plan));
     double left =
-        budget() == 0 ? pace * turns(plan, plan.halvings(), done, plan.total()) : left(pace);
+        budget() == 0 ? pace * turns(plan, plan.halvings(), done, plan.total()) : left(plan, pace);
     double share = round < plan.halvings() ? limits.halvingShare() / plan.halvings() : 0;
     // the minibatches that fit into the rounds of the winner, one after another
     double room = left / pace * (1 - share * (plan.halvings() - round));
@@ -94,9 +108,12 @@ final class FinalsPace {
     return plan.plus(new FinalsPlan.Stretch(goal, total), spent());
   }
 
-  /** The time that a worker needs for a minibatch. At first, shared training gives a guess. */
+  /** The time that a worker needs for a minibatch. At first, the epochs give a guess. */
   private double pace(FinalsPlan plan) {
     int round = plan.rounds().size() - 1;
+    if (round < 0 && settings.hasFixedWeights()) {
+      return workers * spent(Phase.CONTROLLER) / Math.max(1, architectures) / STEPS_PER_TRIAL;
+    }
     return round < 0
         ? workers
             * variants.cost()
@@ -108,21 +125,25 @@ final class FinalsPace {
   /** The minibatches of the busiest worker in a round. A single yardstick must first catch up. */
   private double turns(FinalsPlan plan, int round, long from, long goal) {
     boolean catchesUp = plan.yardsticks() == 1 && round >= plan.halvings();
-    int models = plan.field(round) + (catchesUp ? 0 : plan.yardsticksIn(round));
+    int models = plan.contenders(round) + (catchesUp ? 0 : plan.yardsticksIn(round));
     double cost =
-        Share.cost(workersPerModel.applyAsInt(plan.field(round) + plan.yardsticksIn(round)));
+        Share.cost(workersPerModel.applyAsInt(plan.contenders(round) + plan.yardsticksIn(round)));
     double own = cost * Math.ceil((double) models / workers) * (goal - from);
     if (!catchesUp) {
       return own;
     }
     double ofYardstick = (double) goal - (round == plan.halvings() ? 0 : from);
-    return workers == 1 ? own + ofYardstick : cost * ofYardstick;
+    double withOthers = Math.ceil((models + 1.0) / workers) * (goal - from);
+    return workers == 1 ? own + ofYardstick : cost * Math.max(ofYardstick, withOthers);
   }
 
-  /** The time for training. Afterwards the winner passes over the validation and the test data. */
-  private double left(double pace) {
+  /** The time for training. Afterwards each winner passes over the validation and the test data. */
+  private double left(FinalsPlan plan, double pace) {
     double pass = spent(Phase.DERIVATION) / Math.max(1, settings.candidates().passes());
-    double tests = variants.closing() > 0 ? variants.closing() * pace : 3 * pass;
+    double tests =
+        variants.closing() > 0
+            ? variants.closing() * pace
+            : 3 * pass * plan.contenders(plan.halvings());
     return budget() - spent() - Math.min(START_AND_END + tests, 0.2 * budget());
   }
 

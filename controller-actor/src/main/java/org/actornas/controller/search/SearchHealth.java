@@ -22,6 +22,9 @@ public final class SearchHealth {
   private boolean isDiverged;
   private boolean isCollapsed;
 
+  /** Stays false if the search space has only one architecture. */
+  private boolean hasChoice;
+
   /**
    * @param guessing the value that mere guessing reaches; empty if it is unknown
    */
@@ -63,7 +66,8 @@ public final class SearchHealth {
    * @param entropy the mean entropy of the cells, in nats
    */
   void sampled(int epoch, double entropy) {
-    boolean collapses = EpochStatistics.hasCollapsed(entropy);
+    hasChoice |= entropy > 0;
+    boolean collapses = hasChoice && EpochStatistics.hasCollapsed(entropy);
     if (collapses && !isCollapsed) {
       log.policyCollapsed(epoch, entropy);
     }

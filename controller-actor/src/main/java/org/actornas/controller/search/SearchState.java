@@ -78,7 +78,12 @@ public final class SearchState {
       float rewardEntropyWeight,
       ControllerSettings.Subject subject,
       Optional<ControllerSettings.Distinct> distinct) {
-    this.coverage = new Coverage(distinct, subject.startWith(), settings.usesSharedWeights());
+    this.coverage =
+        new Coverage(
+            distinct,
+            Stream.concat(subject.startWith().stream(), subject.finalsRules().yardstick().stream())
+                .toList(),
+            settings);
     this.confirmations = new Confirmations(settings.budget().confirmations(), subject.objectives());
     this.spending = new Spending(settings, subject.objectives(), subject.finals().isPresent());
     this.pace =
@@ -96,13 +101,13 @@ public final class SearchState {
                 coverage.repeats(),
                 subject.hasUsersModel(),
                 halving));
-    this.finals = new FinalStages(settings.candidates(), subject, pace);
+    this.finals = new FinalStages(settings, subject, pace);
     this.best = new BestTrial(objectives);
     this.phase = firstPhase();
   }
 
   private Phase firstPhase() {
-    if (!settings.usesSharedWeights()) {
+    if (settings.shared().minibatches() == 0) {
       return Phase.CONTROLLER;
     }
     return settings.asynchrony().isOverlapped() ? Phase.OVERLAPPED : Phase.SHARED;
@@ -357,7 +362,7 @@ public final class SearchState {
    * @param spent the cost of the whole search
    */
   Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
-    pace.review(spent, workers);
+    pace.review(spent, workers, nextArchitecture);
     confirmations.shareAmong(workers);
     spending.review(spent.time(), best.get(), objectives);
     if (settings.usesSharedWeights()) {

@@ -10,9 +10,14 @@ import org.actornas.protocol.architecture.SearchSpace;
  * @param given the JSON values that the user has written, as the architecture has them
  * @param architecture an architecture with these values
  * @param decisions how many of its first decisions the finals train
+ * @param name what the user calls it; may be empty
  */
 public record StartingPoint(
-    SearchSpace space, Map<String, Object> given, Architecture architecture, int decisions) {
+    SearchSpace space,
+    Map<String, Object> given,
+    Architecture architecture,
+    int decisions,
+    String name) {
   Architecture trained() {
     return architecture.first(decisions);
   }

@@ -1,8 +1,10 @@
 package org.actornas.controller.strategy;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -58,8 +60,19 @@ final class PopulationStrategy implements SearchStrategy {
    */
   @Override
   public List<SampledArchitecture> best(long firstCounter, int count) {
+    List<Member> members = population;
+    if (objectives.span() == Objectives.Span.SEARCH) {
+      // Equal results are those of one model with several names, which would crowd out the others.
+      Set<Object> seen = new HashSet<>();
+      members =
+          Member.compared(
+              population.stream()
+                  .filter(one -> seen.add(List.of(one.reward(), one.numbers())))
+                  .toList(),
+              objectives);
+    }
     List<SampledArchitecture> described =
-        new ArrayList<>(Member.best(population, count).stream().map(shares::describe).toList());
+        new ArrayList<>(Member.best(members, count).stream().map(shares::describe).toList());
     described.addAll(propose(firstCounter, count - described.size()));
     return List.copyOf(described);
   }

@@ -213,7 +213,7 @@ class DistinctSearchTest {
 
   private static StartingPoint point(int... levels) {
     Architecture architecture = Architecture.of(levels);
-    return new StartingPoint(SPACE, SPACE.choicesOf(architecture), architecture, SPACE.size());
+    return new StartingPoint(SPACE, SPACE.choicesOf(architecture), architecture, SPACE.size(), "");
   }
 
   @ParameterizedTest

@@ -54,7 +54,7 @@ class FinalsTest {
 
   private static Optional<Finals> among(
       List<Trial> scored, Objectives objectives, FinalsPlan plan) {
-    return Finals.among(scored, List.of(), objectives, plan, PACE);
+    return Finals.among(scored, List.of(), Optional.empty(), objectives, plan, PACE);
   }
 
   /** Plays the finals in a random order, and restores them from a snapshot after each task. */
@@ -258,7 +258,8 @@ class FinalsTest {
   @Test
   void a_given_number_of_minibatches_replaces_the_budget() {
     FinalsPlan.Limits limits =
-        new FinalsPlan.Limits(1, 0.3f, 8, 500, OptionalInt.of(777), List.of());
+        new FinalsPlan.Limits(
+            1, 0.3f, 8, 500, OptionalInt.of(777), List.of(), FinalsPlan.Front.ONE);
 
     assertThat(FinalsPlan.withoutYardstick(limits, 1).orElseThrow().total()).isEqualTo(777);
     assertThat(FinalsPlan.withoutYardstick(limits, 1).orElseThrow().finalists()).isEqualTo(4);
@@ -307,6 +308,7 @@ class FinalsTest {
         Finals.among(
                 scored,
                 List.of(Architecture.of(3), Architecture.of(2)),
+                Optional.empty(),
                 Objectives.PERPLEXITY,
                 new FinalsPlan(1, 2, 2, 50),
                 PACE)
@@ -338,7 +340,13 @@ class FinalsTest {
 
     Finals finals =
         play(
-            Finals.among(scored, List.of(), Objectives.PERPLEXITY, PLAN, pace(variants))
+            Finals.among(
+                    scored,
+                    List.of(),
+                    Optional.empty(),
+                    Objectives.PERPLEXITY,
+                    PLAN,
+                    pace(variants))
                 .orElseThrow(),
             seed,
             task ->
@@ -349,7 +357,7 @@ class FinalsTest {
                     + task.finalist().variant().orElseThrow().number() / 100.0);
 
     Finals.Result result = finals.result().orElseThrow();
-    assertThat(result.numbers().models())
+    assertThat(result.numbers(Objective.PERPLEXITY, List.of()).models())
         .extracting(one -> one.architecture() + ":" + one.minibatches())
         .containsExactly("7:1000", "7:200", "7:100", "8:50", "7 0:50", ":1000", ":200", ":100");
     assertThat(result.winner().variant()).contains(variants.all().get(3));

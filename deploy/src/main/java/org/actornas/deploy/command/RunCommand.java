@@ -157,8 +157,7 @@ final class RunCommand implements Callable<Integer> {
                 omitted,
                 screen::log)) {
       if (inWords) {
-        logging.observe(
-            new FinalsLines(resolved.settings().problem().objectives().main(), screen::log));
+        logging.observe(new FinalsLines(resolved.settings().problem(), screen::log));
       }
       notes.forEach(SettingNote::log);
       search(prepared, interruption, screen, logging);

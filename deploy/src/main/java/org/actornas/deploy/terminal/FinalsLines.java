@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.runs.Presentation;
+import org.actornas.runs.ProblemDefinition;
 import org.actornas.search.text.Printable;
 
 /** Tells the progress of the finals in words, in place of their log events. */
@@ -16,11 +18,13 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
       Set.of(LogEvent.FINALIST_TRAINED.label(), LogEvent.FINALIST_DIVERGED.label());
 
   private final Objective objective;
+  private final Presentation presentation;
   private final Consumer<String> sink;
   private String heading = "";
 
-  public FinalsLines(Objective objective, Consumer<String> sink) {
-    this.objective = objective;
+  public FinalsLines(ProblemDefinition problem, Consumer<String> sink) {
+    this.objective = problem.objectives().main();
+    this.presentation = problem.presentation();
     this.sink = sink;
   }
 
@@ -33,9 +37,10 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
     String round =
         String.format(
             Locale.ROOT,
-            "Finals, round %s of %s: training from scratch, up to minibatch %,d",
+            "Finals, round %s of %s: %s, up to minibatch %,d",
             number(event, "round"),
             number(event, "rounds"),
+            presentation.training(),
             goal);
     if (!round.equals(heading)) {
       heading = round;
@@ -47,7 +52,9 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
         String.format(
             Locale.ROOT,
             "  %-14s %s%s",
-            candidate < 0 ? "the LSTM" : "candidate " + candidate,
+            candidate >= 0
+                ? "candidate " + candidate
+                : presentation.program().isPresent() ? "the yardstick" : "the LSTM",
             result(number(event, "perplexity").doubleValue(), done, goal),
             event.getKeyValuePairs().stream()
                 .filter(pair -> pair.key.equals("settings"))

@@ -75,7 +75,11 @@ public final class ResultTables {
                 run.ranksAllTrials()
                     ? ""
                     : " of the final candidates"
-                        + (run.presentation().program().isPresent() ? " with shared weights" : ""),
+                        + (run.presentation().program().isPresent()
+                            ? !run.problem().schedule().hasFixedWeights()
+                                ? " with shared weights"
+                                : " before fine-tuning"
+                            : ""),
                 front.size() > MOST_OF_FRONT
                     ? " (%d of %d shown)".formatted(MOST_OF_FRONT, front.size())
                     : "",

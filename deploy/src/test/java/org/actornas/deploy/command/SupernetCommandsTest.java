@@ -40,9 +40,9 @@ class SupernetCommandsTest {
           loss = 1 / (1 + size) + 1 / (1 + model["w"][0])
           return {"loss": loss, "perplexity": loss, "reward": -loss, "size": size, "steps": model["w"][0]}
 
-      data = (np.zeros((64, 1)),)
+      data = np.arange(64)
       actornas.supernet(
-          model=lambda: {"w": np.zeros(1, np.float32)}, step=step, evaluate=evaluate, train=data, valid=data)
+          model=lambda: {"w": np.zeros(1, np.float32)}, step=step, evaluate=evaluate, train=data, valid=-1 - data)
       """;
 
   @TempDir private Path folder;
@@ -105,6 +105,78 @@ class SupernetCommandsTest {
 
   private List<Double> steps(String id, Phase stage) throws Exception {
     return trials(id, stage).stream().map(trial -> trial.result().number("steps")).toList();
+  }
+
+  @Test
+  void a_front_and_a_yardstick_are_trained_exported_and_compared() throws Exception {
+    Ended ended =
+        nas(
+            "run",
+            "a",
+            "--set=objectives=[{name=loss,goal=min},{name=size,goal=min}]",
+            "--set=finals.bounds=[0,40]",
+            "--set=yardstick={layers=2,units=64}",
+            "--set=start-with=[{layers=0},{nas.name=mine,layers=1,units=40}]");
+
+    succeeds(ended);
+    assertThat(ended.out().replaceAll("\\s+", " "))
+        .contains(
+            "2 models along the front",
+            "with the same training, the winner is worse in loss (0.05380 against 0.03716), and better in size (40 against 128).",
+            "yardstick 0.03716 128 33 best/yardstick/",
+            "winner, mine 0.05380 40 33 best/",
+            "front 2 1.029 0 33 best/front-2/")
+        .doesNotContain("Reasons to doubt", "LSTM");
+    assertThat(folder.resolve("a/best/yardstick/architecture.json")).content().contains("64");
+    assertThat(folder.resolve("a/best/front-2/result.json")).content().contains("\"size\" : 0.0");
+    assertThat(folder.resolve("a/best/front-2/weights.safetensors")).isNotEmptyFile();
+    succeeds(SmallSearch.plain("report", run("a"), "--permutations=9"));
+    assertThat(folder.resolve("a/report.html")).content().contains("best/front-2/");
+  }
+
+  @Test
+  void trained_weights_need_no_shared_training_and_are_not_called_trained_from_scratch()
+      throws Exception {
+    Ended ended =
+        nas(
+            "run",
+            "a",
+            "--set=search.pretrained=true",
+            "--set=search.shared-minibatches=0",
+            "--set=yardstick={layers=0}");
+    Ended extended = SmallSearch.plain("resume", run("a"), "--epochs=3");
+    Ended shown = SmallSearch.plain("show", run("a"));
+
+    for (Ended each : List.of(ended, extended, shown)) {
+      succeeds(each);
+      assertThat((each.out() + each.err()).replaceAll("\\s+", " "))
+          .contains(
+              "After fine-tuning for 33 minibatches",
+              "Against the yardstick as it is, the winner is better in loss")
+          .doesNotContain("from scratch", "NaN");
+    }
+    assertThat(steps("a", Phase.CONTROLLER)).hasSize(24).containsOnly(0.0);
+    assertThat(folder.resolve("a/best/yardstick")).doesNotExist();
+  }
+
+  @Test
+  void the_numbers_are_those_of_the_saved_model_and_the_doubts_of_the_program_are_listed()
+      throws Exception {
+    Files.writeString(
+        folder.resolve("net.py"),
+        PROGRAM.replace("valid=-1 - data", "valid=data, extract=lambda m, c: {'w': m['w'] + 5}"));
+
+    Ended ended = nas("run", "a", "--set=search-space.decisions=[{name=layers,choices=[1]}]");
+
+    succeeds(ended);
+    assertThat(steps("a", Phase.FINALS)).containsExactly(38.0);
+    assertThat(folder.resolve("a/best/result.json")).content().contains("\"steps\" : 38.0");
+    for (String text :
+        List.of(ended.out(), ended.err(), SmallSearch.plain("show", run("a")).out())) {
+      assertThat(text.replaceAll("\\s+", " "))
+          .contains("Rows of valid are also in train", "The saved model differs from the supernet")
+          .doesNotContain("collapsed");
+    }
   }
 
   @ParameterizedTest

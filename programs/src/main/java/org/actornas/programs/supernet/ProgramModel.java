@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,10 +20,15 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.actornas.programs.SupernetChannel;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.work.Course;
+import org.actornas.protocol.work.Remarks;
+import org.actornas.protocol.work.Report;
 import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.UnfitEngineException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The model inside a user's program. This class sends the requests, and checks the answers. */
 final class ProgramModel {
@@ -40,6 +46,8 @@ final class ProgramModel {
     }
   }
 
+  private static final int MOST_DOUBTS = 12;
+
   private final SupernetChannel program;
   private final long seed;
 
@@ -49,6 +57,7 @@ final class ProgramModel {
    */
   private final Map<BlockName, WeakReference<float[]>> held = new HashMap<>();
 
+  private final Set<String> doubts = new LinkedHashSet<>();
   private @Nullable ModelDescription description;
   private Optional<ModelDescription> expected = Optional.empty();
 
@@ -138,26 +147,41 @@ final class ProgramModel {
    */
   Map<String, Double> evaluate(String choices, Optional<Long> batch) {
     return numbers(
-        ask(with(SupernetChannel.message("evaluate"), choices).put("batch", batch.orElse(null))));
+        ask(with(SupernetChannel.message("evaluate"), choices).put("batch", batch.orElse(null))),
+        "numbers");
   }
 
-  /** Lets the program write its model, and returns further numbers about it. */
-  Map<String, Double> export(String choices, Path folder) {
+  /**
+   * Lets the program write its model, and returns all numbers about it.
+   *
+   * @param validated the numbers before the export. Those of the saved model replace them
+   */
+  Map<String, Double> export(String choices, Path folder, Map<String, Double> validated) {
     JsonNode done =
         ask(with(SupernetChannel.message("export"), choices).put("folder", folder.toString()));
     if (!Files.isRegularFile(folder.resolve("weights.safetensors"))) {
       throw program.failure("The program wrote no weights.safetensors into " + folder);
     }
-    return numbers(done);
+    Map<String, Double> numbers = new LinkedHashMap<>(validated);
+    numbers.putAll(numbers(done, "saved"));
+    numbers(done, "numbers").forEach(numbers::putIfAbsent);
+    return numbers;
+  }
+
+  /** Adds the program's doubts and the version of its code to a report. */
+  Report signed(Report report) {
+    Report signed = program.signed(report);
+    Remarks remarks = Remarks.of(List.copyOf(doubts), Map.of(), Map.of(), Map.of());
+    return doubts.isEmpty() ? signed : signed.with(Course.untimed(signed.code()).with(remarks));
   }
 
   private static ObjectNode with(ObjectNode message, String choices) {
     return message.putRawValue("choices", new RawValue(choices.replace('\n', ' ')));
   }
 
-  private Map<String, Double> numbers(JsonNode done) {
+  private Map<String, Double> numbers(JsonNode done, String key) {
     Map<String, Double> numbers = new LinkedHashMap<>();
-    for (Map.Entry<String, JsonNode> number : done.path("numbers").properties()) {
+    for (Map.Entry<String, JsonNode> number : done.path(key).properties()) {
       if (!(number.getValue().isNumber() || number.getValue().isNull())
           || !number.getKey().matches("\\P{Cc}{1,100}")) {
         throw unexpected(done, "numbers whose names have 1 to 100 printable characters");
@@ -215,6 +239,13 @@ final class ProgramModel {
   private JsonNode requireDone(JsonNode message) {
     if (!message.path("type").asText().equals("done")) {
       throw unexpected(message, "the type done");
+    }
+    for (JsonNode doubt : message.path("doubts")) {
+      String text = "%.800s".formatted(doubt.asText().replaceAll("\\p{Cc}+", " "));
+      if (doubts.size() < MOST_DOUBTS && !text.isBlank() && doubts.add(text)) {
+        LogEvent.SETTING_DOUBTFUL.log(
+            LoggerFactory.getLogger(ProgramModel.class), "evaluation.command", text);
+      }
     }
     return message;
   }

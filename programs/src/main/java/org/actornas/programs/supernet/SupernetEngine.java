@@ -183,7 +183,7 @@ public final class SupernetEngine implements Engine {
               architecture,
               one -> settings.report(model.evaluate(settings.json().apply(one), batch))));
     }
-    return new Outcome.Evaluated(reports.stream().map(program::signed).toList(), 0, weightsVersion);
+    return new Outcome.Evaluated(reports.stream().map(model::signed).toList(), 0, weightsVersion);
   }
 
   @Override
@@ -194,7 +194,7 @@ public final class SupernetEngine implements Engine {
             model, settings, work.withRetrainingLength(settings.retrainingSteps()), listener);
     ResumableTraining training =
         new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
-    return Outcome.Evaluated.of(List.of(program.signed(training.run(work, trainee))));
+    return Outcome.Evaluated.of(List.of(model.signed(training.run(work, trainee))));
   }
 
   @Override

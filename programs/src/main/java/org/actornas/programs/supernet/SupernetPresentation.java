@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Constraint;
@@ -29,9 +30,27 @@ import org.actornas.runs.results.Metric;
 /** Shows architectures that share the weights of a user's supernet. */
 public final class SupernetPresentation implements Presentation {
   private final String command;
+  private final SupernetWords words;
+  private final SupernetModels.Wishes wishes;
 
-  public SupernetPresentation(String command) {
+  public SupernetPresentation(String command, SupernetWords words, SupernetModels.Wishes wishes) {
     this.command = command;
+    this.words = words;
+    this.wishes = wishes;
+  }
+
+  private Optional<SupernetModels> models(RunSnapshot run) {
+    return run.finals().map(finals -> new SupernetModels(run, finals, wishes));
+  }
+
+  @Override
+  public Optional<FinalsTable> finalsTable(RunSnapshot run) {
+    return models(run).flatMap(SupernetModels::table);
+  }
+
+  @Override
+  public String training() {
+    return words.training();
   }
 
   @Override
@@ -51,13 +70,13 @@ public final class SupernetPresentation implements Presentation {
     return Optional.of(data(trial.stage()));
   }
 
-  private static String data(Phase stage) {
+  private String data(Phase stage) {
     return (stage == Phase.CONTROLLER ? "one validation minibatch, " : "the validation data, ")
         + weights(stage);
   }
 
-  private static String weights(Phase stage) {
-    return stage.isFromScratch() ? "trained from scratch" : "with shared weights";
+  private String weights(Phase stage) {
+    return stage.isFromScratch() ? words.trained() : words.shared();
   }
 
   @Override
@@ -68,7 +87,8 @@ public final class SupernetPresentation implements Presentation {
   @Override
   public List<Note> notes(RunSnapshot run, List<Note> general) {
     List<Note> notes = new ArrayList<>();
-    SupernetWinner.in(run).ifPresent(winner -> notes.add(new Note("good", winner.sentence())));
+    SupernetWinner.in(run).ifPresent(winner -> notes.add(new Note("good", winner.sentence(words))));
+    models(run).ifPresent(models -> notes.addAll(models.doubts()));
     Optional<Trial> winner = run.best().filter(run.objectives()::isWinner);
     if (winner.isEmpty() && run.state() == RunState.FINISHED) {
       notes.add(missingWinner(run));
@@ -77,8 +97,8 @@ public final class SupernetPresentation implements Presentation {
       if (winner.isPresent() && one.violation(one.of(winner.get().result())) > 0) {
         notes.add(
             Note.bad(
-                "The winner met %s with shared weights, but misses it after its training from scratch."
-                    .formatted(one.text())));
+                "The winner met %s %s, but misses it after its %s."
+                    .formatted(one.text(), words.shared(), words.training())));
       }
     }
     long failed = sum(run, Metric.FAILED_EVALUATIONS);
@@ -123,7 +143,7 @@ public final class SupernetPresentation implements Presentation {
                 rows.add(
                     best.stage() == Phase.CONTROLLER
                         ? new ValueTable.Row(
-                            "best", summary.bestValue(), "with shared weights, on one minibatch")
+                            "best", summary.bestValue(), words.shared() + ", on one minibatch")
                         : new ValueTable.Row(
                             "winner", summary.bestValue(), weights(best.stage()))));
     run.compared()
@@ -148,7 +168,13 @@ public final class SupernetPresentation implements Presentation {
   @Override
   public Map<String, List<String>> conclusions(Summary summary) {
     return SupernetWinner.in(summary.result())
-        .map(SupernetWinner::sentence)
+        .map(
+            winner ->
+                winner.sentence(words)
+                    + models(summary.result())
+                        .flatMap(SupernetModels::verdict)
+                        .map(text -> " " + text)
+                        .orElse(""))
         .or(
             () ->
                 summary
@@ -190,27 +216,35 @@ public final class SupernetPresentation implements Presentation {
                 run.history(warning -> {}),
                 Instant.EPOCH)
             .with(FinalsResult.read(run.folder()));
-    return new SupernetReport(command, finished.objectives().main(), SupernetWinner.in(finished));
+    return new SupernetReport(
+        command,
+        finished.objectives().main(),
+        SupernetWinner.in(finished),
+        words,
+        finalsTable(finished));
   }
 
   @Override
   public Map<String, String> words() {
-    Map<String, String> words = new HashMap<>();
+    Map<String, String> page = new HashMap<>();
     for (Phase stage :
         List.of(Phase.CONTROLLER, Phase.DERIVATION, Phase.RETRAINING, Phase.FINALS)) {
-      words.put("in_" + stage.label(), " on " + data(stage));
-      words.put("best_in_" + stage.label(), ", " + weights(stage));
+      page.put("in_" + stage.label(), " on " + data(stage));
+      page.put("best_in_" + stage.label(), ", " + weights(stage));
     }
-    words.put("reward_note", ""); // the controller learns from ranks, so the page shows no reward
-    words.put("in_finals", ", " + weights(Phase.FINALS)); // the winner has test numbers too
-    words.put("curves_title", "Samples with shared weights");
-    words.put(
+    page.put("reward_note", ""); // the controller learns from ranks, so the page shows no reward
+    page.put("in_finals", ", " + weights(Phase.FINALS)); // the winner has test numbers too
+    page.put("trained", words.trained());
+    page.put("curves_title", "Samples " + words.shared());
+    page.put(
         "list_note",
-        "mean: of the last epoch's architectures, with shared weights. best: of the winner of the finals, trained from scratch, or else of the best candidate, with shared weights.");
-    words.put(
+        "mean: of the last epoch's architectures, %1$s. best: of the winner of the finals, %2$s, or else of the best candidate, %1$s."
+            .formatted(words.shared(), words.trained()));
+    page.put(
         "order_note",
-        "The stages controller (one minibatch) and derivation (all validation data) use the shared weights. The stages retraining and finals train from scratch."
+        "The stages controller (one minibatch) and derivation (all validation data) use the shared weights. The stages retraining and finals are %s."
+                .formatted(words.training())
             + " Values are comparable only within a stage and an epoch, so the finalists and the final candidates rank first, and then each epoch, the latest first.");
-    return words;
+    return page;
   }
 }

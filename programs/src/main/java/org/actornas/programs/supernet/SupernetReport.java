@@ -3,11 +3,17 @@ package org.actornas.programs.supernet;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.protocol.trial.Objective;
 
 /** Adds the winner of the finals to the report on a user's supernet. */
-record SupernetReport(String command, Objective objective, Optional<SupernetWinner> winner)
+record SupernetReport(
+    String command,
+    Objective objective,
+    Optional<SupernetWinner> winner,
+    SupernetWords words,
+    Optional<FinalsTable> finals)
     implements ReportAdditions {
   @Override
   public Map<Passage, String> texts() {
@@ -17,7 +23,7 @@ record SupernetReport(String command, Objective objective, Optional<SupernetWinn
     texts.put(Passage.TRAINED_FOR, "in the finals");
     winner.ifPresentOrElse(
         one -> {
-          texts.put(Passage.RESULT, one.sentence());
+          texts.put(Passage.RESULT, one.sentence(words));
           texts.put(
               Passage.TRAINED,
               "Its validation %s is %s after this training."

@@ -16,6 +16,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.JointWeights;
 import org.actornas.worker.engine.Trainee;
 
@@ -117,10 +118,15 @@ final class SupernetTrainee implements Trainee {
 
   @Override
   public Report export(Report validated, Path folder) throws IOException {
-    Map<String, Double> numbers = SupernetResult.numbers(validated, settings.objectives().main());
-    model
-        .export(choices, Files.createDirectories(RunFile.BEST.in(folder)))
-        .forEach(numbers::putIfAbsent);
+    Map<String, Double> numbers =
+        model.export(
+            choices,
+            Files.createDirectories(RunFile.BEST.in(folder)),
+            SupernetResult.numbers(validated, settings.objectives().main()));
+    Report report = settings.report(numbers);
+    if (report.hasFailed()) { // a new training would end in the same way
+      throw new ExplainedFailureException("The saved model is unusable. " + report.failure());
+    }
     numbers.values().removeIf(value -> !Double.isFinite(value));
     Files.writeString(
         RunFile.TRAINING_RESULT.in(folder),
@@ -128,6 +134,6 @@ final class SupernetTrainee implements Trainee {
                 .writerWithDefaultPrettyPrinter()
                 .writeValueAsString(new SupernetResult(work.total(), numbers))
             + "\n");
-    return settings.report(numbers);
+    return report;
   }
 }

@@ -48,10 +48,11 @@ record SupernetWinner(int finalists, long minibatches, List<Report.NamedNumber> 
     return Report.NamedNumber.find(numbers, name);
   }
 
-  String sentence() {
+  String sentence(SupernetWords words) {
     return String.format(
         Locale.ROOT,
-        "After training from scratch for %,d %s, %s has %s.",
+        "After %s for %,d %s, %s has %s.",
+        words.training(),
         minibatches,
         minibatches == 1 ? "minibatch" : "minibatches",
         finalists == 1 ? "the only finalist" : "the best of " + finalists + " finalists",

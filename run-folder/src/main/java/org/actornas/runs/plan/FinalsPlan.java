@@ -15,17 +15,24 @@ import java.util.stream.Stream;
  * The rounds of the finals. After each round the better half goes on. When one is left, the
  * remaining rounds take it and the yardstick to the end.
  *
- * @param finalists the number of candidates in the first round
+ * @param finalists the most candidates of a bracket in the first round
  * @param rounds with a budget of time, only those that have begun; see {@code FinalsPace}
  * @param lease the most minibatches in one lease
  * @param yardsticks the number of standard models, of which the rounds also leave one. A checkpoint
  *     shows this by its finalists
  * @param plannedAt the seconds that a search with a budget of time had spent when it planned the
  *     latest round
+ * @param brackets the number of finalists at each place of a front. Each bracket has a winner of
+ *     its own, and all have the same rounds. A checkpoint shows this by its finalists
  */
-@JsonIgnoreProperties("yardsticks")
+@JsonIgnoreProperties({"yardsticks", "brackets"})
 public record FinalsPlan(
-    int finalists, List<Stretch> rounds, int lease, int yardsticks, double plannedAt) {
+    int finalists,
+    List<Stretch> rounds,
+    int lease,
+    int yardsticks,
+    double plannedAt,
+    List<Integer> brackets) {
   /** A shorter round says too little about a finalist. */
   public static final int SHORTEST_ROUND = 50;
 
@@ -36,6 +43,12 @@ public record FinalsPlan(
    * @param total the minibatch at which its falling learning rate would be 0
    */
   public record Stretch(long goal, long total) {}
+
+  /** A plan with one winner. */
+  public FinalsPlan(
+      int finalists, List<Stretch> rounds, int lease, int yardsticks, double plannedAt) {
+    this(finalists, rounds, lease, yardsticks, plannedAt, List.of(Integer.MAX_VALUE));
+  }
 
   /** A plan with a yardstick, in which each halving doubles the minibatches of a finalist. */
   public FinalsPlan(int finalists, long first, long total, int lease) {
@@ -82,10 +95,25 @@ public record FinalsPlan(
       int finalists,
       int lease,
       OptionalInt minibatches,
-      List<Stretch> rounds) {
+      List<Stretch> rounds,
+      Front front) {
     /** Limits by the budget alone. */
     public Limits(float budget, float halvingShare, int finalists, int lease) {
-      this(budget, halvingShare, finalists, lease, OptionalInt.empty(), List.of());
+      this(budget, halvingShare, finalists, lease, OptionalInt.empty(), List.of(), Front.ONE);
+    }
+  }
+
+  /**
+   * The models that the finals train along the front of several objectives.
+   *
+   * @param models how many, unless there are bounds
+   * @param bounds the values of the second objective, each of which gets a model
+   */
+  public record Front(int models, List<Double> bounds) {
+    public static final Front ONE = new Front(1, List.of());
+
+    public int size() {
+      return bounds.isEmpty() ? models : bounds.size();
     }
   }
 
@@ -142,7 +170,7 @@ public record FinalsPlan(
     int count = (int) Math.max(1, Math.min(finalists, candidates));
     List<Stretch> fewer = new ArrayList<>(rounds);
     fewer.subList(halvings(count), halvings()).clear();
-    return new FinalsPlan(count, fewer, lease, yardsticks, plannedAt);
+    return new FinalsPlan(count, fewer, lease, yardsticks, plannedAt, brackets);
   }
 
   /** The plan for at least this many finalists, even if they exceed the budget. */
@@ -152,7 +180,8 @@ public record FinalsPlan(
     }
     long first = Math.max(1, Math.min(SHORTEST_ROUND, total() >> halvings(count)));
     return new FinalsPlan(count, first, Math.max(total(), first << halvings(count)), lease)
-        .withYardsticks(yardsticks);
+        .withYardsticks(yardsticks)
+        .withBrackets(brackets);
   }
 
   public FinalsPlan withYardstick(boolean has) {
@@ -160,7 +189,11 @@ public record FinalsPlan(
   }
 
   public FinalsPlan withYardsticks(int count) {
-    return new FinalsPlan(finalists, rounds, lease, count, plannedAt);
+    return new FinalsPlan(finalists, rounds, lease, count, plannedAt, brackets);
+  }
+
+  public FinalsPlan withBrackets(List<Integer> sizes) {
+    return new FinalsPlan(finalists, rounds, lease, yardsticks, plannedAt, List.copyOf(sizes));
   }
 
   /** The plan in which the yardstick tries each of the finalists' settings. */
@@ -181,7 +214,8 @@ public record FinalsPlan(
         Stream.concat(rounds.stream(), Stream.of(round)).toList(),
         lease,
         yardsticks,
-        now);
+        now,
+        brackets);
   }
 
   /** The minibatches of a whole training, as far as they are known. */
@@ -198,9 +232,14 @@ public record FinalsPlan(
     return Integer.SIZE - Integer.numberOfLeadingZeros(finalists - 1);
   }
 
-  /** The number of finalists in a round, which counts from 0. */
+  /** The most finalists of a bracket in a round, which counts from 0. */
   public int field(int round) {
     return ((finalists - 1) >> Math.min(round, halvings())) + 1;
+  }
+
+  /** The finalists of all brackets in a round. */
+  public int contenders(int round) {
+    return brackets.stream().mapToInt(size -> Math.min(size, field(round))).sum();
   }
 
   /** The minibatches that a finalist has after a round. */
@@ -241,7 +280,7 @@ public record FinalsPlan(
             .mapToLong(round -> Math.max(0, yardsticksIn(round) - 1) * length(round))
             .sum();
     return sum(rounds.size(), this::length)
-        + length(rounds.size())
+        + contenders(halvings()) * length(rounds.size())
         + (yardsticks > 0 ? total() + dropped : 0);
   }
 
@@ -252,7 +291,7 @@ public record FinalsPlan(
 
   private long sum(int count, IntToLongFunction ofFinalist) {
     return IntStream.range(0, count)
-        .mapToLong(round -> field(round) * ofFinalist.applyAsLong(round))
+        .mapToLong(round -> contenders(round) * ofFinalist.applyAsLong(round))
         .sum();
   }
 }

@@ -81,12 +81,19 @@ public record SearchSettings(
    * The settings for training the shared weights.
    *
    * @param minibatches the number of minibatches per epoch, S. Each minibatch trains its own cell.
-   *     The number is 0 if a program evaluates the architectures
+   *     The number is 0 if a program evaluates the architectures, and may be with trained weights
    * @param minibatchesPerLease the number of minibatches in one lease of shared training. An
    *     elastic team may get longer leases
    * @param learningRate the learning rate of the shared weights
+   * @param pretrained whether the shared weights begin trained
    */
-  public record SharedPhase(int minibatches, int minibatchesPerLease, LearningRate learningRate) {}
+  public record SharedPhase(
+      int minibatches, int minibatchesPerLease, LearningRate learningRate, boolean pretrained) {
+    /** A phase whose weights begin untrained. */
+    public SharedPhase(int minibatches, int minibatchesPerLease, LearningRate learningRate) {
+      this(minibatches, minibatchesPerLease, learningRate, false);
+    }
+  }
 
   /**
    * The settings for the controller steps. Each step samples cells and evaluates them, so that the
@@ -146,8 +153,15 @@ public record SearchSettings(
     return new SearchSettings(epochs, shared, controller, asynchrony, memory, single, budget);
   }
 
+  /**
+   * Whether all trials use the same trained weights, so that their results never become outdated.
+   */
+  public boolean hasFixedWeights() {
+    return shared.pretrained() && shared.minibatches() == 0;
+  }
+
   public boolean usesSharedWeights() {
-    return shared.minibatches() > 0;
+    return shared.minibatches() > 0 || shared.pretrained();
   }
 
   /**

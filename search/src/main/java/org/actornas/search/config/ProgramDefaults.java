@@ -39,6 +39,12 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
         ConfigFactory.parseResources(
                 ProgramDefaults.class.getClassLoader(), "supernet-defaults.conf")
             .withFallback(ConfigSources.REFERENCE);
+    if (SearchKeys.PRETRAINED.read(reader).orElse(false)) {
+      return with(
+          with(supernet, "nas.search.shared-minibatches", 0),
+          STRATEGY,
+          StrategyName.PREDICTOR.label());
+    }
     // A policy settles on one end of a front, and then only that end's weights are trained.
     return Goals.KEYS.read(reader).filter(goals -> goals.objectives().size() > 1).isPresent()
         ? with(supernet, STRATEGY, StrategyName.EVOLUTION.label())

@@ -50,6 +50,7 @@ public record SearchConfig(
     SearchSpace writtenSpace,
     Goals goals,
     List<ConfigObject> startWith,
+    Optional<ConfigObject> ownYardstick,
     LanguageModelSettings model,
     Regularization regularization,
     SearchSettings search,
@@ -136,6 +137,11 @@ public record SearchConfig(
   /** The entries of {@code start-with}, each completed to an architecture. */
   public List<StartingPoint> startingPoints() {
     return StartWith.points(this);
+  }
+
+  /** The architecture with which the user wants the result compared. */
+  public Optional<StartingPoint> yardstickPoint() {
+    return ownYardstick.map(choices -> StartWith.whole(space(), choices));
   }
 
   /**
@@ -369,6 +375,7 @@ public record SearchConfig(
         writtenSpace,
         goals,
         startWith,
+        ownYardstick,
         model,
         regularization,
         search,

@@ -143,19 +143,30 @@ final class SearchKeys {
           whole("memory-buffer.reconstruct-from-epoch", 1),
           whole("memory-buffer.reconstruct-samples", 1));
 
+  static final Key<Boolean> PRETRAINED = flag("search.pretrained");
+
+  private static final Key<List<Double>> BOUNDS =
+      new Key<>(
+          "finals.bounds",
+          "a list of at most 16 different numbers, such as [1e6, 5e5]",
+          List.of(),
+          Config::getDoubleList,
+          bounds -> bounds.size() <= 16 && Set.copyOf(bounds).size() == bounds.size());
+
   private static final Setting<SearchSettings> SEARCH =
       record(
           SearchSettings.class,
           BudgetKeys.EPOCHS.as(epochs -> epochs.orElse(1)),
           record(
               SearchSettings.SharedPhase.class,
-              whole("search.shared-minibatches", 1),
+              whole("search.shared-minibatches", 0),
               whole("search.minibatches-per-lease", 1),
               record(
                   SearchSettings.LearningRate.class,
                   real("search.learning-rate.initial", Range.POSITIVE),
                   real("search.learning-rate.decay", Range.UP_TO_ONE),
-                  whole("search.learning-rate.decay-after-epoch", 0))),
+                  whole("search.learning-rate.decay-after-epoch", 0)),
+              PRETRAINED),
           record(
               SearchSettings.ControllerPhase.class,
               whole("search.controller-steps", 1),
@@ -236,6 +247,7 @@ final class SearchKeys {
           SPACE,
           Goals.KEYS,
           StartWith.KEY,
+          StartWith.YARDSTICK,
           MODEL,
           REGULARIZATION,
           SEARCH,
@@ -278,7 +290,8 @@ final class SearchKeys {
               whole("finals.candidates", 1, 1024),
               whole("finals.minibatches-per-lease", 50),
               Key.wholeOrAuto("finals.minibatches", 1, 1_000_000_000),
-              BudgetKeys.ROUNDS),
+              BudgetKeys.ROUNDS,
+              record(FinalsPlan.Front.class, whole("finals.front", 1, 16), BOUNDS)),
           choice("finals.yardstick", LstmSize.class),
           ScratchKeys.CHOICES,
           record(

@@ -19,6 +19,7 @@ import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.text.Printable;
+import org.actornas.tensorflow.Device;
 
 /** Validation rules that involve two search configuration keys. */
 final class SearchRules {
@@ -30,6 +31,7 @@ final class SearchRules {
   /** Reports each broken rule to the {@link SettingsReader}. */
   static void check(SettingsReader keys) {
     Goals.checkPatterns(keys);
+    checkSupernet(keys);
     NodeForm form =
         keys.has("search-space.node", NodeForm.PLAIN) ? NodeForm.PLAIN : NodeForm.HIGHWAY;
     keys.compare(
@@ -181,6 +183,42 @@ final class SearchRules {
         "workers.retry-delay",
         (Duration longest, Duration first) -> longest.compareTo(first) >= 0,
         "expected at least nas.workers.retry-delay, which is %s");
+  }
+
+  private static void checkSupernet(SettingsReader keys) {
+    String onlySupernet = "does not fit nas.evaluation.kind = %s: only a supernet has it";
+    keys.compare(
+        "search.pretrained",
+        "evaluation.kind",
+        (Boolean pretrained, ProblemKind kind) -> !pretrained || kind.reads(Keys.SUPERNET),
+        onlySupernet);
+    keys.compare(
+        "finals.front",
+        "evaluation.kind",
+        (Integer models, ProblemKind kind) -> models == 1 || kind.reads(Keys.SUPERNET),
+        onlySupernet);
+    keys.compare(
+        "finals.bounds",
+        "evaluation.kind",
+        (List<Double> bounds, ProblemKind kind) -> bounds.isEmpty() || kind.reads(Keys.SUPERNET),
+        onlySupernet);
+    keys.compare(
+        "finals.bounds",
+        "objectives",
+        (List<Double> bounds, List<Goals.Entry<Objective>> all) ->
+            bounds.isEmpty() || all.size() > 1,
+        "needs a second objective, whose values it bounds. With one objective, use nas.constraints");
+    keys.compare(
+        "search.shared-minibatches",
+        "search.pretrained",
+        (Integer minibatches, Boolean pretrained) -> minibatches > 0 || pretrained,
+        "expected at least 1, unless a supernet begins with trained weights and nas.search.pretrained is true");
+    keys.compare(
+        "workers.devices",
+        "evaluation.kind",
+        (List<Device> devices, ProblemKind kind) ->
+            !devices.contains(Device.MPS) || !kind.reads(Keys.CORPUS),
+        "does not fit nas.evaluation.kind = %s: only your own program can use mps, and TensorFlow cannot");
   }
 
   /** Rejects placeholders in a command that starts once for many architectures. */

@@ -29,7 +29,9 @@ final class SettingsReader {
   private static final Map<String, String> MORE_VALUES =
       Map.of(
           "evaluation.kind",
-          "; further kinds come from the class path, such as a jar in the distribution's lib/");
+          "; further kinds come from the class path, such as a jar in the distribution's lib/",
+          "finals.yardstick",
+          "; the yardstick of a supernet is nas.yardstick");
 
   private final Config config;
   private final Set<String> known = new LinkedHashSet<>();

@@ -2,6 +2,7 @@ package org.actornas.search.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
@@ -38,6 +39,20 @@ final class StartWith {
           (config, key) -> List.copyOf(config.getObjectList(key)),
           any -> true);
 
+  static final Key<Optional<ConfigObject>> YARDSTICK =
+      new Key<>(
+          "yardstick",
+          "the choices of an architecture, such as { depth = 2, width = 64 }, or none",
+          List.of(),
+          (config, key) ->
+              config.getAnyRef(key).equals("none")
+                  ? Optional.empty()
+                  : Optional.of(config.getObject(key)),
+          any -> true);
+
+  /** The group in an entry that has no choices, but the entry's name. */
+  private static final String OWN = "nas";
+
   /** Limits the search among decisions that share their names. */
   private static final int MOST_ATTEMPTS = 100_000;
 
@@ -47,6 +62,7 @@ final class StartWith {
   /** For each value of the entry, the decisions that have it. */
   private final List<List<Place>> places = new ArrayList<>();
 
+  private String label = "";
   private int attempts;
   private int decisions = Integer.MAX_VALUE;
 
@@ -59,22 +75,39 @@ final class StartWith {
 
   /** Reports the first wrong entry to the reader of these settings. */
   static void check(SearchConfig config, SettingsReader keys) {
-    if (config.startWith().isEmpty()) {
+    int entries = config.startWith().size() + (config.ownYardstick().isPresent() ? 1 : 0);
+    if (entries == 0) {
       return;
     }
+    checkYardstick(config, keys);
     int samples = config.problem().schedule().candidates().count();
-    if (samples > 0 && config.startWith().size() >= samples) {
+    if (samples > 0 && entries >= samples) {
       keys.reject(
           KEY.path(),
           "expected fewer entries than nas.search.final-samples, which is "
               + samples
-              + ": each takes the place of one");
+              + ": each takes the place of one, and so does a yardstick");
       return;
     }
     try {
       var unused = points(config);
     } catch (InvalidValueException e) {
       keys.reject(KEY.path(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static void checkYardstick(SearchConfig config, SettingsReader keys) {
+    if (config.ownYardstick().isPresent()
+        && !config.evaluation().kind().reads(ProblemKind.Keys.SUPERNET)) {
+      keys.reject(
+          YARDSTICK.path(),
+          "expected none unless nas.evaluation.kind is supernet. Name your own settings in nas.start-with");
+      return;
+    }
+    try {
+      var unused = config.yardstickPoint();
+    } catch (IllegalArgumentException e) {
+      keys.reject(YARDSTICK.path(), Printable.of(String.valueOf(e.getMessage())));
     }
   }
 
@@ -97,12 +130,17 @@ final class StartWith {
                 start.addCell(
                     String.valueOf(value.unwrapped()),
                     config.finalsChoose().contains(Choice.NODES));
+              } else if (name.equals(OWN)
+                  && value instanceof ConfigObject own
+                  && own.keySet().equals(Set.of("name"))
+                  && !space.names().contains(OWN + ".name")) {
+                start.label = own.toConfig().getString("name");
               } else {
                 start.add(name, value);
               }
             });
         points.add(start.complete(random.at(CounterRandom.Purpose.ARCHITECTURE, points.size())));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException | ConfigException e) {
         throw new InvalidValueException(
             Printable.of("entry %d is wrong: %s".formatted(points.size() + 1, e.getMessage())));
       }
@@ -112,16 +150,22 @@ final class StartWith {
 
   /** Reads one entry that must have every active decision. */
   static Architecture whole(SearchSpace space, String text) {
-    StartWith start = new StartWith(space, new NamedChoices(space));
     try {
-      new HoconReader()
-          .parse(text, "the choices", new NoIncludes("the choices"))
-          .resolve(ConfigResolveOptions.noSystem())
-          .root()
-          .forEach(start::add);
+      return whole(
+              space,
+              new HoconReader()
+                  .parse(text, "the choices", new NoIncludes("the choices"))
+                  .resolve(ConfigResolveOptions.noSystem())
+                  .root())
+          .architecture();
     } catch (ConfigException | InvalidValueException e) {
       throw new IllegalArgumentException("it is no object in JSON or HOCON", e);
     }
+  }
+
+  static StartingPoint whole(SearchSpace space, ConfigObject entry) {
+    StartWith start = new StartWith(space, new NamedChoices(space));
+    entry.forEach(start::add);
     StartingPoint point =
         start.complete(new CounterRandom(0).at(CounterRandom.Purpose.ARCHITECTURE, 0));
     List<String> missing = new ArrayList<>(space.choicesOf(point.architecture()).keySet());
@@ -129,7 +173,7 @@ final class StartWith {
     if (!missing.isEmpty()) {
       throw new IllegalArgumentException("it has no choice for " + String.join(", ", missing));
     }
-    return point.architecture();
+    return point;
   }
 
   /** The number of nodes of an entry's cell; empty if the entry has no cell that can be read. */
@@ -169,6 +213,16 @@ final class StartWith {
             .map(step -> new Place(step, names.level(step, json)))
             .filter(place -> place.level >= 0)
             .toList();
+    if (found.isEmpty()
+        && value.unwrapped() instanceof String text
+        && text.matches("-?\\d[\\d.eE+-]*|true|false")) {
+      // --set yardstick.width=64 gives a text
+      ConfigValue read = ConfigFactory.parseString("v=" + text.replace("+", "")).getValue("v");
+      if (!(read.unwrapped() instanceof String)) {
+        add(name, read);
+        return;
+      }
+    }
     if (found.isEmpty()
         && value instanceof ConfigObject group
         && !group.isEmpty()
@@ -222,7 +276,7 @@ final class StartWith {
       levels[place.step] = place.level;
       given.put(space.name(place.step), space.decisions().get(place.step).value(place.level));
     }
-    return new StartingPoint(space, given, space.architecture(levels), decisions);
+    return new StartingPoint(space, given, space.architecture(levels), decisions, label);
   }
 
   /** Adds a place for each further value, so that all can be active at once. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.programs.ProgramVariables;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.runs.RemainingTime;
@@ -49,6 +50,20 @@ class SupernetKeysTest {
         .isEqualTo(4);
   }
 
+  @Test
+  void trained_weights_a_yardstick_and_mps_reach_runs_and_nodes() throws Exception {
+    ResolvedConfig config = config("search.pretrained=true yardstick.x=4 workers.devices=mps");
+
+    for (SearchConfig settings : Configs.everywhere(folder, config)) {
+      assertThat(settings.search().shared().minibatches()).isZero();
+      assertThat(settings.search().usesSharedWeights()).isTrue();
+      assertThat(settings.yardstickPoint().orElseThrow().given()).containsOnlyKeys("x");
+      assertThat(settings.problem().finals().orElseThrow().total()).isEqualTo(700);
+    }
+    assertThat(ProgramVariables.environment(config.settings().workers().devices(), ""))
+        .containsEntry("NAS_DEVICE", "mps");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -57,6 +72,12 @@ class SupernetKeysTest {
           search-space.decisions=[]      | expected the decisions of your model
           evaluation.command=[]          | requires one
           run.strategy=darts             | needs gradients
+          search.shared-minibatches=0    | nas.search.pretrained is true
+          yardstick={x=10}               | x = 10 is outside the search space
+          yardstick={}                   | it has no choice for x
+          yardstick=large                | the choices of an architecture
+          finals.yardstick={x=1}         | is nas.yardstick
+          finals.bounds=[5]              | needs a second objective
           evaluation.compare-from-step=1 | stopped early
           evaluation.repeats=2           | expected 1
           budget.time=1h search.epochs=auto | their number needs a limit
