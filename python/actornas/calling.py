@@ -43,11 +43,15 @@ class Calls:
                     with contextlib.suppress(TrialEnded):
                         self._call(choices, out, err)
         except Exception as error:  # noqa: BLE001 - any failure of the user's function is that of one trial
-            with contextlib.suppress(OSError):
-                traceback.print_exc(file=err)
-                self.notes.add_exception(error)
+            self.failed(error, err)
             return 1
         return 0
+
+    def failed(self, error: Exception, err: TextIO) -> None:
+        """Shows the exception that is being handled to nas and to the caller."""
+        with contextlib.suppress(OSError):
+            traceback.print_exc(file=err)
+            self.notes.add_exception(error)
 
     def _call(self, choices: dict[str, Any], out: TextIO, err: TextIO) -> None:
         Current.reported = {}

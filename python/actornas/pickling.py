@@ -21,14 +21,15 @@ _SINGLETONS = {"random": "_inst", "numpy.random.mtrand": "_rand", "torch": "defa
 _SHARED_TYPES = {("numpy", "memmap"), ("multiprocessing.connection", "Connection")}
 
 
-def _library() -> Any:
+def library() -> Any:
+    """Returns cloudpickle, or else pickle."""
     for name in ("cloudpickle", "joblib.externals.cloudpickle"):
         with contextlib.suppress(ImportError):
             return importlib.import_module(name)
     return pickle
 
 
-_Base: Any = _library().Pickler
+_Base: Any = library().Pickler
 HAS_CLOUDPICKLE = _Base is not pickle.Pickler
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 import re
 import sys
@@ -116,15 +117,21 @@ def search(
                 "A function cannot run on a cluster. Put it into a script that calls actornas.choices() and "
                 'actornas.report(), and give a command such as ["python3", "train.py"].'
             )
-        run = str(keys.pop("run.id", None) or "")
+        given_name = str(keys.pop("run.id", None) or "")
         stem = _stem(objective, {**keys, "cluster": cluster})
-        return concluded(submitting.search(cluster, keys, run, stem, quiet), declared)
+        return concluded(submitting.search(cluster, keys, given_name, stem, quiet), declared)
     if callable(objective):
         keys = declared.encode(keys)
     runs = Path(keys.get("run.directory", "runs")).absolute()
-    folder = runs / str(keys.pop("run.id", None) or _name(objective, keys, runs))
+    folder = runs / str(keys.pop("run.id", None) or next_name(_stem(objective, keys), runs))
     try:
-        _run(objective, keys, declared, runs, folder, quiet)
+        run(
+            functools.partial(Calls, objective, keys, declared) if callable(objective) else None,
+            keys,
+            runs,
+            folder,
+            quiet,
+        )
     except KeyboardInterrupt:
         if callable(objective) and not quiet:
             print("To continue, repeat the call of search(). nas resume cannot run a function.", file=sys.stderr)
@@ -132,9 +139,8 @@ def search(
     return concluded(load(folder), declared)
 
 
-def _run(
-    objective: object, keys: Mapping[str, Any], declared: DeclaredChoices, runs: Path, folder: Path, quiet: bool
-) -> None:
+def run(calls: Callable[[Notes], Calls] | None, keys: Mapping[str, Any], runs: Path, folder: Path, quiet: bool) -> None:
+    """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own."""
     resumes = (folder / "config.conf").exists()
     history = folder / "history.jsonl"
     if resumes and not quiet:
@@ -146,14 +152,14 @@ def _run(
         file = scratch / "search.conf"
         file.write_text(configuration.hocon(keys), encoding="utf-8")
         server, notes = None, Notes(scratch, quiet)
-        if callable(objective):
-            server = FunctionServer(Calls(objective, keys, declared, notes), scratch, keys["workers.count"] != 1)
+        if calls:
+            server = FunctionServer(calls(notes), scratch, keys["workers.count"] != 1)
             stack.callback(server.close)
-        run = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
+        which = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
         reason = scratch / "reason"
         reason.touch()
         variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
-        nas = NasProcess(["run", run, f"--config={file}"], variables, scratch, quiet)
+        nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, quiet)
         stack.callback(nas.close)
         if not quiet and keys["evaluation.kind"] == "command":
             nas.show_progress(Progress(history, keys))
@@ -180,10 +186,9 @@ def _stem(objective: object, keys: Mapping[str, object]) -> str:
     return f"{label}-{zlib.crc32(call.encode()):08x}-"
 
 
-def _name(objective: object, keys: Mapping[str, object], runs: Path) -> str:
+def next_name(stem: str, runs: Path) -> str:
     """Returns the name of the interrupted run of the same call, or else a new one."""
-    stem = _stem(objective, keys)
-    numbers = [run.name.removeprefix(stem) for run in runs.glob(stem + "*")]
+    numbers = [one.name.removeprefix(stem) for one in runs.glob(stem + "*")]
     last = max((int(number) for number in numbers if number.isdecimal()), default=0)
     with contextlib.suppress(SearchError):
         if last and (old := load(runs / f"{stem}{last}")).state == "unfinished":

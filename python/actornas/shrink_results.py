@@ -1,0 +1,96 @@
+"""The models that shrink() returns, and their table."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+
+class SmallerModel:
+    """A trained model within one bound.
+
+    Attributes:
+        numbers: its `loss` and the numbers of `evaluate`, also as `test_*`, and its `flops` per row, `parameters` and
+            `latency_ms`, each with its share of the original's, as in `flops_share`.
+        path: the file for `torch.export.load`.
+        method: `searched`, or the name of the yardstick that has won.
+        widths: the channels that each group has kept, by the name of its first layer.
+        skipped: the blocks that it lacks.
+    """
+
+    def __init__(
+        self, bound: float, path: Path, method: str, numbers: dict[str, float], load: Callable[..., Any]
+    ) -> None:
+        layers = json.loads(path.with_name("layers.json").read_text(encoding="utf-8"))
+        self.bound = bound
+        self.path = path
+        self.method = method
+        self.numbers = numbers
+        self.widths: dict[str, int] = layers["widths"]
+        self.skipped: list[str] = layers["skipped"]
+        self._load = load
+
+    def load(self, device: Any = "cpu") -> Any:
+        """Returns a module in evaluation mode. It is called as `loss` calls the original."""
+        return self._load(self.path, device=device)
+
+    def __repr__(self) -> str:
+        return f"<model within {self.bound:g} in {self.path}: {self.numbers}>"
+
+
+class SmallerModels(list[SmallerModel]):
+    """A model for each bound, in the order of the bounds. Printing it shows the table.
+
+    Attributes:
+        original: the numbers of the original.
+        whole: the layers that have channels which could not shrink, by the reason.
+        folder: the run.
+    """
+
+    def __init__(
+        self,
+        models: Iterable[SmallerModel],
+        original: dict[str, float],
+        whole: dict[str, list[str]],
+        folder: Path,
+        notes: list[str],
+    ) -> None:
+        super().__init__(models)
+        self.original = original
+        self.whole = whole
+        self.folder = folder
+        self._notes = notes
+
+    def __repr__(self) -> str:
+        quality = [name for name in self.original if name.removesuffix("_share") not in (*_COSTS, "latency")]
+        rows = [
+            ["model", *quality, "FLOPs", "parameters", "latency, ms", "file"],
+            _row("original", self.original, quality, ""),
+        ]
+        rows += (_row(one.method, one.numbers, quality, _relative(one.path)) for one in self)
+        widths = [max(map(len, column)) for column in zip(*rows)]
+        lines = ("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows)
+        return "\n".join([*lines, *self._notes])
+
+
+_COSTS = {"flops": "flops_share", "parameters": "parameters_share", "latency_ms": "latency_share"}
+
+
+def with_shares(numbers: Mapping[str, float], original: Mapping[str, float]) -> dict[str, float]:
+    return {**numbers, **{share: numbers[name] / (original[name] or 1) for name, share in _COSTS.items()}}
+
+
+def _row(name: str, numbers: Mapping[str, float], quality: list[str], file: str) -> list[str]:
+    costs = (f"{_short(numbers[cost])} ({numbers[share]:.0%})" for cost, share in _COSTS.items())
+    return [name, *(f"{numbers[one]:#.4g}" if one in numbers else "-" for one in quality), *costs, file]
+
+
+def _short(number: float) -> str:
+    unit, size = next((pair for pair in (("G", 1e9), ("M", 1e6), ("k", 1e3)) if number >= 0.9995 * pair[1]), ("", 1))
+    return f"{number / size:.3g}{unit}"
+
+
+def _relative(path: Path) -> str:
+    return str(path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path)

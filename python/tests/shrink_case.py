@@ -1,0 +1,39 @@
+"""A small trained model for searches with actornas.shrink."""
+
+import actornas
+import torch
+from torch import nn
+from torch.nn import functional as F
+
+torch.manual_seed(0)
+X = torch.randn(1200, 8)
+Y = (X[:, :3] * X[:, 3:6]).argmax(1)
+
+
+class Block(nn.Sequential):
+    def forward(self, x):
+        return x + super().forward(x)
+
+
+def trained(width=32):
+    torch.manual_seed(0)
+    blocks = (Block(nn.Linear(width, 64), nn.BatchNorm1d(64), nn.ReLU(), nn.Linear(64, width)) for _ in range(2))
+    model = nn.Sequential(nn.Linear(8, width), *blocks, nn.Linear(width, 3))
+    optimizer = torch.optim.Adam(model.parameters(), 0.01)
+    for _ in range(30):
+        optimizer.zero_grad()
+        F.cross_entropy(model(X[:1000]), Y[:1000]).backward()
+        optimizer.step()
+    return model
+
+
+def shrink(model, **arguments):
+    usual = {
+        "loss": lambda model, batch: F.cross_entropy(model(batch[0]), batch[1]),
+        "train": (X[:1000], Y[:1000]),
+        "valid": (X[1000:], Y[1000:]),
+        "minibatches": 200,
+        "settings": {"search.epochs": 1},
+        "quiet": True,
+    }
+    return actornas.shrink(model, **usual | arguments)

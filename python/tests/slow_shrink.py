@@ -1,0 +1,76 @@
+"""Shrinks models of libraries, with several workers, after an interruption, and on a cluster."""
+
+import signal
+import sys
+import threading
+import warnings
+
+import shrink_models
+import torch
+from cluster_case import ClusterCase
+from search_case import SearchCase
+from shrink_case import X, shrink, trained
+from torch.utils.data import DataLoader, TensorDataset
+
+
+class SlowShrinkTest(SearchCase):
+    def test_a_language_model_learns_with_half_of_its_parameters_on_two_workers(self):
+        model, loss, data = shrink_models.llama()
+
+        with self.assertWarnsRegex(UserWarning, "also in train"):
+            models = shrink(
+                model,
+                loss=loss,
+                train=data,
+                valid=data,
+                parameters=0.5,
+                batch_size=8,
+                minibatches=60,
+                workers=2,
+                distill=None,
+            )
+
+        self.assertLessEqual(models[0].numbers["parameters_share"], 0.5)
+        self.assertLess(models[0].numbers["loss"], models.original["loss"] / 2)
+        self.assertEqual(models[0].load()(**data).logits.shape, (48, 9, 20))
+
+    def test_a_bound_on_latency_gives_a_faster_model(self):
+        model, loss, (images, labels) = shrink_models.resnet()
+        train, valid = (DataLoader(TensorDataset(images[rows], labels[rows]), 8) for rows in (slice(40), slice(40, 48)))
+
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # a busy machine may miss the bound
+            models = shrink(model, loss=loss, train=train, valid=valid, latency=0.5, minibatches=10, learning_rate=1e-3)
+
+        self.assertLess(models[0].numbers["flops_share"], 0.8)
+        self.assertEqual(models[0].load()(images).shape, (48, 5))
+
+    def test_the_same_call_continues_after_an_interruption(self):
+        def interrupt():
+            self.wait_until(
+                lambda: any(b'"finals"' in one.read_bytes() for one in self.folder.glob("runs/*/history.jsonl"))
+            )
+            signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
+
+        model = trained()
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
+        threading.Thread(target=interrupt, daemon=True).start()
+        self.assertRaises(KeyboardInterrupt, shrink, model, flops=0.3, minibatches=1000)
+        with self.assertWarnsRegex(UserWarning, "continues the interrupted search"):
+            continued = shrink(model, flops=0.3, minibatches=1000)
+        undisturbed = shrink(model, flops=0.3, minibatches=1000, name="whole")
+
+        self.assertEqual(len(list(self.folder.glob("runs/shrink-*"))), 1)
+        self.assertEqual(continued[0].widths, undisturbed[0].widths)
+        torch.testing.assert_close(continued[0].load()(X), undisturbed[0].load()(X), rtol=0, atol=0.05)
+
+
+class ClusterShrinkTest(ClusterCase):
+    def test_a_node_without_the_code_of_the_model_shrinks_it(self):
+        settings = {"search.epochs": 1, "evaluation.command": sys.executable}
+
+        models = shrink(trained(), flops=[0.5, 0.2], cluster=self.cluster, settings=settings)
+
+        self.assertEqual([one.load()(X).shape for one in models], [(1200, 3)] * 2)
+        self.assertLessEqual(models[1].numbers["flops_share"], 0.2)
+        self.assertEqual(list(self.folder.iterdir()), [])

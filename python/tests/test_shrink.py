@@ -1,0 +1,64 @@
+"""Shrinks a trained model through nas."""
+
+import subprocess
+import sys
+import unittest
+
+import actornas
+import torch
+from search_case import SearchCase
+from shrink_case import X, Y, shrink, trained
+from torch.nn import functional as F
+
+LOAD = """
+import sys, torch
+model = torch.export.load(sys.argv[1]).module()
+print(*model(torch.ones(1, 8))[0].tolist())
+assert "actornas" not in sys.modules
+"""
+
+
+class ShrinkTest(SearchCase):
+    def test_each_bound_gets_a_smaller_model_whose_numbers_are_those_of_its_file(self):
+        model = trained()
+        generator = torch.get_rng_state()
+
+        models = shrink(
+            model, flops=[0.2, 0.5], evaluate=lambda m, b: {"accuracy": (m(b[0]).argmax(1) == b[1]).float().mean()}
+        )
+
+        self.assertTrue(torch.equal(generator, torch.get_rng_state()))
+        self.assertAlmostEqual(
+            models.original["loss"], F.cross_entropy(model.eval()(X[1000:]), Y[1000:]).item(), places=5
+        )
+        self.assertEqual([one.bound for one in models], [0.2, 0.5])
+        for one in models:
+            loaded = one.load()
+            self.assertAlmostEqual(one.numbers["loss"], F.cross_entropy(loaded(X[1000:]), Y[1000:]).item(), places=5)
+            self.assertLessEqual(actornas.flops(loaded, X) / actornas.flops(model, X), one.bound)
+            self.assertGreater(one.numbers["accuracy"], models.original["accuracy"] - 0.1)
+            self.assertIn(str(one.path.relative_to(self.folder)), str(models))
+        self.assertGreater(models[1].numbers["flops_share"], 0.2)
+        for yardstick in "uniform pruning", "fewer blocks":
+            self.assertEqual(str(models).count(yardstick), 2, models)
+        alone = subprocess.run(
+            [sys.executable, "-I", "-c", LOAD, models[0].path], capture_output=True, text=True, check=True
+        )
+        torch.testing.assert_close(
+            torch.tensor([[*map(float, alone.stdout.split())]]), models[0].load()(torch.ones(1, 8))
+        )
+
+
+class ArgumentsTest(unittest.TestCase):
+    def test_mistakes_are_explained_before_a_search_begins(self):
+        model = trained()
+        for message, arguments in {
+            "exactly one of": {"flops": 0.5, "latency": 0.5},
+            "between 0 and 1": {"flops": [50]},
+            "such as": {"flops": 0.5, "time": "soon"},
+            "function of the model and a batch": {"flops": 0.5, "loss": torch.nn.CrossEntropyLoss()},
+            "cannot be met": {"parameters": 0.001},
+        }.items():
+            with self.subTest(message), self.assertRaisesRegex(actornas.ConfigurationError, message):
+                shrink(model, **arguments)
+        self.assertRaisesRegex(actornas.ConfigurationError, r"model.float\(\)", shrink, model.half(), flops=0.5)
