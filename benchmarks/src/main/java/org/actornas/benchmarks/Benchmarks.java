@@ -41,7 +41,7 @@ public final class Benchmarks implements Callable<Integer> {
               + " joint, scaling, nodes, snapshot, ranking, worth, gains, race, search; links, which needs iproute2"
               + " and network namespaces; pytorch, which needs PyTorch; release, which needs"
               + " --against; optuna and conditions, which need Optuna; supernet_overhead, supernet_memory,"
-              + " supernet_nodes and supernet_optuna, which need PyTorch. Default: those that need nothing.")
+              + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.complementOf(
           EnumSet.of(
@@ -53,6 +53,7 @@ public final class Benchmarks implements Callable<Integer> {
               Part.SUPERNET_OVERHEAD,
               Part.SUPERNET_MEMORY,
               Part.SUPERNET_NODES,
+              Part.SHRINK,
               Part.SUPERNET_OPTUNA));
 
   @Option(
@@ -211,6 +212,7 @@ public final class Benchmarks implements Callable<Integer> {
       case SUPERNET_OVERHEAD -> SupernetOverhead.measure(jobs, shown);
       case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
       case SUPERNET_NODES -> SupernetNodes.measure(jobs, shown);
+      case SHRINK -> Shrinking.measure(jobs, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
       default -> throw new IllegalArgumentException(part + " measures no supernet");
     }

@@ -36,6 +36,7 @@ enum Part {
   SUPERNET_OVERHEAD,
   SUPERNET_MEMORY,
   SUPERNET_NODES,
+  SHRINK,
   SUPERNET_OPTUNA;
 
   /** Searches and recoveries take up to a minute each, so they have fewer rounds. */
@@ -77,6 +78,7 @@ enum Part {
           SUPERNET_OVERHEAD,
           SUPERNET_MEMORY,
           SUPERNET_NODES,
+          SHRINK,
           SUPERNET_OPTUNA ->
           List.of();
     };
