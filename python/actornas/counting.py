@@ -27,17 +27,30 @@ def counted() -> Iterator[Callable[[], int]]:
     from .torch_tensors import eagerly
 
     names = ("_scaled_dot_product_flash_attention_for_cpu", "_scaled_dot_product_attention_math_for_mps")
-    missing: dict[Any, Any] = {getattr(torch.ops.aten, name): _attention for name in names if hasattr(torch.ops.aten, name)}
+    missing: dict[Any, Any] = {
+        getattr(torch.ops.aten, name): _attention for name in names if hasattr(torch.ops.aten, name)
+    }
     missing[torch.ops.aten.mkldnn_rnn_layer] = _recurrent
     counter = FlopCounterMode(display=False, custom_mapping=missing)
-    # The fused layers of a transformer hide their products.
-    fused = torch.backends.mha.get_fastpath_enabled()
+    # Its tracking of modules fails on the slices of parameters, and only the total matters here.
+    vars(counter)["mod_tracker"] = _NoModules()
+    # Fused attention and cuDNN's recurrent layers hide their products.
+    fused, cudnn = torch.backends.mha.get_fastpath_enabled(), torch.backends.cudnn.enabled
     torch.backends.mha.set_fastpath_enabled(False)
+    torch.backends.cudnn.enabled = False
     try:
         with torch.no_grad(), eagerly(), counter:
             yield counter.get_total_flops
     finally:
         torch.backends.mha.set_fastpath_enabled(fused)
+        torch.backends.cudnn.enabled = cudnn
+
+
+class _NoModules(contextlib.ExitStack):
+    parents = ("Global",)
+
+    def __exit__(self, *_: object) -> None:
+        pass
 
 
 def _attention(query: list[int], key: list[int], value: list[int], *_: Any, **__: Any) -> int:

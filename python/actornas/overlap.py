@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import collections
 import ctypes
 import hashlib
+import math
 import time
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from .split import Split, is_array, parts_of
@@ -19,33 +21,37 @@ _USUAL_SHARE = 0.02
 def doubts(splits: dict[str, Split]) -> Iterator[str]:
     """Yields a sentence for each held-out split that shares rows with the training data."""
     train = splits["train"]
-    known = set(_digests(train))
+    known = collections.Counter(_digests(train))
+    # Discrete data repeats itself. A fresh row is new about as often as a training row is unique (Good, 1953).
+    chance = 1 - sum(count == 1 for count in known.values()) / sum(known.values()) if known else 0
     for name, split in splits.items():
         if split is train:
             continue
-        seen = list(_digests(split))
-        found, among = sum(digest in known for digest in seen), len(seen)
+        seen = [digest in known for digest in _digests(split)]
+        usual = (_USUAL_SHARE + chance) * len(seen) + 3 * math.sqrt(chance * len(seen))
         # Augmentation changes the content of a row, but not its number.
         (source, numbers), (other, trained) = _origin(split), _origin(train)
-        if source is other and (common := len(set(numbers) & set(trained))) * among >= found * len(numbers):
-            found, among = common, len(set(numbers))
-        if found > _USUAL_SHARE * among:
+        if sum(seen) > usual or (source is other and len(numbers & trained) > _USUAL_SHARE * len(numbers)):
             yield (
                 f"Rows of {name} are also in train, so its numbers are too good. "
                 "Pass data without the same rows. If samplers split your data, pass the DataLoaders themselves"
             )
 
 
-def _origin(split: Split) -> tuple[Any, Sequence[Any]]:
+def _origin(split: Split) -> tuple[Any, set[Any]]:
     """Returns the data below any Subsets, and the numbers of the split's rows in it."""
-    data, numbers = split.data, [_plain(number) for number in split.numbers()] if split.size < 1e7 else []
+    data, numbers = split.data, list(_plain(split.numbers())) if split.size < 1e7 else []
     while type(data).__name__ == "Subset":
-        data, numbers = data.dataset, [_plain(data.indices[number]) for number in numbers]
-    return data, numbers
+        data, numbers = data.dataset, list(_plain([data.indices[number] for number in numbers]))
+    return data, set(numbers)
 
 
-def _plain(number: Any) -> Any:
-    return int(number) if hasattr(number, "__index__") else repr(number)
+def _plain(numbers: Iterable[Any]) -> Iterator[Any]:
+    for number in numbers:
+        if isinstance(number, list):  # a sampler may yield whole batches
+            yield from _plain(number)
+        else:
+            yield int(number) if hasattr(number, "__index__") else repr(number)
 
 
 def _digests(split: Split) -> Iterator[bytes]:

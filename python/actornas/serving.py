@@ -24,6 +24,7 @@ from .split import Split, split_of
 _PROGRESS_SECONDS = 0.2
 # A saved model may differ from the supernet by this share, because its sums have another order.
 _ROUNDING = 0.01
+_CHECK_EXTRACT = "Check extract, or pass evaluate_saved if evaluate does more with the model than call it"
 
 Numbers = dict[str, "float | None"]
 
@@ -249,7 +250,7 @@ class Server:
         for name in expected.keys() & found.keys():
             # A time differs between two calls of the same model, and so it proves nothing.
             if expected[name] == again[name] and _differ(expected[name], found[name]):
-                cause = "Check extract" if self._recipe.extract else "Keep all state in parameters and buffers"
+                cause = _CHECK_EXTRACT if self._recipe.extract else "Keep all state in parameters and buffers"
                 self._doubts[
                     f"The saved model differs from the supernet in {name}. "
                     f"The results of the finals are those of the saved model. {cause}"

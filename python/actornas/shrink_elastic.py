@@ -108,9 +108,10 @@ class Elastic:
                     effects[step.name] = shrink_rules.apply(step, args, kwargs, dims[step.name])
                 for name in dead:
                     del values[name]
-        for name in [*program.inputs, *names_in(program.outputs)]:
+        outputs = [name for name in names_in(program.outputs) if getattr(dims[name], "dims", ())]
+        for name in [*program.inputs, *outputs]:
             for dim in getattr(dims[name], "dims", ()):
-                dim.lock()
+                dim.lock("a further output" if name in outputs[1:] else "")
         return dims, effects, flops
 
     def _name_groups(self, dims: Mapping[str, Any]) -> dict[Dim, str]:

@@ -68,6 +68,7 @@ class Job:
     bounds: Sequence[float] = ()
     learning_rate: float = 0.0
     rate_size: float | None = None
+    latency_offset: float = 0.0
 
     @property
     def share_name(self) -> str:
@@ -143,7 +144,7 @@ class _Server(Server):
         key = repr((shape.widths, sorted(shape.skipped)))
         if key not in self._shares:
             call = job.timed.each(lambda one: one.to(self._device))
-            self._shares[key] = latency_share(self._teacher.network, variant, call)
+            self._shares[key] = latency_share(self._teacher.network, variant, call) + job.latency_offset
         return self._shares[key]
 
     def _save(self, network: Network, choices: Choices, folder: str) -> Any:

@@ -95,7 +95,8 @@ class Network(torch.nn.Module):
         args = substitute(step.args, values.__getitem__)
         if step.target == BATCH_NORM:
             inputs, weight, bias, mean, variance, _, epsilon = args
-            return torch.nn.functional.batch_norm(inputs, mean, variance, weight, bias, self.training, 0.1, epsilon)
+            has_statistics = self.training and inputs.numel() > inputs.shape[1]  # a last batch may have one row
+            return torch.nn.functional.batch_norm(inputs, mean, variance, weight, bias, has_statistics, 0.1, epsilon)
         if fast and step.target == "aten.conv2d.default" and args[0].dim() == 4 and args[0].is_cpu:
             args[:2] = _laid_out(*args[:4])
         kwargs = {key: substitute(one, values.__getitem__) for key, one in step.kwargs.items()}

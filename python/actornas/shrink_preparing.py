@@ -5,6 +5,8 @@ from __future__ import annotations
 import copy
 import functools
 import math
+import os
+import tempfile
 from collections.abc import Iterable
 from time import monotonic
 from typing import Any
@@ -12,7 +14,7 @@ from typing import Any
 import torch
 from torch.utils import _pytree as pytree
 
-from . import shrink_distilling, shrink_sorting
+from . import shrink_distilling, shrink_files, shrink_sorting
 from .launcher import ConfigurationError
 from .recipe import Choices
 from .shrink_distilling import Part, Task, Teacher
@@ -23,7 +25,7 @@ from .shrink_space import Space
 from .shrink_trace import Call, call_of, trace, working_copy
 from .torch_tensors import to_device
 
-UNIFORM, SHALLOW = "uniform pruning", "fewer blocks, uniform"
+UNIFORM, SHALLOW = "uniform pruning", "fewer blocks"
 # The sizes among which a bound on latency is sought, as shares of the FLOPs.
 SIZES = [float(f"{0.88**power:.2g}") for power in range(40, 0, -1)]
 _IMPORTANCE_BATCHES = 12
@@ -54,7 +56,9 @@ class Preparation:
         self.timed_rows = latency_rows or len(self.splits["train"].rows_of(seed, 0, data.batch_size))
         on_cpu = self.original if self.device.type == "cpu" else copy.deepcopy(self.original).cpu()
         began = monotonic()
-        elastic = Elastic(trace(on_cpu, calls), calls[0])
+        # torch.export fixes each size that is 1.
+        example = calls[0] if len(self.splits["train"].rows_of(seed, 0, data.batch_size)) > 1 else calls[4]
+        elastic = Elastic(trace(on_cpu, [example, *calls]), example)
         self.tracing_seconds = monotonic() - began
         examples = [(call, self._output(call)) for call in (calls[2], calls[4])]
         shrink_sorting.require_same(elastic, examples)
@@ -70,8 +74,10 @@ class Preparation:
         self._space.dispensable = sorted(elastic.blocks, key=self._harm)
         on_host = functools.partial(Call.each, change=torch.Tensor.cpu)
         self.job = Job(
-            self._space, task, data, on_host(calls[0]), on_host(self.timed) if measure == "latency" else None, None
+            self._space, task, data, on_host(example), on_host(self.timed) if measure == "latency" else None, None
         )
+        if self.job.timed:
+            self.job.latency_offset = self._latency_offset()
 
     def _batches(self, name: str, steps: Iterable[int]) -> Iterable[Any]:
         batches = self.splits[name].minibatches(self._seed, steps, self._data.batch_size)
@@ -141,7 +147,19 @@ class Preparation:
     def _share(self, shape: Shape) -> float:
         if self.job.timed is None:
             return self._space.share(shape)
-        return latency_share(self._network.eval(), self._space.elastic.variant(shape), self.timed)
+        variant = self._space.elastic.variant(shape)
+        return latency_share(self._network.eval(), variant, self.timed) + self.job.latency_offset
+
+    def _latency_offset(self) -> float:
+        """Returns by how much the share of a saved model, beside the user's own, exceeds the one that trials measure."""
+        program, shape = self._space.elastic.program, self._space.shape(self._space.uniform(0.25))
+        small = self._network.extract(self._space.elastic.variant(shape))
+        with tempfile.TemporaryDirectory() as folder:
+            path = os.path.join(folder, shrink_files.FILE)
+            shrink_files.save(small, program, self.job.example, path)
+            saved = shrink_files.load(path, program.output_form, program.attributes, self.device)
+        part, original = shrink_files.latencies([saved, self.original], self.timed, 15)
+        return part / original - self._share(shape)
 
     def whole(self) -> str:
         """Lists the layers that have channels which cannot shrink."""

@@ -66,10 +66,10 @@ class SmallerModels(list[SmallerModel]):
     def __repr__(self) -> str:
         quality = [name for name in self.original if name.removesuffix("_share") not in (*_COSTS, "latency")]
         rows = [
-            ["model", *quality, "FLOPs", "parameters", "latency, ms", "file"],
-            _row("original", self.original, quality, ""),
+            ["bound", "model", *quality, "FLOPs", "parameters", "latency, ms", "file"],
+            ["", *_row("original", self.original, quality, "")],
         ]
-        rows += (_row(one.method, one.numbers, quality, _relative(one.path)) for one in self)
+        rows += ([f"{one.bound:g}", *_row(one.method, one.numbers, quality, _relative(one.path))] for one in self)
         widths = [max(map(len, column)) for column in zip(*rows)]
         lines = ("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows)
         return "\n".join([*lines, *self._notes])

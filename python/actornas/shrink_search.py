@@ -67,7 +67,11 @@ class Shrinking:
         self._given_rate = learning_rate
         self._job.bounds = bounds
         groups, blocks = len(self._elastic.groups), len(self._elastic.blocks)
-        self._say(f"Found {groups} groups of channels and {blocks} blocks that can be skipped. {prepared.whole()}")
+        self._say(f"Groups of channels: {groups}. Blocks that can be skipped: {blocks}. {prepared.whole()}")
+        if "labels" in self._job.example.kwargs:
+            warn(
+                "loss passes labels to the model, so the smaller ones will need them too. Compute the loss from .logits."
+            )
 
     def _say(self, text: str) -> None:
         if not self._quiet:
@@ -93,19 +97,21 @@ class Shrinking:
             print(models, flush=True)
         return models
 
+    def _recipe(self) -> str:
+        return f"with distill={self._job.task.distill!r} and learning_rate={self._job.learning_rate:g}"
+
     def _keys(self) -> dict[str, Any]:
         job, bounds = self._job, self._bounds
         starts = [
             {**choices, "nas": {"name": name}} for own in self._yardsticks.values() for name, choices in own.items()
         ]
-        sizes = [size for size in SIZES if size >= min(bounds) ** 3] if job.timed else bounds
-        sizes = [*sizes, *(one[SIZE] for one in starts)]
-        decisions = job.space.decisions(sizes)
+        # The decisions depend on no measured time, so that a repeated call continues its run.
+        decisions = job.space.decisions(SIZES if job.timed else bounds)
         return {
             "evaluation.kind": "supernet",
             "search-space.decisions": configuration.decisions(decisions),
             "objectives": configuration.goals({"loss": "min", BOUND: "min"}),
-            "constraints": configuration.limits({BOUND: {"max": max(bounds)}}),
+            "constraints": configuration.limits({job.share_name: {"max": max(bounds)}}),
             "yardstick": job.space.uniform(1.0),
             "start-with": starts,
             "search.pretrained": True,
@@ -113,7 +119,7 @@ class Shrinking:
             "search.epochs": min(
                 _MOST_EPOCHS, len(bounds) + len(decisions) * _TRIALS_PER_DECISION // _TRIALS_PER_EPOCH
             ),
-            "search.final-samples": len(starts) + 1 + 4 * len(bounds),
+            "search.final-samples": 1 + 6 * len(bounds),
             "finals.bounds": bounds,
             "finals.candidates": 4,
             "finals.halving-share": 0.2,
@@ -138,7 +144,7 @@ class Shrinking:
         device = None if "workers.devices" in keys else self._prepared.device
         runs = Path(keys.get("run.directory", "runs")).absolute()
         folder = runs / str(keys.pop("run.id", None) or searching.next_name(stem, runs))
-        self._say(f"Searching in {folder}, with the learning rate {self._job.learning_rate:g}.")
+        self._say(f"Searching in {folder}, {self._recipe()}.")
         calls = functools.partial(JobCalls, dataclasses.replace(self._job, device=device))
         try:
             with self._progress(folder / "history.jsonl"):
@@ -164,7 +170,7 @@ class Shrinking:
             "actornas.shrink_job",
             file.name,
         ]
-        self._say(f"Searching at {cluster}, with the learning rate {self._job.learning_rate:g}.")
+        self._say(f"Searching at {cluster}, {self._recipe()}.")
         trials = submitting.search(cluster, keys, str(keys.pop("run.id", "")), stem, quiet=True)
         file.unlink()
         return trials
@@ -222,10 +228,8 @@ class Shrinking:
         for bound, winner, path, cost in zip(self._bounds, winners, paths, costs[1:]):
             numbers = with_shares({**winner["numbers"], **cost}, costs[0])
             models.append(SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
-            if numbers[self._job.share_name] > 1.05 * bound:
-                warn(
-                    f"The model for the bound {bound:g} has the {self._job.share_name} {numbers[self._job.share_name]:.3g} when it is measured again."
-                )
+            for doubt in self._doubts(models[-1], winner["leader"]):
+                warn(f"The model for the bound {bound:g} {doubt}")
             notes += (
                 f"Within {bound:g}, {one['name']} was dropped after {one['minibatches']} minibatches: "
                 f"loss {one['numbers']['loss']:#.4g} against {one['leader']:#.4g}."
@@ -235,6 +239,18 @@ class Shrinking:
         return SmallerModels(
             models, with_shares({**quality, **costs[0]}, costs[0]), self._elastic.whole, trials.folder, notes
         )
+
+    def _doubts(self, model: SmallerModel, early_loss: float | None) -> Iterator[str]:
+        numbers = model.numbers
+        if self._job.timed and numbers["latency_share"] > 1.05 * model.bound:
+            yield f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Was the machine busy?"
+        elif numbers["latency_share"] > 1.2:
+            yield "is slower than the original, because an exported model has a fixed cost per call."
+        if early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
+            yield (
+                f"ends with the loss {numbers['loss']:#.4g}, although a short training reached {early_loss:#.4g}. "
+                "It overfits, or the original is a poor teacher. Train for less, or pass distill=None."
+            )
 
     def _winner(self, bound: float, entrants: list[dict[str, Any]]) -> dict[str, Any]:
         """Returns the model of a bound, or else that of the next tighter one."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 from collections.abc import Callable, Iterable
 from typing import Any
 
@@ -64,9 +65,14 @@ class Statistics:
         buffers = {name: buffer for name, buffer in self._buffers().items() if name in self._initial}
         changes = read_at_once([(buffer != self._initial[name]).any() for name, buffer in buffers.items()])
         moved = {name for name, has_moved in zip(buffers, changes) if has_moved}
+        # Statistics that have never moved may be frozen. They may also be pretrained, or used through a copy.
+        if not moved and not self._live:
+            if any("var" in name.rpartition(".")[2] for name in buffers.keys() - self._probed):
+                self._rehearse(buffers, batches(), rehearse)
+            if not self._live:
+                return
         calibration = self._run(buffers, moved | self._live, batches(), evaluate)
         if calibration.others - self._probed:
-            # Statistics that have never moved may be frozen. They may also be pretrained, or used through a copy.
             self._probed |= calibration.others
             if self._rehearse(buffers, batches(), rehearse) - moved:
                 calibration = self._run(buffers, moved | self._live, batches(), evaluate)
@@ -90,7 +96,9 @@ class Statistics:
         """Returns the buffers that have turned out to be live."""
         rehearsal = _Rehearsal(buffers)
         with eagerly():
-            rehearse(next(iter(batches)), rehearsal)
+            for batch in itertools.islice(batches, 1):
+                rehearse(batch, rehearsal)
+        self._probed |= rehearsal.seen
         if None in rehearsal.trained:
             self._out_of_reach("")
         found = {name for name in rehearsal.trained if name is not None} - self._live
@@ -142,9 +150,10 @@ class _Tracking(torch.overrides.TorchFunctionMode):
 
     def _name(self, value: Any) -> str | None:
         """Returns the name of the buffer that a tensor comes from."""
-        return (
-            self._names.get(_storage(value)) if type(value) is torch.Tensor and value.layout == torch.strided else None
-        )
+        try:
+            return self._names.get(_storage(value)) if type(value) is torch.Tensor else None
+        except RuntimeError:  # sparse tensors and those within vmap have no storage
+            return None
 
     def _write_back(self, tensor: Any) -> None:
         while _storage(tensor) in self._copies:
@@ -158,8 +167,10 @@ class _Rehearsal(_Tracking):
     def __init__(self, buffers: dict[str, Any]) -> None:
         super().__init__(buffers)
         self.trained: set[str | None] = set()
+        self.seen: set[str | None] = set()
 
     def _normalize(self, inputs: Any, mean: Any, variance: Any, **options: Any) -> Any:
+        self.seen |= {self._name(mean), self._name(variance)}
         if options["training"] and options["momentum"]:
             self.trained.add(self._name(mean))
         return torch.nn.functional.batch_norm(inputs, mean, variance, **options)

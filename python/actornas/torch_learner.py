@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import math
 from collections.abc import Callable, Iterable, Iterator
@@ -159,7 +160,8 @@ class TorchLearner:
     def _rehearse(self, choices: Choices, modes: list[bool], batch: Any, context: AbstractContextManager[Any]) -> None:
         before = self._snapshot()
         self._train_in(modes)
-        with context:
+        # Without loss, evaluate stands in, which may not accept a training batch. The statistics then count as frozen.
+        with torch.enable_grad(), contextlib.suppress(*[] if self._recipe.loss else [Exception]), context:
             (self._recipe.loss or self._recipe.evaluate)(self._model, choices, to_device(batch, self._device))
         self._model.eval()
         _restore(before)

@@ -39,8 +39,7 @@ class LoaderSplit(Split):
 
     def fingerprint(self) -> str:
         """Describes the whole dataset, because a sampler may draw other rows in another version of PyTorch."""
-        whole = Split("The dataset", self.data, list)
-        return f"{len(self._batches)} batches of {whole.fingerprint()}"
+        return Split("The dataset", self.data, list).fingerprint()
 
     def _sampled(self, seed: int, epoch: int) -> list[list[Any]]:
         """Returns the batches of one pass. They depend on the seed, and not on earlier passes."""

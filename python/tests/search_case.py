@@ -27,7 +27,7 @@ class SearchCase(unittest.TestCase):
             with contextlib.suppress(OSError):
                 if int(process.name) != os.getpid() and (process / "cwd").readlink().is_relative_to(self.folder):
                     found.append((process / "cmdline").read_text()[: None if whole else 200])
-        return found
+        return [command for command in found if "multiprocessing.resource_tracker" not in command]  # of this process
 
     def wait_until(self, condition):
         deadline = time.monotonic() + 60

@@ -1,5 +1,7 @@
 """A small trained model for searches with actornas.shrink."""
 
+import warnings
+
 import actornas
 import torch
 from torch import nn
@@ -36,4 +38,6 @@ def shrink(model, **arguments):
         "settings": {"search.epochs": 1},
         "quiet": True,
     }
-    return actornas.shrink(model, **usual | arguments)
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", ".*slower than the original")
+        return actornas.shrink(model, **usual | arguments)

@@ -1,7 +1,6 @@
 """Small models of the kinds that people shrink, each with its data and its loss."""
 
 import torch
-import transformers
 from torch import nn
 from torch.nn import functional as F
 from torchvision import models
@@ -39,6 +38,8 @@ def vit():
 
 
 def llama():
+    import transformers  # late, because assertWarns would load all its lazy modules
+
     torch.manual_seed(0)
     sizes = {"hidden_size": 32, "intermediate_size": 96, "num_attention_heads": 4, "num_key_value_heads": 2}
     model = transformers.LlamaForCausalLM(

@@ -57,7 +57,8 @@ class ArgumentsTest(unittest.TestCase):
             "between 0 and 1": {"flops": [50]},
             "such as": {"flops": 0.5, "time": "soon"},
             "function of the model and a batch": {"flops": 0.5, "loss": torch.nn.CrossEntropyLoss()},
-            "cannot be met": {"parameters": 0.001},
+            "cannot be met.* of the parameters": {"parameters": 0.001},
+            "cannot be met.* of the latency": {"latency": 0.001},
         }.items():
             with self.subTest(message), self.assertRaisesRegex(actornas.ConfigurationError, message):
                 shrink(model, **arguments)

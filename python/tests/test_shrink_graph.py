@@ -114,6 +114,24 @@ class GroupsTest(unittest.TestCase):
 
         self.assertGreater(prepared.learning_rate(prepared.job.space.uniform(1.0)), 0)
 
+    def test_loaders_of_single_rows_give_a_model_for_any_batch(self):
+        model = nn.Sequential(nn.Linear(8, 16), nn.BatchNorm1d(16), nn.Linear(16, 3))
+        rows = torch.utils.data.TensorDataset(torch.randn(9, 8), torch.randint(3, (9,)))
+        prepared = prepare(model, classify, torch.utils.data.DataLoader(rows))
+        program = prepared.job.space.elastic.program
+
+        self.assertGreater(prepared.learning_rate(prepared.job.space.uniform(0.5)), 0)
+        with tempfile.TemporaryDirectory() as folder:
+            shrink_files.save(Network(program).eval(), program, prepared.job.example, folder + "/model.pt2")
+            loaded = shrink_files.load(folder + "/model.pt2", program.output_form, {}, "cpu")
+        torch.testing.assert_close(loaded(rows.tensors[0]), prepared.original(rows.tensors[0]))
+
+    def test_a_layer_that_is_a_further_output_is_listed(self):
+        model = Custom(lambda x, a, b: (b(hidden := a(x)), hidden), nn.Linear(8, 16), nn.Linear(16, 3))
+        prepared = prepare(model, lambda m, batch: m(batch)[0].sum(), torch.randn(16, 8))
+
+        self.assertEqual(prepared.job.space.elastic.whole, {"a further output": ["layers.0", "layers.1"]})
+
     def test_the_halves_of_a_gate_are_one_group(self):
         def gated(x, first, last):
             value, gate = first(x).chunk(2, -1)

@@ -131,6 +131,28 @@ class StatisticsTest(unittest.TestCase):
             )
             torch.testing.assert_close(exported(program)["running_mean"], X.mean(0))
 
+    def test_constant_and_frozen_buffers_need_no_evaluation_of_training_batches(self):
+        def build(frozen):
+            model = Wide()
+            model.register_buffer("offset", torch.ones(4))
+            model.norm = nn.BatchNorm1d(4).eval() if frozen else nn.Identity()
+            return model
+
+        def penalized(model, choices, batch):
+            x = batch[0].requires_grad_()
+            output = model(model.norm(x), choices).sum()
+            return output + torch.autograd.grad(output, x, create_graph=True)[0].sum()
+
+        for frozen in False, True:
+            program = honest(
+                model=lambda frozen=frozen: build(frozen),
+                loss=penalized,
+                valid=(X + 1, torch.ones(32)),
+                evaluate=lambda _, __, batch: {"label": batch[1].mean()},
+            )
+            program.train(0)
+            self.assertEqual(program.evaluate(), {"label": 1})
+
     def test_statistics_out_of_reach_are_named(self):
         class ByHand(nn.BatchNorm1d):
             def forward(self, x, choices):
@@ -210,6 +232,10 @@ class DataTest(unittest.TestCase):
         torch.testing.assert_close([one[:2] for one in here], [one[:2] for one in there], rtol=0, atol=0)
         self.assertEqual(len({one[2] for one in there} - {os.getpid()}), 2)
 
+    def test_another_batch_size_is_the_same_data(self):
+        first, second = (honest(train=DataLoader(Noisy(), size)).description for size in (4, 8))
+        self.assertEqual(first, second)
+
     def test_a_validation_loader_counts_each_of_its_rows_once(self):
         valid = DataLoader(Noisy(), 4, sampler=range(22, 32))
         program = honest(model=Wide, valid=valid, evaluate=lambda _, __, batch: {"row": batch[1].double().mean()})
@@ -229,6 +255,7 @@ class DataTest(unittest.TestCase):
         for train, valid, is_doubted in [
             (X, X[-5:].clone(), True),
             (X[:20], X[20:], False),
+            (torch.arange(99) % 7, torch.arange(30) % 7, False),
             (list(X), X.numpy(), True),
             (data, data, True),
             (Subset(data, range(20)), Subset(data, range(18, 32)), True),
@@ -277,6 +304,10 @@ class FlopsTest(unittest.TestCase):
         self.assertEqual(actornas.flops(nn.LSTM(8, 4, batch_first=True), x), 2 * 5 * 16 * (8 + 4))
         layer = nn.TransformerEncoderLayer(8, 2, 16, batch_first=True).eval()
         self.assertEqual(actornas.flops(layer, src=x), 2 * 5 * (4 * 8 * 8 + 2 * 8 * 16 + 2 * 5 * 8))
+
+    def test_slices_of_parameters_count(self):
+        layer, rows = nn.Linear(8, 3), nn.Parameter(torch.ones(9, 8))
+        self.assertEqual(actornas.flops(lambda: layer(rows[:2])), 2 * 2 * 8 * 3)
 
     def test_mps_is_used_if_it_exists(self):
         with mock.patch.dict(os.environ, NAS_DEVICE="mps"):

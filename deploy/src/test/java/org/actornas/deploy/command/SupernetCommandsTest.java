@@ -170,6 +170,7 @@ class SupernetCommandsTest {
 
     succeeds(ended);
     assertThat(steps("a", Phase.FINALS)).containsExactly(38.0);
+    assertThat(trials("a", Phase.CONTROLLER).get(0).result().remarks().doubts()).hasSize(2);
     assertThat(folder.resolve("a/best/result.json")).content().contains("\"steps\" : 38.0");
     for (String text :
         List.of(ended.out(), ended.err(), SmallSearch.plain("show", run("a")).out())) {

@@ -72,7 +72,7 @@ public final class SupernetModels {
             .toList();
     List<String> head = new ArrayList<>(List.of("model"));
     head.addAll(columns);
-    head.addAll(List.of("minibatches", "end"));
+    head.addAll(List.of("minibatches", "outcome"));
     return Optional.of(
         new FinalsTable(
             chosen(),
@@ -106,7 +106,7 @@ public final class SupernetModels {
               one.minibatches(),
               one.numbers(),
               "",
-              "dropped behind " + main.text(one.leader()));
+              "dropped; the leader had " + main.text(one.leader()));
     }
     boolean isBest = one.folder().equals(RunFile.BEST.toString());
     String place = isBest ? "winner" : one.folder().replaceFirst(".*/", "").replace('-', ' ');
@@ -129,13 +129,16 @@ public final class SupernetModels {
         .filter(trial -> wishes.yardstick().equals(Optional.of(trial.architecture())))
         .filter(run.objectives()::succeeded)
         .findFirst()
-        .map(trial -> new Row("yardstick", 0, SupernetResult.numbers(trial.result(), main), ""));
+        .map(
+            trial ->
+                new Row(
+                    "yardstick, as it is", 0, SupernetResult.numbers(trial.result(), main), ""));
   }
 
   private FinalsTable.Chart chart(Objective second, List<Row> rows) {
     Map<Boolean, List<FinalsTable.Dot>> dots = new HashMap<>();
     for (Row row : rows) {
-      boolean isYardstick = row.name.equals("yardstick");
+      boolean isYardstick = row.name.startsWith("yardstick");
       FinalsTable.Dot dot =
           new FinalsTable.Dot(row.number(second.name()), row.number(main.name()), row.name);
       if ((isYardstick || !row.folder.isEmpty()) && Double.isFinite(dot.x() + dot.y())) {
@@ -158,8 +161,7 @@ public final class SupernetModels {
   private String chosen() {
     long trained = finals.entrants().stream().filter(one -> !one.folder().isEmpty()).count();
     String models = trained > 1 ? "%d models along the front".formatted(trained) : "one model";
-    return "The finals have chosen %s.%s"
-        .formatted(models, verdict().map(text -> " " + text).orElse(""));
+    return "The finals have chosen %s.".formatted(models);
   }
 
   private String caption() {
@@ -170,7 +172,7 @@ public final class SupernetModels {
                 : "",
             finals.entrants().stream()
                     .anyMatch(one -> one.folder().isEmpty() && !one.name().isEmpty())
-                ? " A dropped model has had less training. Its last column has the value of the leader at that time."
+                ? " A dropped model has had less training. Its leader had as much."
                 : "");
   }
 

@@ -87,7 +87,7 @@ public final class SupernetPresentation implements Presentation {
   @Override
   public List<Note> notes(RunSnapshot run, List<Note> general) {
     List<Note> notes = new ArrayList<>();
-    SupernetWinner.in(run).ifPresent(winner -> notes.add(new Note("good", winner.sentence(words))));
+    SupernetWinner.in(run).ifPresent(winner -> notes.add(new Note("good", result(winner, run))));
     models(run).ifPresent(models -> notes.addAll(models.doubts()));
     Optional<Trial> winner = run.best().filter(run.objectives()::isWinner);
     if (winner.isEmpty() && run.state() == RunState.FINISHED) {
@@ -110,6 +110,11 @@ public final class SupernetPresentation implements Presentation {
     }
     notes.addAll(general);
     return notes;
+  }
+
+  private String result(SupernetWinner winner, RunSnapshot run) {
+    return winner.sentence(words)
+        + models(run).flatMap(SupernetModels::verdict).map(text -> " " + text).orElse("");
   }
 
   private static long sum(RunSnapshot run, Metric count) {
@@ -168,13 +173,7 @@ public final class SupernetPresentation implements Presentation {
   @Override
   public Map<String, List<String>> conclusions(Summary summary) {
     return SupernetWinner.in(summary.result())
-        .map(
-            winner ->
-                winner.sentence(words)
-                    + models(summary.result())
-                        .flatMap(SupernetModels::verdict)
-                        .map(text -> " " + text)
-                        .orElse(""))
+        .map(winner -> result(winner, summary.result()))
         .or(
             () ->
                 summary

@@ -109,7 +109,10 @@ public final class HistoryFile {
         report = report.asInvalid();
       }
       if (started.isEmpty()) {
-        return code.isEmpty() ? report : report.with(Course.untimed(code.intern()));
+        Remarks remarks = Remarks.of(doubts, Map.of(), Map.of(), Map.of());
+        return code.isEmpty() && doubts.isEmpty()
+            ? report
+            : report.with(Course.untimed(code.intern()).with(remarks));
       }
       return report.with(course());
     }
