@@ -29,7 +29,8 @@ def save(recipe: Recipe, model: Any, choices: Choices, folder: str) -> Any:
         loaded = copy.deepcopy(module)
         state = plain_state(loaded)
     for name, shape, data in read_weights(path):
-        if state[name].numel():
+        # A frozen part that all models share is already equal, and must not count as changed.
+        if bytes_of(state[name]) != data:
             assign(state[name], from_bytes(data, state[name].dtype, shape))
     return loaded.eval()
 

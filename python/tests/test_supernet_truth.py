@@ -72,6 +72,16 @@ class SavedModelTest(unittest.TestCase):
         with self.assertRaises(ZeroDivisionError):
             honest(extract=lambda *_: 1 / 0).train(0)
 
+    def test_a_frozen_part_that_all_models_share_can_be_exported(self):
+        backbone = nn.Linear(4, 4).requires_grad_(False)
+
+        def build():
+            model = Wide()
+            model.backbone = backbone
+            return model
+
+        torch.testing.assert_close(exported(honest(model=build))["backbone.bias"], backbone.bias)
+
     def test_state_outside_the_file_is_named(self):
         def counting(model, choices, batch):
             model.scale += 1

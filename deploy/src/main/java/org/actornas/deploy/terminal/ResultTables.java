@@ -69,17 +69,15 @@ public final class ResultTables {
     if (front.isEmpty()) {
       return List.of();
     }
+    String weights =
+        run.problem().schedule().hasFixedWeights() ? " before fine-tuning" : " with shared weights";
     String title =
         "Pareto front%s%s: %s"
             .formatted(
                 run.ranksAllTrials()
                     ? ""
                     : " of the final candidates"
-                        + (run.presentation().program().isPresent()
-                            ? !run.problem().schedule().hasFixedWeights()
-                                ? " with shared weights"
-                                : " before fine-tuning"
-                            : ""),
+                        + (run.presentation().program().isPresent() ? weights : ""),
                 front.size() > MOST_OF_FRONT
                     ? " (%d of %d shown)".formatted(MOST_OF_FRONT, front.size())
                     : "",
