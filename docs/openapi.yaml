@@ -917,7 +917,7 @@ components:
             value: {$ref: "#/components/schemas/Number", description: of the objective}
         finals:
           type: [object, "null"]
-          description: the models of the finals, for display; null unless the finals have tried several settings
+          description: the models of the finals, for display; null unless they have several settings, a front or a yardstick
           required: [chosen, caption, head, rows, charts]
           properties:
             chosen: {type: string}
