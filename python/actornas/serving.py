@@ -247,14 +247,14 @@ class Server:
                 "and the saved model is unchecked. Pass evaluate_saved=lambda saved, batch: {...}"
             ] = None
             return shared, {}
-        for name in expected.keys() & found.keys():
-            # A time differs between two calls of the same model, and so it proves nothing.
-            if expected[name] == again[name] and _differ(expected[name], found[name]):
-                cause = _CHECK_EXTRACT if self._recipe.extract else "Keep all state in parameters and buffers"
-                self._doubts[
-                    f"The saved model differs from the supernet in {name}. "
-                    f"The results of the finals are those of the saved model. {cause}"
-                ] = None
+        # A time differs between two calls of the same model, and so it proves nothing.
+        steady = [name for name in expected if name in found and expected[name] == again[name]]
+        if names := [name for name in steady if _differ(expected[name], found[name])]:
+            cause = _CHECK_EXTRACT if self._recipe.extract else "Keep all state in parameters and buffers"
+            self._doubts[
+                f"The saved model differs from the supernet in {names[0]}. "
+                f"The results of the finals are those of the saved model. {cause}"
+            ] = None
         return evaluate, found if batch == 0 else self._measure(evaluate, "valid", None)
 
     def _calibration(self) -> Iterator[Any]:
