@@ -54,7 +54,8 @@ class DocumentationTest {
   private static final Pattern DOTTED_NAME =
       Pattern.compile("(?:`|--set \"?)(?:nas\\.)?(([a-z-]+)(?:\\.[a-z0-9-]+)+)(?=[`= ])");
 
-  private static final Pattern FILE_NAME = Pattern.compile(".*\\.(json|npz|conf|py|safetensors|pt2)");
+  private static final Pattern FILE_NAME =
+      Pattern.compile(".*\\.(json|npz|conf|py|safetensors|pt2)");
 
   private static final Pattern SAVED_AS = Pattern.compile("# (\\w+\\.(?:py|conf))\\R");
   private static final String PYTORCH = System.getenv().getOrDefault("NAS_PYTORCH", "");
