@@ -42,8 +42,7 @@ class SlowShrinkTest(SearchCase):
 
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # a busy machine may miss the bound
-            timing = {"latency": 0.9, "latency_batch_size": 32}
-            models = shrink(model, loss=loss, train=train, valid=valid, minibatches=10, learning_rate=1e-3, **timing)
+            models = shrink(model, loss=loss, train=train, valid=valid, latency=0.9, minibatches=10, learning_rate=1e-3)
 
         self.assertLess(models[0].numbers["flops_share"], 1)
         self.assertEqual(models[0].load()(images).shape, (48, 5))
