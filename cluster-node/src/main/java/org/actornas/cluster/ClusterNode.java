@@ -2,6 +2,7 @@ package org.actornas.cluster;
 
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
+import akka.actor.PoisonPill;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -20,6 +21,7 @@ import akka.cluster.typed.SingletonActor;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
 import akka.http.javadsl.server.Route;
+import akka.io.Tcp;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
 import akka.management.javadsl.AkkaManagement;
 import com.typesafe.config.Config;
@@ -75,6 +77,9 @@ public final class ClusterNode {
 
   /** How long the actor system may take to end. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  /** The part of that time in which connections may close in order. */
+  private static final Duration CLOSING = Duration.ofSeconds(5);
 
   private final CompletableFuture<Done> ending = new CompletableFuture<>();
   private final SearchConfig settings;
@@ -174,6 +179,7 @@ public final class ClusterNode {
             "tell that the node ends",
             () -> {
               ending.complete(Done.getInstance());
+              dropConnectionsSoon();
               return CompletableFuture.completedFuture(Done.getInstance());
             });
     if (cluster.isCore()) {
@@ -209,6 +215,19 @@ public final class ClusterNode {
     } else {
       Cluster.get(system).manager().tell(new JoinSeedNodes(NodeAkka.seeds(cluster)));
     }
+  }
+
+  /**
+   * Akka does not end until its connections have closed. One to a node that is cut off can stay
+   * open until TCP gives up, which takes 15 minutes.
+   */
+  private void dropConnectionsSoon() {
+    ActorRef<PoisonPill> connections =
+        Adapter.toTyped(Tcp.get(Adapter.toClassic(system)).getManager());
+    system
+        .scheduler()
+        .scheduleOnce(
+            CLOSING, () -> connections.tell(PoisonPill.getInstance()), system.executionContext());
   }
 
   private String self() {
