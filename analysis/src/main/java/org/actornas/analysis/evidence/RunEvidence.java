@@ -109,7 +109,7 @@ public record RunEvidence(
 
   /** A copy with other objectives. */
   public RunEvidence judgedBy(Objectives objectives) {
-    SearchTerms other = new SearchTerms(terms.space(), objectives, terms.noun());
+    SearchTerms other = new SearchTerms(terms.space(), objectives, terms.noun(), terms.training());
     return new RunEvidence(search, other, trials, epochs, decisions, traces, additions);
   }
 

@@ -15,8 +15,9 @@ import org.actornas.protocol.trial.Objectives;
  * What a run searched for, and the words for it.
  *
  * @param noun the word for an architecture, such as {@code cell}
+ * @param training the words for what the finals do, such as {@code fine-tuning}
  */
-public record SearchTerms(SearchSpace space, Objectives objectives, String noun) {
+public record SearchTerms(SearchSpace space, Objectives objectives, String noun, String training) {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([aA] )?(\\w+)}");
 
   public Objective objective() {
@@ -25,9 +26,10 @@ public record SearchTerms(SearchSpace space, Objectives objectives, String noun)
 
   /**
    * Formats a text like {@link String#format}, and fills in its placeholders. These are {@code
-   * {noun}}, {@code {nouns}}, {@code {objective}} and {@code {objectives}}, and for the objective's
-   * direction {@code {good}}, {@code {better}}, {@code {worse}} and {@code {best}}. A placeholder
-   * may have a capital, as in {@code {Nouns}}, or an article, as in {@code {a noun}}.
+   * {noun}}, {@code {nouns}}, {@code {training}}, {@code {objective}} and {@code {objectives}}, and
+   * for the objective's direction {@code {good}}, {@code {better}}, {@code {worse}} and {@code
+   * {best}}. A placeholder may have a capital, as in {@code {Nouns}}, or an article, as in {@code
+   * {a noun}}.
    */
   public String say(String text, Object... values) {
     String filled =
@@ -57,6 +59,7 @@ public record SearchTerms(SearchSpace space, Objectives objectives, String noun)
     return switch (name) {
       case "noun" -> noun;
       case "nouns" -> plural(noun);
+      case "training" -> training;
       case "objective" -> objective().name();
       case "objectives" ->
           objective().name().matches("[a-z]+([a-rt-z]|ss)")

@@ -111,7 +111,7 @@ public record Answers(String summary, List<OfStrategy> strategies) {
     return shared.isEmpty()
         ? terms.say("No controller is shown to find better {nouns} than random sampling.")
         : terms.say(
-            "{Nouns} of %s are better than random ones under the weights of their own search, but this is not shown after training from scratch.%s",
+            "{Nouns} of %s are better than random ones under the weights of their own search, but this is not shown after {training}.%s",
             shared, doubt);
   }
 

@@ -31,7 +31,7 @@ record BeatsRandom(
 
   enum Subject {
     SHARED_WEIGHTS("under the shared weights of their own runs"),
-    FROM_SCRATCH("after training from scratch");
+    FROM_SCRATCH("after {training}");
 
     private final String words;
 
@@ -39,13 +39,13 @@ record BeatsRandom(
       this.words = words;
     }
 
-    String words() {
-      return words;
-    }
-
     private double[] values(RunEvidence run) {
       return run.values(this == SHARED_WEIGHTS ? run.candidates() : run.retrained());
     }
+  }
+
+  String subjectWords() {
+    return terms.say(subject.words);
   }
 
   enum Outcome {
@@ -90,7 +90,7 @@ record BeatsRandom(
         pairs.isEmpty()
             ? "no random run has the same seed"
             : subject == Subject.FROM_SCRATCH
-                ? "there is no seed for which both strategies have {nouns} trained from scratch outside the finals, as in nas study"
+                ? "there is no seed for which both strategies have {nouns} retrained outside the finals, as in nas study"
                 : "there is no seed for which both strategies have {nouns} with a finite {objective}";
     return new BeatsRandom(
         trained.terms(),

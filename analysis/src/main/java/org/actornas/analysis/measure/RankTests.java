@@ -56,7 +56,7 @@ final class RankTests {
     int n = x.length;
     if (n < 3) {
       return Correlation.undefined(
-          n, terms.say(n == 0 ? "no {noun} was trained from scratch" : "fewer than three {nouns}"));
+          n, terms.say(n == 0 ? "no {noun} was retrained" : "fewer than three {nouns}"));
     }
     double[] first = terms.costs(x);
     double[] second = terms.costs(y);

@@ -55,7 +55,7 @@ public record RunFindings(
             evidence
                 .terms()
                 .say(
-                    "Kendall's tau between shared weights and training from scratch is %.2f (%d {nouns}, %s).",
+                    "Kendall's tau between shared weights and {training} is %.2f (%d {nouns}, %s).",
                     ranking.coefficient(), ranking.n(), Verdict.pValue(ranking.pValue())));
   }
 }

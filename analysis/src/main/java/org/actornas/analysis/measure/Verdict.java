@@ -42,7 +42,7 @@ final class Verdict {
       sentences.add(
           terms.say(
               "{Objective} under shared weights judges a controller together with the weights that it"
-                  + " trained. Only training from scratch judges the {nouns} alone."));
+                  + " trained. Only {training} judges the {nouns} alone."));
     }
     if (trained.isEmpty()) {
       sentences.add("There is no run of a strategy that learns to compare with random.");
@@ -65,7 +65,7 @@ final class Verdict {
     List<Seed> seeds = comparison.seeds();
     if (seeds.isEmpty()) {
       return "It is not known whether %s beats random %s: %s."
-          .formatted(comparison.label(), comparison.subject().words(), comparison.missing());
+          .formatted(comparison.label(), comparison.subjectWords(), comparison.missing());
     }
     return (seeds.size() == 1 ? oneSeed(comparison, seeds.get(0)) : severalSeeds(comparison))
         + (comparison.equalBudget()
@@ -80,7 +80,7 @@ final class Verdict {
           case WORSE -> "{nouns} of %s have a {worse} {objective} than random {nouns} %s";
           case NOT_SHOWN -> "no difference is shown between {nouns} of %s and random {nouns} %s";
         };
-    return comparison.terms().say(claim, comparison.label(), comparison.subject().words());
+    return comparison.terms().say(claim, comparison.label(), comparison.subjectWords());
   }
 
   private static String oneSeed(BeatsRandom comparison, Seed seed) {
@@ -96,7 +96,7 @@ final class Verdict {
                 "all {nouns} of %s and all random {nouns} have the {objective} %s %s",
                 comparison.label(),
                 terms.objective().text(trained.min()),
-                comparison.subject().words())
+                comparison.subjectWords())
             : "%s (medians %s and %s, sample sizes %s and %s, Mann-Whitney %s, Cliff's delta %s)"
                 .formatted(
                     claim(comparison),

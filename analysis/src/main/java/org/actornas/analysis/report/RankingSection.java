@@ -33,7 +33,7 @@ final class RankingSection {
             ? List.of(
                 new Absent(
                     study.say(
-                        "Only the best {noun} was trained from scratch, if any, so the report cannot show whether shared weights rank {nouns} correctly. Run `nas study`, which trains some {nouns} of each strategy on a short equal budget.")))
+                        "Only the best {noun} was retrained, if any, so the report cannot show whether shared weights rank {nouns} correctly. Run `nas study`, which trains some {nouns} of each strategy on a short equal budget.")))
             : List.of(figure(study, series), table(study));
     return new Section("ranking", study.say("Do shared weights rank {nouns} correctly?"), parts);
   }
@@ -42,15 +42,15 @@ final class RankingSection {
     return new Gallery(
         "",
         study.say(
-            "Each point is {a noun}. The horizontal axis shows its validation {objective} under the shared weights of its search. The vertical axis shows its {objective} after training from scratch on a short equal budget. If shared weights rank {nouns} correctly, the points of a search rise from left to right. {Nouns} that diverged have no point and rank last. Hover over a point to read the {noun}."),
+            "Each point is {a noun}. The horizontal axis shows its validation {objective} under the shared weights of its search. The vertical axis shows its {objective} after {training} on a short equal budget. If shared weights rank {nouns} correctly, the points of a search rise from left to right. {Nouns} that diverged have no point and rank last. Hover over a point to read the {noun}."),
         List.of(
             new XyFigure(
                 "ranking",
-                "Shared weights against training from scratch",
+                study.say("Shared weights against {training}"),
                 study.say(
-                    "Scatter plot of {objective} from scratch over {objective} under shared weights, a point for each retrained {noun}."),
+                    "Scatter plot of {objective} after {training} over {objective} under shared weights, a point for each retrained {noun}."),
                 Axis.linear(study.say("{objective} under shared weights")),
-                Axis.linear(study.say("{objective} from scratch")),
+                Axis.linear(study.say("{objective} after {training}")),
                 series)));
   }
 

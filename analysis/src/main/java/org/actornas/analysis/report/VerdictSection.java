@@ -30,7 +30,7 @@ final class VerdictSection {
     findings
         .answers()
         .filter(answers -> study.hasTrained())
-        .map(VerdictSection::answers)
+        .map(answers -> answers(study, answers))
         .ifPresent(parts::add);
     parts.add(
         new Markup(
@@ -72,7 +72,7 @@ final class VerdictSection {
     return parts;
   }
 
-  private static Table answers(Answers answers) {
+  private static Table answers(Study study, Answers answers) {
     return new Table(
         "answers",
         "Yes or no: all seeds agree. Unknown: they do not, the runs show no difference, or the comparison was not made. The sentences below have the numbers.",
@@ -80,7 +80,7 @@ final class VerdictSection {
             "Strategy",
             "Seeds",
             "Better than random under shared weights?",
-            "Better after training from scratch?",
+            study.say("Better after {training}?"),
             "Remembers its choices?"),
         answers.strategies().stream()
             .map(
@@ -130,10 +130,10 @@ final class VerdictSection {
         "summary",
         study.first().text(Passage.SCALE, study.say("A {better} {objective} is better."))
             + study.say(
-                " {Nouns}: sampled at the end of the search and scored on the validation split under the run's own shared weights. Retrained: some of these {nouns}, trained from scratch on a short equal budget.")
+                " {Nouns}: sampled at the end of the search and scored on the validation split under the run's own shared weights. Retrained: some of these {nouns}, after {training} on a short equal budget.")
             + (hasTest
                 ? study.say(
-                    " Test: the best {noun}, trained from scratch %s and scored on the test split. Compare it only with numbers of the same budget.",
+                    " Test: the best {noun}, after {training} %s, scored on the test split. Compare it only with numbers of the same budget.",
                     study.first().text(Passage.TRAINED_FOR, "for the number of epochs in brackets"))
                 : "")
             + (study.hasSeveralSeeds() ? " Mean ± standard deviation over seeds." : ""),

@@ -21,7 +21,8 @@ public final class MadeUpRun {
   public static final int CELLS = 20;
 
   /** The words of a search for cells of five nodes. */
-  public static final SearchTerms TERMS = new SearchTerms(space(5), Objectives.PERPLEXITY, "cell");
+  public static final SearchTerms TERMS =
+      new SearchTerms(space(5), Objectives.PERPLEXITY, "cell", "training from scratch");
 
   private final String strategy;
   private final long seed;
@@ -68,7 +69,10 @@ public final class MadeUpRun {
   public MadeUpRun objective(Objective objective) {
     terms =
         new SearchTerms(
-            TERMS.space(), new Objectives(objective, Objectives.Span.STAGE), "architecture");
+            TERMS.space(),
+            new Objectives(objective, Objectives.Span.STAGE),
+            "architecture",
+            TERMS.training());
     return this;
   }
 

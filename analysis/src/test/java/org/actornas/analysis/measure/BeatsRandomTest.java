@@ -77,7 +77,7 @@ class BeatsRandomTest {
             Verdict.sentence(
                 compare(Subject.FROM_SCRATCH, List.of(notRetrained), List.of(random(1, 150)))))
         .isEqualTo(
-            "It is not known whether enas beats random after training from scratch: there is no seed for which both strategies have cells trained from scratch outside the finals, as in nas study.");
+            "It is not known whether enas beats random after training from scratch: there is no seed for which both strategies have cells retrained outside the finals, as in nas study.");
     assertThat(
             Verdict.sentence(
                 compare(Subject.SHARED_WEIGHTS, List.of(enas(1, 100)), List.of(random(3, 150)))))

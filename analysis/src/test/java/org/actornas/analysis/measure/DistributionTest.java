@@ -18,7 +18,9 @@ class DistributionTest {
 
   @Test
   void a_missing_value_ranks_last_also_if_high_values_are_good() {
-    SearchTerms terms = new SearchTerms(MadeUpRun.TERMS.space(), Objectives.REWARD, "architecture");
+    SearchTerms terms =
+        new SearchTerms(
+            MadeUpRun.TERMS.space(), Objectives.REWARD, "architecture", "training from scratch");
 
     Distribution values = Distribution.of(terms, 1, 6, 2, Double.NaN, Double.NaN).orElseThrow();
 

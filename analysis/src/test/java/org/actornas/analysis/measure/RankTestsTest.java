@@ -107,7 +107,7 @@ class RankTestsTest {
     double[] three = {1, 2, 3};
 
     assertThat(RankTests.kendall(MadeUpRun.TERMS, none, none).undefined())
-        .contains("no cell was trained from scratch");
+        .contains("no cell was retrained");
     assertThat(RankTests.kendall(MadeUpRun.TERMS, ones, three).undefined())
         .contains("all cells have the same perplexity");
     assertThat(RankTests.kendall(MadeUpRun.TERMS, ones, three).coefficient()).isNaN();

@@ -62,7 +62,7 @@ class TrialSectionsTest {
             Optional.empty(),
             seed,
             new Provenance("program sh train.sh", Map.of(), "nas {}", Map.of())),
-        new SearchTerms(SPACE, Objectives.REWARD, "architecture"),
+        new SearchTerms(SPACE, Objectives.REWARD, "architecture", "training from scratch"),
         trials,
         List.of(new EpochPoint(1, 0, 0, highest / 2, 0, 2, new EpochPoint.Losses(0, Double.NaN))),
         List.of(new RunEvidence.EpochDecisions(1, List.of(0.5, 1.5), List.of(0.6, 0.2))),
@@ -200,7 +200,7 @@ class TrialSectionsTest {
             List.of(
                 new RunEvidence(
                     plain.search(),
-                    new SearchTerms(space, objectives, "architecture"),
+                    new SearchTerms(space, objectives, "architecture", "training from scratch"),
                     trials,
                     List.of(),
                     List.of(),

@@ -12,7 +12,6 @@ import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -22,13 +21,20 @@ import org.actornas.search.text.Printable;
 /** Shows ranked architectures with their objectives, constrained numbers and choices. */
 public final class ResultTables {
   private static final int MOST_OF_FRONT = 20;
+  private static final int MOST_OF_TRAINED_MODEL = 12;
 
   private final RunSnapshot run;
   private final List<Objective> numbers;
+  private final List<String> decisions;
   private final boolean hasOutput;
 
   public ResultTables(RunSnapshot run, Path folder) {
     this.run = run;
+    // actornas.shrink has a decision for each layer, which makes the lines unreadable
+    List<String> names = run.problem().space().names();
+    boolean isWide =
+        run.problem().schedule().hasFixedWeights() && names.size() > MOST_OF_TRAINED_MODEL;
+    decisions = isWide ? List.of() : names;
     numbers = TradeOffs.numbers(run.shown());
     hasOutput = run.ranksAllTrials() && Files.isDirectory(RunFile.EVALUATIONS.in(folder));
   }
@@ -101,7 +107,7 @@ public final class ResultTables {
     if (notation.isPresent()) {
       head.add(run.presentation().noun());
     } else {
-      head.addAll(run.problem().space().names());
+      head.addAll(decisions);
     }
     if ((notation.isEmpty() && run.ranksAllTrials()) || hasOutput) {
       head.add("output");
@@ -119,9 +125,8 @@ public final class ResultTables {
     if (notation.isPresent()) {
       row.add(notation.get().apply(entry.architecture()));
     } else {
-      SearchSpace space = run.problem().space();
-      Map<String, Object> choices = space.choicesOf(entry.architecture());
-      space.names().forEach(name -> row.add(choices.getOrDefault(name, "-").toString()));
+      Map<String, Object> choices = run.problem().space().choicesOf(entry.architecture());
+      decisions.forEach(name -> row.add(choices.getOrDefault(name, "-").toString()));
     }
     if ((notation.isEmpty() && run.ranksAllTrials()) || hasOutput) {
       row.add(hasOutput ? RunFile.EVALUATIONS + "/" + entry.step() : "-");

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.api.Decision;
 import org.actornas.api.Evaluation;
@@ -157,6 +159,32 @@ class SupernetCommandsTest {
     }
     assertThat(steps("a", Phase.CONTROLLER)).hasSize(24).containsOnly(0.0);
     assertThat(folder.resolve("a/best/yardstick")).doesNotExist();
+    Ended reported = SmallSearch.plain("report", run("a"), "--permutations=9");
+    succeeds(reported);
+    assertThat(reported.out()).contains("after fine-tuning").doesNotContain("scratch");
+    assertThat(folder.resolve("a/report.html"))
+        .content()
+        .contains("the best architecture, after fine-tuning in the finals");
+  }
+
+  @Test
+  void the_many_decisions_of_a_trained_model_get_no_columns() {
+    String decisions =
+        IntStream.range(0, 12)
+            .mapToObj(",{name=width_%d,choices=[1,2]}"::formatted)
+            .collect(Collectors.joining("", "[{name=layers,choices=[0,1]}", "]"));
+    succeeds(
+        nas(
+            "run",
+            "a",
+            "--set=search.pretrained=true",
+            "--set=search.shared-minibatches=0",
+            "--set=search-space.decisions=" + decisions));
+
+    Ended shown = SmallSearch.plain("show", run("a"));
+
+    assertThat(shown.out().lines()).contains("best loss");
+    assertThat(folder.resolve("a/best/architecture.json")).content().contains("width_11");
   }
 
   @Test

@@ -55,7 +55,8 @@ public final class SupernetModels {
 
   /** Empty if there is only a winner, and nothing to compare it with. */
   Optional<FinalsTable> table() {
-    List<Row> rows = new ArrayList<>(yardstick().stream().toList());
+    Optional<Row> yardstick = yardstick();
+    List<Row> rows = new ArrayList<>(yardstick.stream().toList());
     finals.entrants().stream()
         .filter(one -> !one.folder().isEmpty() || !one.name().isEmpty())
         .sorted(
@@ -81,7 +82,7 @@ public final class SupernetModels {
             rows.stream().map(row -> cells(row, columns)).toList(),
             run.objectives().others().stream()
                 .limit(1)
-                .map(second -> chart(second, rows))
+                .map(second -> chart(second, rows, yardstick))
                 .toList()));
   }
 
@@ -135,10 +136,10 @@ public final class SupernetModels {
                     "yardstick, as it is", 0, SupernetResult.numbers(trial.result(), main), ""));
   }
 
-  private FinalsTable.Chart chart(Objective second, List<Row> rows) {
+  private FinalsTable.Chart chart(Objective second, List<Row> rows, Optional<Row> yardstick) {
     Map<Boolean, List<FinalsTable.Dot>> dots = new HashMap<>();
     for (Row row : rows) {
-      boolean isYardstick = row.name.startsWith("yardstick");
+      boolean isYardstick = yardstick.equals(Optional.of(row));
       FinalsTable.Dot dot =
           new FinalsTable.Dot(row.number(second.name()), row.number(main.name()), row.name);
       if ((isYardstick || !row.folder.isEmpty()) && Double.isFinite(dot.x() + dot.y())) {

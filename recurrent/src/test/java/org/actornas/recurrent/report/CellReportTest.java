@@ -84,7 +84,7 @@ class CellReportTest {
             Optional.empty(),
             1,
             new Provenance("", Map.of(), "", Map.of())),
-        new SearchTerms(space, Objectives.PERPLEXITY, "cell"),
+        new SearchTerms(space, Objectives.PERPLEXITY, "cell", "training from scratch"),
         trials,
         List.of(new EpochPoint(1, 300, 200, 0.5, 0.4, 2, new EpochPoint.Losses(0.1, Double.NaN))),
         List.of(),

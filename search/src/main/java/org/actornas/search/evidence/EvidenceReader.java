@@ -93,7 +93,11 @@ public final class EvidenceReader {
                   reconstruction(plan),
                   facts.seed(),
                   provenance(run, facts, problem, additions)),
-              new SearchTerms(problem.space(), problem.objectives(), problem.presentation().noun()),
+              new SearchTerms(
+                  problem.space(),
+                  problem.objectives(),
+                  problem.presentation().noun(),
+                  problem.presentation().training()),
               trials,
               run.epochs(warnings).stream()
                   .map(epoch -> point(epoch, problem.objectives()))
