@@ -30,20 +30,34 @@ def doubts(splits: dict[str, Split]) -> Iterator[str]:
         seen = [digest in known for digest in _digests(split)]
         usual = (_USUAL_SHARE + chance) * len(seen) + 3 * math.sqrt(chance * len(seen))
         # Augmentation changes the content of a row, but not its number.
-        (source, numbers), (other, trained) = _origin(split), _origin(train)
-        if sum(seen) > usual or (source is other and len(numbers & trained) > _USUAL_SHARE * len(numbers)):
+        if sum(seen) > usual or _shares_numbers(split, train):
             yield (
                 f"Rows of {name} are also in train, so its numbers are too good. "
                 "Pass data without the same rows. If samplers split your data, pass the DataLoaders themselves"
             )
 
 
-def _origin(split: Split) -> tuple[Any, set[Any]]:
-    """Returns the data below any Subsets, and the numbers of the split's rows in it."""
-    data, numbers = split.data, list(_plain(split.numbers())) if split.size < 1e7 else []
-    while type(data).__name__ == "Subset":
-        data, numbers = data.dataset, list(_plain([data.indices[number] for number in numbers]))
-    return data, set(numbers)
+def _shares_numbers(split: Split, train: Split) -> bool:
+    if _layers(split)[-1] is not _layers(train)[-1]:
+        return False
+    numbers = _numbers(split)
+    return len(numbers & _numbers(train)) > _USUAL_SHARE * len(numbers)
+
+
+def _layers(split: Split) -> list[Any]:
+    """Returns the Subsets of a split, and last the data below them."""
+    layers = [split.data]
+    while type(layers[-1]).__name__ == "Subset":
+        layers.append(layers[-1].dataset)
+    return layers
+
+
+def _numbers(split: Split) -> set[Any]:
+    """Returns the numbers of the split's rows in the data below any Subsets."""
+    numbers = list(_plain(split.numbers())) if split.size < 1e7 else []
+    for subset in _layers(split)[:-1]:
+        numbers = list(_plain([subset.indices[number] for number in numbers]))
+    return set(numbers)
 
 
 def _plain(numbers: Iterable[Any]) -> Iterator[Any]:

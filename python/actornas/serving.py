@@ -12,6 +12,7 @@ import tempfile
 import time
 import weakref
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import AbstractContextManager
 from typing import Any
 
 from . import overlap
@@ -110,7 +111,6 @@ class Server:
         self._is_export_tried = recipe.extract is None
         self._last_progress = time.monotonic()
         self._seed = 0
-        self._calibration_batches = recipe.calibration_batches
         self._layout: dict[str, str] = {}
         self._digests: dict[str, bytes] = {}
         self._learner = self._build()
@@ -217,18 +217,18 @@ class Server:
         return {"loss": _mean(losses, [1] * len(losses)), "dropped": len(steps) - len(losses)}
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
-        with self._learner.evaluating(choices, self._calibration):
+        with self._evaluating(choices, is_trial=batch is not None):
             numbers = self._measure(functools.partial(self._learner.evaluate, choices), "valid", batch)
         return {"numbers": numbers}
 
     def _try_export(self, choices: Choices) -> None:
         """Finds a faulty `extract` before the search has spent any time."""
         self._is_export_tried = True
-        with tempfile.TemporaryDirectory() as folder, self._learner.evaluating(choices, self._calibration):
+        with tempfile.TemporaryDirectory() as folder, self._evaluating(choices, is_trial=True):
             self._saved(choices, folder, 0)
 
     def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
-        with self._learner.evaluating(choices, self._calibration):
+        with self._evaluating(choices, is_trial=False):
             evaluate, saved = self._saved(choices, folder, None)
             numbers = self._measure(evaluate, "test", None) if "test" in self._splits else {}
         self._check_layout()
@@ -257,8 +257,14 @@ class Server:
             ] = None
         return evaluate, found if batch == 0 else self._measure(evaluate, "valid", None)
 
-    def _calibration(self) -> Iterator[Any]:
-        steps = range(self._calibration_batches)
+    def _evaluating(self, choices: Choices, is_trial: bool) -> AbstractContextManager[None]:
+        steps = range(self._calibration_batches(choices, is_trial))
+        return self._learner.evaluating(choices, lambda: self._calibration(steps))
+
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        return self._recipe.calibration_batches
+
+    def _calibration(self, steps: range) -> Iterator[Any]:
         for batch in self._splits["train"].minibatches(self._seed, steps, self._recipe.batch_size):
             yield batch
             self._progress()

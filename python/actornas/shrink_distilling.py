@@ -15,7 +15,6 @@ from .shrink_network import Network, Variant
 from .shrink_trace import Call, Program
 from .torch_tensors import bytes_of
 
-KINDS = ("logits", "values", None)
 _TEMPERATURE = 2.0
 _WARM_UP = 10
 _CACHED_BYTES = 1 << 28
@@ -65,10 +64,10 @@ class Teacher:
 
     def __init__(self, program: Program, task: Task, device: Any) -> None:
         self.network = Network(program).eval().requires_grad_(False).to(device)
-        self._variant = Variant(program.steps, program.outputs, {name: [] for name in program.tensors})
         self._task = task
         self._rows: dict[bytes, Any] = {}
         self._bytes = 0
+        self._may_remember = True
 
     def step(self, student: Part, batch: Any, optimizer: Any) -> Any:
         """Trains on a batch. The learning rate rises over the first steps, while Adam's moments are still rough."""
@@ -86,13 +85,13 @@ class Teacher:
     def _output(self, call: Call) -> Any:
         inputs = call.tensors()
         has_rows = all(one.is_cpu and one.dim() and len(one) == len(inputs[0]) for one in inputs)
-        keys = _keys(inputs) if has_rows and self._bytes >= 0 else []
+        keys = _keys(inputs) if has_rows and self._may_remember else []
         if keys and all(key in self._rows for key in keys):
             return torch.stack([self._rows[key] for key in keys])
         with torch.no_grad():
-            output = main_output(self.network.run(self._variant, call, fast=True))
+            output = main_output(self.network.run_whole(call))
         if keys and self._bytes == 0 and not self._has_own_rows(call, output):
-            self._bytes = -1
+            self._may_remember = False
         elif keys and self._bytes < _CACHED_BYTES:
             self._rows.update(zip(keys, output))
             self._bytes += output.nbytes + 1000 * len(keys)
@@ -106,7 +105,7 @@ class Teacher:
             return False
         try:
             with torch.no_grad():
-                shuffled = main_output(self.network.run(self._variant, call.each(lambda one: one[order]), fast=True))
+                shuffled = main_output(self.network.run_whole(call.each(lambda one: one[order])))
         except RuntimeError:  # the first dimension has a fixed size, so it has no rows
             return False
         return output[order].shape == shuffled.shape and bool(

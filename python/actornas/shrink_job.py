@@ -122,19 +122,19 @@ class _Server(Server):
             optimizer.param_groups[0]["lr"] *= (self._job.rate_size / choices[SIZE]) ** 0.5
         return self._teacher.step(self._part(network, choices), batch, optimizer)
 
+    def _is_original(self, choices: Choices) -> bool:
+        return choices == self._job.space.uniform(1.0)
+
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        return 0 if self._is_original(choices) else _IN_TRIALS if is_trial else _IN_RESULTS
+
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
-        is_original = choices == self._job.space.uniform(1.0)
-        self._calibration_batches = 0 if is_original else _IN_RESULTS if batch is None else _IN_TRIALS
         answer = super()._evaluate(choices, None if batch is None else 0)
-        share = 1.0 if is_original else self._share(choices)
+        share = 1.0 if self._is_original(choices) else self._share(choices)
         # Models within one bound count as equally large, so that only their loss ranks them.
         bound = min((one for one in self._job.bounds if share <= one), default=1.0)
         answer["numbers"].update({BOUND: bound, self._job.share_name: share})
         return answer
-
-    def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
-        self._calibration_batches = _IN_RESULTS
-        return super()._export(choices, folder)
 
     def _share(self, choices: Choices) -> float:
         job = self._job

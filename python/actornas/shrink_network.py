@@ -40,10 +40,10 @@ class Variant:
 class Network(torch.nn.Module):
     """Has the tensors of a program under their names in the model. It is called like the model."""
 
-    def __init__(self, program: Program, variant: Variant | None = None) -> None:
+    def __init__(self, program: Program) -> None:
         super().__init__()
         self._program = dataclasses.replace(program, tensors={})
-        self._variant = variant or Variant(program.steps, program.outputs, {name: [] for name in program.tensors})
+        self._whole = Variant(program.steps, program.outputs, {name: [] for name in program.tensors})
         self._places: dict[str, tuple[dict[str, Any], str]] = {}
         statistics = {name for step in program.steps if step.target == BATCH_NORM for name in step.reads()}
         for name, tensor in program.tensors.items():
@@ -69,7 +69,10 @@ class Network(torch.nn.Module):
         return table[key]
 
     def forward(self, *args: Any, **kwargs: Any) -> Any:
-        return self.result(self.run(self._variant, Call(args, kwargs)))
+        return self.result(self.run(self._whole, Call(args, kwargs)))
+
+    def run_whole(self, call: Call) -> list[Any]:
+        return self.run(self._whole, call, fast=True)
 
     def result(self, leaves: list[Any]) -> Any:
         return pytree.tree_unflatten(leaves, self._program.output_form)
