@@ -82,7 +82,9 @@ class Shrinking:
         original = self._quality()
         # Each model is traced again and loaded twice, which nas does not foresee.
         closing = len(self._bounds) * 0.6 * self._prepared.tracing_seconds + (monotonic() - began) / 2
-        *_, middle = self._yardsticks[sorted(self._bounds)[(len(self._bounds) - 1) // 2]].values()
+        bound = sorted(self._bounds)[(len(self._bounds) - 1) // 2]
+        # No measured time may choose the rate, because a repeated call must continue with the same one.
+        *_, middle = [self._job.space.uniform(bound)] if self._job.timed else self._yardsticks[bound].values()
         self._job.learning_rate = self._given_rate or self._prepared.learning_rate(middle)
         self._job.rate_size = None if self._given_rate else middle[SIZE]
         keys = self._keys() | dict(given)

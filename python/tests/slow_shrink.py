@@ -4,9 +4,12 @@ import signal
 import sys
 import threading
 import warnings
+from unittest import mock
 
 import shrink_models
 import torch
+from actornas.shrink_preparing import Preparation
+from actornas.shrink_search import Shrinking
 from cluster_case import ClusterCase
 from search_case import SearchCase
 from shrink_case import X, shrink, trained
@@ -46,6 +49,22 @@ class SlowShrinkTest(SearchCase):
 
         self.assertLess(models[0].numbers["flops_share"], 1)
         self.assertEqual(models[0].load()(images).shape, (48, 5))
+
+    def test_the_learning_rate_does_not_depend_on_measured_times(self):
+        rates = []
+
+        def stop(shrinking, *_):
+            rates.append((shrinking._job.learning_rate, shrinking._job.rate_size))
+            raise InterruptedError
+
+        for slowness in (1, 4):
+            with (
+                mock.patch.object(Preparation, "_share", lambda own, shape, by=slowness: by * own._space.share(shape)),
+                mock.patch.object(Shrinking, "_search_here", stop),
+            ):
+                self.assertRaises(InterruptedError, shrink, trained(), latency=0.6)
+
+        self.assertEqual(rates[0], rates[1])
 
     def test_the_same_call_continues_after_an_interruption(self):
         def interrupt():
