@@ -78,7 +78,7 @@ public final class ClusterNode {
   /** How long the actor system may take to end. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
-  /** The part of that time in which connections may close in order. */
+  /** How long connections may take to close before the node drops them. */
   private static final Duration CLOSING = Duration.ofSeconds(5);
 
   private final CompletableFuture<Done> ending = new CompletableFuture<>();

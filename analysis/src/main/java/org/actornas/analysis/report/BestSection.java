@@ -67,7 +67,7 @@ final class BestSection {
     String retrained =
         Double.isFinite(run.retrainedValue())
             ? study.say(
-                "After a short {training}, the validation {objective} is %s.",
+                "After brief {training}, the validation {objective} is %s.",
                 study.text(run.retrainedValue()))
             : "";
     String trained = run.text(Passage.TRAINED, retrained);

@@ -21,7 +21,7 @@ import org.actornas.search.text.Printable;
 /** Shows ranked architectures with their objectives, constrained numbers and choices. */
 public final class ResultTables {
   private static final int MOST_OF_FRONT = 20;
-  private static final int MOST_OF_TRAINED_MODEL = 12;
+  private static final int MOST_DECISION_COLUMNS = 12;
 
   private final RunSnapshot run;
   private final List<Objective> numbers;
@@ -33,7 +33,7 @@ public final class ResultTables {
     // actornas.shrink has a decision for each layer, which makes the lines unreadable
     List<String> names = run.problem().space().names();
     boolean isWide =
-        run.problem().schedule().hasFixedWeights() && names.size() > MOST_OF_TRAINED_MODEL;
+        run.problem().schedule().hasFixedWeights() && names.size() > MOST_DECISION_COLUMNS;
     decisions = isWide ? List.of() : names;
     numbers = TradeOffs.numbers(run.shown());
     hasOutput = run.ranksAllTrials() && Files.isDirectory(RunFile.EVALUATIONS.in(folder));
@@ -112,9 +112,15 @@ public final class ResultTables {
     if ((notation.isEmpty() && run.ranksAllTrials()) || hasOutput) {
       head.add("output");
     }
-    return TextTable.lines(
-        Stream.concat(Stream.of(head), entries.stream().map(entry -> row(entry, notation)))
-            .toList());
+    List<String> lines =
+        new ArrayList<>(
+            TextTable.lines(
+                Stream.concat(Stream.of(head), entries.stream().map(entry -> row(entry, notation)))
+                    .toList()));
+    if (decisions.size() < run.problem().space().names().size()) {
+      lines.add("The decisions are too many for columns. nas show --csv has them.");
+    }
+    return lines;
   }
 
   /** A hyphen means that the decision does not apply, or that there is no output. */

@@ -183,8 +183,9 @@ class SupernetCommandsTest {
 
     Ended shown = SmallSearch.plain("show", run("a"));
 
-    assertThat(shown.out().lines()).contains("best loss");
-    assertThat(folder.resolve("a/best/architecture.json")).content().contains("width_11");
+    assertThat(shown.out().lines())
+        .contains("best loss", "The decisions are too many for columns. nas show --csv has them.");
+    assertThat(SmallSearch.plain("show", run("a"), "--csv").out()).contains("width_11");
   }
 
   @Test
