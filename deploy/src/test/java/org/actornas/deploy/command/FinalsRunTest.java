@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.trial.Objective;
@@ -242,14 +245,18 @@ class FinalsRunTest {
   @Test
   void the_plan_of_a_search_by_time_repeats_it_and_its_start_is_a_finalist() throws IOException {
     Path run = folder.resolve("run");
-    Ended timed =
-        nas(
-            search(
-                    folder,
-                    "--time=4s",
-                    "--set=start-with=[{cell=\"3 0 3 1 3\"}]",
-                    "--set=finals.minibatches-per-lease=1000")
-                .toArray(String[]::new));
+    List<String> words =
+        search(
+            folder,
+            "--time=4s",
+            "--set=start-with=[{cell=\"3 0 3 1 3\"}]",
+            "--set=finals.minibatches-per-lease=1000");
+    // Rare words make guessing bad, so that a model beats it however few steps the time allows.
+    Files.writeString(
+        folder.resolve("text/train.txt"),
+        IntStream.range(0, 40).mapToObj(word -> "rare" + word).collect(Collectors.joining(" ")),
+        StandardOpenOption.APPEND);
+    Ended timed = nas(words.toArray(String[]::new));
 
     nas("run", "--config", RunFile.PLAN.in(run).toString(), "--run-id=again");
 
