@@ -8,6 +8,7 @@ from unittest import mock
 
 import shrink_models
 import torch
+from actornas.counting import flops
 from actornas.shrink_preparing import Preparation
 from actornas.shrink_search import Shrinking
 from cluster_case import ClusterCase
@@ -49,6 +50,16 @@ class SlowShrinkTest(SearchCase):
 
         self.assertLess(models[0].numbers["flops_share"], 1)
         self.assertEqual(models[0].load()(images).shape, (48, 5))
+
+    def test_a_bound_on_latency_is_met_if_time_follows_the_flops(self):
+        def latencies(modules, call, _):
+            return [flops(module, *call.args, **call.kwargs) / 1e9 for module in modules]
+
+        with mock.patch("actornas.shrink_files.latencies", latencies):
+            models = shrink(trained(), latency=0.5, minibatches=10, learning_rate=1e-3)
+
+        self.assertLessEqual(models[0].numbers["latency_share"], 0.5)
+        self.assertLessEqual(models[0].numbers["flops_share"], 0.5)
 
     def test_the_learning_rate_does_not_depend_on_measured_times(self):
         rates = []
