@@ -27,11 +27,16 @@ class ClusterCase(SearchCase):
     """Starts one node in a folder of its own."""
 
     @classmethod
+    def prepare_home(cls):
+        """Fills the node's folder before the node starts."""
+
+    @classmethod
     def setUpClass(cls):
         stack = contextlib.ExitStack()
         cls.addClassCleanup(stack.close)
         stack.enter_context(mock.patch.dict(os.environ, NAS_TOKEN=TOKEN))
         cls.home = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        cls.prepare_home()
         port, http, *_ = free_ports()
         cls.cluster = f"http://127.0.0.1:{http}"
         keys = [f"port={port}", f"seeds=127.0.0.1:{port}", f"http.port={http}", f"http.token={TOKEN}"]

@@ -1,14 +1,21 @@
-"""Continues the searches of a function that a release has stored."""
+"""Continues the searches that the Python package of a release has stored."""
 
 import json
 import math
+import os
 import shutil
+import subprocess
+import sys
 from pathlib import Path
+from unittest import mock
 
 import actornas
+import torch
+from cluster_case import ClusterCase
 from search_case import SearchCase
 
 STORED = Path(__file__).resolve().parents[2] / "deploy/src/test/stored"
+RELEASE = STORED / "format-15"
 SPACE = {"lr": {"min": 1e-4, "max": 1.0, "log": True}, "layers": range(1, 6), "norm": [None, "layer"]}
 
 
@@ -45,6 +52,44 @@ class StoredRunsTest(SearchCase):
         self.assertEqual(len(calls), search["lines"] - kept)
         self.assertEqual(history(run)[:kept], history(stored)[:kept])
         self.assertNotIn(b"checkpoint-damaged", (run / "logs/local.jsonl").read_bytes())
+
+
+class StoredClusterShrinkTest(ClusterCase):
+    """The stored job runs `python3 -m actornas.shrink_job`, and its pickle names the modules of its release."""
+
+    NAME = "shrink-killed"
+
+    @classmethod
+    def prepare_home(cls):
+        shutil.copytree(RELEASE / "shrink-core/searches", cls.home / "runs")
+        path = mock.patch.dict(os.environ, PATH=f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}")
+        path.start()
+        cls.addClassCleanup(path.stop)
+
+    def test_a_node_finishes_a_stored_job_with_a_smaller_trained_model(self):
+        stored, run = RELEASE / "shrink-core/searches" / self.NAME, self.home / "runs" / self.NAME
+        nas = Path(os.environ["NAS_HOME"], "bin/nas")
+
+        ended = execute(nas, "resume", "--wait", f"--core={self.cluster}", self.NAME)
+
+        errors = "".join(file.read_text() for file in run.glob("evaluations/*/stderr.txt"))
+        self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr + errors)
+        trials = actornas.load(self.NAME, cluster=self.cluster)
+        self.assertEqual(trials.state, "finished")
+        kept = len(history(stored))
+        self.assertEqual(history(run)[:kept], history(stored))
+        added = [json.loads(line) for line in history(run)[kept:]]
+        self.assertEqual({(line["stage"], line.get("failure")) for line in added}, {("finals", None)})
+        best = trials.files(out="won")
+        [winner] = [one for one in json.loads((best / "finals.json").read_bytes())["entrants"] if one["folder"]]
+        self.assertEqual(winner["minibatches"], 300)
+        self.assertLessEqual(winner["numbers"]["flops_share"], 0.5)
+        self.assertLess(winner["numbers"]["loss"], 1)
+        self.assertEqual(torch.export.load(best / "model.pt2").module()(torch.zeros(5, 2, 4)).shape, (5, 3))
+
+
+def execute(*command):
+    return subprocess.run(command, capture_output=True, text=True, timeout=300, check=False)
 
 
 def history(run):

@@ -99,6 +99,7 @@ class StoredRunsTest {
       all.searches().forEach(search -> listed.add(search.run()));
       all.javaSearches().forEach(search -> listed.add(search.run()));
       all.pythonSearches().forEach(search -> listed.add(search.run()));
+      listed.addAll(all.shrinks());
       all.twins().forEach(twins -> listed.add(twins.run()));
       all.twins().forEach(twins -> listed.addAll(twins.killed()));
       all.trainings().forEach(training -> listed.add(training.run()));

@@ -33,12 +33,13 @@ public record StoredRuns(Path folder) {
 
   /**
    * The content of {@code expected.json}. Each {@code run} is a path in the release's folder.
-   * {@code python/tests/test_stored_runs.py} continues the Python searches.
+   * {@code python/tests/*_stored_runs.py} continue the Python searches and the shrinks.
    */
   record Expected(
       List<StoredSearch> searches,
       List<StoredSearch> javaSearches,
       List<StoredSearch> pythonSearches,
+      List<String> shrinks,
       List<StoredTwins> twins,
       List<StoredTraining> trainings,
       List<StoredStudy> studies,
