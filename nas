@@ -72,7 +72,8 @@ due() {
   fi
   # includes folders, because deleting a file changes its folder; but not Python's, which an import changes too
   find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/src/main "$root/deploy/src/assembly" \
-    "$root"/python/actornas/*.py "$root/python/pyproject.toml" -newer "$reference" -print | head -n 1
+    "$root/python/pyproject.toml" -newer "$reference" -print | head -n 1
+  find "$root/python/actornas" -name '*.py' -newer "$reference" -print | head -n 1
 }
 
 # keeps Maven's downloads out of the project if HOME or the user's line in /etc/passwd is missing

@@ -67,11 +67,11 @@
   <build>
     <plugins>
       <plugin>
-        <!-- the assembly only adds files, so it would keep the native library of an earlier build -->
+        <!-- the assembly only adds files, so it would keep the native library and the Python modules of an earlier build -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>other-natives</id>
+            <id>stale-files</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>clean</goal>
@@ -87,6 +87,9 @@
                   <excludes>
                     <exclude>*-${tensorflow.version}-${tf.classifier}.jar</exclude>
                   </excludes>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/actor-nas/python</directory>
                 </fileset>
               </filesets>
             </configuration>

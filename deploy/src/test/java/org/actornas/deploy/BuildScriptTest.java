@@ -37,7 +37,8 @@ class BuildScriptTest {
         touch $home/lib/tensorflow-core-native-1-linux-x86_64$suffix.jar deploy/target/deploy-1.jar
         """);
     sh("mkdir -p deploy/src/main deploy/src/assembly; touch pom.xml deploy/pom.xml");
-    sh("mkdir -p python/actornas; touch python/pyproject.toml python/actornas/trial.py");
+    sh("mkdir -p python/actornas/_runtime; touch python/pyproject.toml");
+    sh("touch python/actornas/_runtime/trial.py");
   }
 
   @Test
@@ -45,7 +46,7 @@ class BuildScriptTest {
     assertThat(
             sh("./mvnw; touch -t 209901010000 python/actornas/__pycache__ python/actornas; ./nas"))
         .doesNotContain("building");
-    assertThat(sh("touch -t 209901010000 python/actornas/trial.py; ./nas"))
+    assertThat(sh("touch -t 209901010000 python/actornas/_runtime/trial.py; ./nas"))
         .contains("the sources have changed");
   }
 
